@@ -58,7 +58,7 @@ final class AdjustmentTests: ClassTestCase {
         XCTAssertEqual(try lines("Grades/gradebook.csv")[1], "Participant 7,Jo Doe,9,10.00,-")
     }
 
-    func testGradescopesTimesNeedATimeZone() throws {
+    func testGradescopeTimestampsRequireTimeZone() throws {
         let list = "s1:\n  :submitters:\n  - :name: Jo\n  :created_at: 2027-02-08 23:30:00.000000000 Z\n"
         try useCourse(course)
         assertProblem("time-zone") { try grade(["s1/a": "30", "submission_metadata.yml": list]) }

@@ -72,7 +72,7 @@ final class ClassPageTests: ClassTestCase {
         XCTAssertFalse(old.isMixed)
     }
 
-    func testAFolderShowsEachAssignmentWithItsCurrentSubmissions() throws {
+    func testClassPageShowsCurrentSubmissionsOfEachAssignment() throws {
         try useRoster(canvas())
         try grade(["doejo_12_1_a.swift": "22", "roeal_13_2_a.swift": "22", "gone_99_3_a.swift": "0"])
         try grade(["doejo_12_1_a.swift": "22", "roeal_13_2_a.swift": "22"])

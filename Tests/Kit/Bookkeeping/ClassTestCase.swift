@@ -10,7 +10,7 @@ class ClassTestCase: FolderTestCase {
     var options = ClassOptions(course: Course(), names: ["Lab2", "Lab2A", "Lab2B"])
     var basis = GradeRecord.Basis(submission: "", tests: "1", kit: "1", seeds: "1", limits: "1", rules: "1")
     var part = "Lab2A"
-    /// What the two tests are worth. The second is hidden.
+    /// The points of the two tests. The second test is hidden.
     var points = [22, 8]
     var (isForced, showsReplay, format) = (false, false, SheetFormat.text)
     /// The submissions whose tests ran in the last call of `grade`.

@@ -78,7 +78,7 @@ final class ClassTests: ClassTestCase {
         XCTAssertEqual(old.sheet.points, 22)
     }
 
-    func testAChangeIsListedAfterAnInterruption() throws {
+    func testGradeChangeIsListedAfterInterruptedGrading() throws {
         try grade(two)
         try put("Grades/adjustments.csv", "this stops the run after the tests")
         XCTAssertThrowsError(try grade(["al/a": "0", "jo/a": "30"]))

@@ -131,7 +131,7 @@ final class FactsTests: ClassTestCase {
         XCTAssertEqual(options.course.unusedHiddenTests(in: catalogue, grading: []).count, 1)
     }
 
-    func testMoodlesExtensionsApply() throws {
+    func testMoodleDeadlineExtensionsApply() throws {
         try useCourse(course)
         let (usual, late) = ("\"Monday, 8 February 2027, 11:59 PM\"", "\"Wednesday, 10 February 2027, 9:00 AM\"")
         let extended = "Submitted - Extension granted until: Tuesday, 9 February 2027, 11:59 PM"

@@ -30,18 +30,18 @@ final class GradebookTests: ClassTestCase {
         XCTAssertEqual(try export(canvas(), files).map { $0.split(separator: ",").last }, ["Raft", "30", "22"])
     }
 
-    func testMoodlesMaximumMayHaveThreeDecimals() throws {
+    func testMoodleMaximumGradeMayHaveThreeDecimals() throws {
         let rows = try export(moodle().replacing("10.00", with: "100.000"), ["Jo Doe_7_assignsubmission_file/a": "22"])
         XCTAssertEqual(rows.last, "Participant 7,Jo Doe,73.33,100.000,-")
     }
 
-    func testMoodlesFeedbackIsNotImported() throws {
+    func testMoodleFeedbackIsNotImported() throws {
         XCTAssertEqual(
             try export(moodle(), ["Jo Doe_7_assignsubmission_file_/a.zip": "30"]),
             ["Identifier,Full name,Grade,Maximum grade,Last modified (grade)", "Participant 7,Jo Doe,10,10.00,-"])
     }
 
-    func testBlackboardsOtherColumnsAreNotImported() throws {
+    func testUnrelatedBlackboardColumnsAreNotImported() throws {
         let header = "Last Name,Username,Lab2A [Total Pts: 60 Score] |1"
         XCTAssertEqual(
             try export("\(header),Quiz [Total Pts: 5 Score] |2\nDoe,jo,Needs Grading,4\nRoe,al,,3\n", ["jo/a": "22"]),

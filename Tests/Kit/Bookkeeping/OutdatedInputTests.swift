@@ -118,7 +118,8 @@ final class OutdatedInputTests: ClassTestCase {
         assertSaid("no submission: jo", "no grade: ed: refused")
     }
 
-    /// The code of 292e62c9 wrote this folder. Its roster is a later export, so Al's penalty rests on a stored time.
+    /// Commit 292e62c9 wrote this folder. The roster was exported later, so Al's late penalty depends on a stored
+    /// submission time.
     func testFolderFromEarlierReleaseKeepsItsGrades() throws {
         let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Facts").standardized.path
         try FileManager.default.copyItem(atPath: stored, toPath: grades)

@@ -42,7 +42,7 @@ final class PropertyTests: ClassTestCase {
         try grade(command.work)
     }
 
-    /// Runs commands in a new folder, in which the instructor has given the submission x to Ed.
+    /// Runs commands in a new folder, in which the instructor has manually matched the submission x to Ed.
     private func start(with commands: [Command]) throws {
         try? FileManager.default.removeItem(atPath: grades)
         try put("Grades/matching.csv", "assignment,submission,student\nLab2A,x,ed\nLab2B,x,ed")
@@ -71,7 +71,7 @@ final class PropertyTests: ClassTestCase {
         }
     }
 
-    /// An old export before the right one looks exactly like unchanged work that was handed in again.
+    /// If an outdated export is graded first, the correct export looks like a resubmission of unchanged work.
     func testMistakeInFirstGradingIsUndoneOrReported() throws {
         let expected = try gradebook(after: [Command()])
         for (name, mistake) in mistakes {

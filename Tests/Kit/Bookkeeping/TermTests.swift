@@ -8,12 +8,13 @@ import XCTest
 final class TermTests: ClassTestCase {
     /// The model's state for one lab. Times are days of February.
     private struct Lab {
-        /// What each student has handed in, and what the last `labs grade` saw of it.
+        /// Each student's current submission, and the submission that the last `labs grade` saw.
         var handedIn: [String: Int] = [:]
         var graded: [String: Int] = [:]
         var roster: [String: Row] = [:]
         var hasTeams: Bool = false
-        /// The days on which rosters have shown each student's work. PropertyTests checks this rule without a model.
+        /// The submission days that rosters have reported for each student's work. PropertyTests checks this rule
+        /// without a model.
         var times: [String: [(work: Int, day: Int)]] = [:]
         /// Each student's effective submission day: the earliest that a roster has shown for the current work.
         var days: [String: Int] = [:]
@@ -78,7 +79,7 @@ final class TermTests: ClassTestCase {
         let (student, lab) = (pick(students), pick(["Lab2A", "Lab2B"]))
         let event = pick(["hand in", "hand in", "hand in", "withdraw", "team", "drop", "extend", "points", "move"])
         events.append("\(event) \(student) \(lab)")
-        // The first three students stay, so that their extensions always name somebody.
+        // The first three students stay enrolled, so that their deadline extensions remain valid.
         let stays = students.prefix(3).contains(student)
         switch event {
         case "hand in":
@@ -124,7 +125,7 @@ final class TermTests: ClassTestCase {
         for (student, work) in lab.graded {
             guard let day = lab.roster[student]?.lastPush else { continue }
             let known = lab.times[student]?.first { $0.work == work }?.day
-            // A roster is stale if it dates new work no later than the previous work.
+            // A roster is stale if its date for a new submission is no later than that of the previous submission.
             let isStale = known == nil && day <= lab.times[student]?.last?.day ?? 0
             lab.days[student] = min(day, known ?? day)
             if !isStale { lab.times[student, default: []].append((work, day)) }

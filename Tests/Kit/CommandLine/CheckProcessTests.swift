@@ -6,7 +6,7 @@ final class CheckProcessTests: ProcessTestCase {
     override func setUpWithError() throws {
         try super.setUpWithError()
         let put = #"{"client":1,"op":"put","key":"x","value":"a","call":1,"end":2}"#
-        // This history has more operations than a small budget has steps.
+        // This history is too long to check within a small step budget.
         let long = (1...6).flatMap {
             [
                 #"{"client":\#($0),"op":"cas","old":1,"new":1,"output":false,"call":1,"end":9}"#,

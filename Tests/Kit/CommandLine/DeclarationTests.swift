@@ -4,7 +4,7 @@ import XCTest
 @testable import CommandCore
 @testable import CommandSupport
 
-/// The declared options and variables are those that the sources read.
+/// Checks that the declared options and environment variables match the ones that the source code reads.
 final class DeclarationTests: XCTestCase {
     private func code(in folders: [String]) -> String {
         folders.flatMap { Kit.swiftSources(in: "\(repository)/\($0)") }.joined(separator: "\n")
@@ -25,7 +25,7 @@ final class DeclarationTests: XCTestCase {
     }
 
     func testEachToolReadsExactlyItsDeclaredOptions() throws {
-        // The student tool holds the code that reads where a game starts, because it replays saved moves.
+        // The student tool replays saved moves, so it contains the parser of a game's start options.
         let start = code(in: ["Sources/Tools/StudentCommands/Play"])
         for tool in Set(Command.all.map(\.tool)) {
             let own = code(in: ["Sources/Tools/\(tool.rawValue.capitalized)Commands"])
@@ -34,7 +34,7 @@ final class DeclarationTests: XCTestCase {
             let undeclared = try optionsRead(by: source).subtracting(declared.union(Command.common.map(\.name)))
                 .subtracting(tool == .student ? ["--at", "--servers"] : [])
             XCTAssertEqual(undeclared, [], "the \(tool) tool reads options that are not declared")
-            // labs replay derives these from the cases of an enumeration.
+            // `labs replay` derives these options from the cases of an enumeration.
             let unread = declared.subtracting(["--trace", "--shiviz", "--perfetto"]).filter {
                 !source.contains("\"\($0)\"")
             }
@@ -48,7 +48,7 @@ final class DeclarationTests: XCTestCase {
         XCTAssertEqual(names.filter { !source.contains("\"\($0)\"") }, [])
     }
 
-    /// Scripts written against a release depend on these. Only add to the lists.
+    /// Scripts written against a release depend on these commands and options. Only add to the lists.
     func testReleasedCommandsAndOptionsAreStillDeclared() {
         func words(_ text: String) -> Set<String> { Set(text.split(whereSeparator: \.isWhitespace).map(String.init)) }
         let commands = words(

@@ -2,7 +2,7 @@ import Foundation
 import Harness
 import XCTest
 
-/// A scenario that fails, so that the commands for failures need no build with a wrong solution.
+/// A scenario that fails on purpose, so that the debugging commands can be tested without building a buggy solution.
 final class FailingScenario: LabTestCase {
     /// The name does not begin with `LAB_`, because `labs why` removes those variables.
     static let variable = "RUN_FAILING_SCENARIO"

@@ -21,7 +21,7 @@ final class FastBuildTests: XCTestCase {
         XCTAssertFalse(FastBuild.pays(forRunsOf: 10, solutions: 3000, hasKit: true, in: .standard))
     }
 
-    func testEveryFailureAndASampleOfPassesAreRepeated() {
+    func testOrdinaryBuildRerunsAllFailuresAndSomePasses() {
         let graders = FastGraders(bundle: "")
         let repeated = (1...150 as ClosedRange<UInt64>).filter { seed in
             let outcome = seed == 7 ? failure : pass

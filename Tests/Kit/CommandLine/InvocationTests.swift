@@ -26,7 +26,7 @@ final class InvocationTests: XCTestCase {
         }
     }
 
-    func testTheOverviewFitsOneScreenAndBeginsWithStudents() throws {
+    func testHelpOverviewFitsOneScreenAndListsStudentCommandsFirst() throws {
         let lines = try printed("help").components(separatedBy: "\n")
         XCTAssertLessThanOrEqual(lines.count, 24)
         XCTAssertEqual(lines.filter { $0.count > 80 }, [])
@@ -44,7 +44,7 @@ final class InvocationTests: XCTestCase {
         XCTAssertEqual(try printed("grade", "-h"), text)
     }
 
-    func testEveryTopicFitsEightyColumns() throws {
+    func testEveryHelpTopicFitsEightyColumns() throws {
         for topic in Command.all.map(\.name) + ["variables", "completion"] {
             XCTAssertEqual(try printed("help", topic).split(separator: "\n").filter { $0.count > 80 }, [], topic)
         }

@@ -3,9 +3,10 @@ import XCTest
 
 /// `labs requirements` and `labs mutants`.
 final class MaintainerProcessTests: ProcessTestCase {
-    func testRequirementsFindsPlantedMistakes() throws {
+    func testRequirementsCommandFindsPlantedMistakes() throws {
         try copyKit()
-        // The audit of one test leaves other bounds unenforced, so the command fails even before anything is planted.
+        // Auditing a single test leaves other requirements' bounds unenforced, so the command fails even before a
+        // mistake is planted.
         let count = try selection("Lab2BTests", endingIn: "/testCount")
         try expect([graders, count], 0, environment: ["LAB_SEEDS": "1", "LAB_AUDIT": "\(folder)/audit"])
         let command = [labs, "requirements", "--graders", graders, "--audit", "audit", "--kit", "kit"]
@@ -30,7 +31,7 @@ final class MaintainerProcessTests: ProcessTestCase {
         try copyKit()
         let command = [labs, "requirements", "--graders", graders, "--kit", "kit", "--publish"]
         try expect(command + ["standard", "1"], 2, "standard 1 is already published")
-        // Deleting the record does not reopen a version.
+        // A published profile version stays frozen even if its record is deleted.
         try FileManager.default.removeItem(atPath: "\(folder)/kit/Tests/Project/Profiles/version-2.txt")
         try expect(command + ["mit", "2"], 2, "mit 2 is already published")
     }

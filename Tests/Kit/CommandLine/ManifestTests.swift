@@ -37,7 +37,7 @@ final class ManifestTests: ProcessTestCase {
         }
     }
 
-    func testEachVariableBuildsWhatTheTableSays() throws {
+    func testEachBuildVariableSelectsDocumentedTargets() throws {
         for row in try table() {
             let names = try manifest(row[0]).names
             XCTAssertFalse(row[2].isEmpty || row[3].isEmpty, "\(row[0]) has no examples")
@@ -46,7 +46,7 @@ final class ManifestTests: ProcessTestCase {
         }
     }
 
-    func testTheTableHasEveryVariable() throws {
+    func testEveryBuildVariableIsDocumented() throws {
         let read = try contents(of: "kit/Package.swift").matches(of: /variable\("(\w+)"\)/).map { String($0.1) }
         let listed = try table().flatMap { $0[0] }.map { String($0.prefix { $0 != "=" }) }
         XCTAssertEqual(Set(read), Set(listed))
@@ -82,7 +82,7 @@ final class ManifestTests: ProcessTestCase {
         XCTAssertEqual(names.intersection(["Exam", "Lab3KVRaft", "Lab8Curp"]), ["Exam", "Lab3KVRaft"])
     }
 
-    /// Visual Studio Code gives a file to the first target in this list whose path holds it.
+    /// Visual Studio Code assigns a file to the first listed target whose folder contains the file.
     func testAnEditorFindsTheTargetOfEachHiddenTest() throws {
         let names = ["Exam", "Lab2AExam", "Quiz"]
         for name in names { try write("import LabHarness\n", to: "kit/Tests/Hidden/\(name)/Tests.swift") }

@@ -71,7 +71,7 @@ class ProcessTestCase: XCTestCase {
         for row in rows { try expect([labs, command] + row.arguments, row.status, row.text, file: file, line: line) }
     }
 
-    /// The argument that makes the test bundle run the tests whose names begin and end like this.
+    /// The argument that makes the test bundle run the tests whose names have this prefix and suffix.
     func selection(_ prefix: String, endingIn suffix: String = "") throws -> String {
         let all = try expect([graders, "--list-tests"], 0).split(separator: "\n")
         let selected = all.filter { $0.hasPrefix(prefix) && $0.hasSuffix(suffix) }
@@ -92,7 +92,7 @@ class ProcessTestCase: XCTestCase {
         try Data(text.utf8).write(to: url)
     }
 
-    /// Replaces text, which must be there.
+    /// Replaces text in a file, and fails if the text is missing.
     func edit(_ file: String, replacing old: String, with new: String) throws {
         let text = try contents(of: file)
         XCTAssert(text.contains(old), "\(file) lacks '\(old)'")

@@ -1,12 +1,13 @@
 import Foundation
 import XCTest
 
-/// Bugs and correct alternatives apply to the reference, and a mistake in a variant's file is named.
+/// Checks that buggy and correct variants apply to the reference solution, and that malformed variant files are
+/// reported.
 final class VariantProcessTests: ProcessTestCase {
     private let header = "Bug: B.\nRule: R.\nExpect: Lab2ATests.T/test\n"
     private let planted = "@@ write Lab2Raft/New.swift\n+let planted = 1\n"
 
-    /// Writes a bug with this text after its header, as a solution in `out/bug`.
+    /// Writes a bug variant with this text after its header, and applies it to create a solution in `out/bug`.
     private func apply(
         _ text: String, as name: String = "bug.edit", _ status: Int32, _ message: String, line: UInt = #line
     ) throws {
@@ -33,7 +34,7 @@ final class VariantProcessTests: ProcessTestCase {
         try expect([labs, "zoo", "nowhere"], 2, "nowhere holds no")
     }
 
-    func testBugsSurviveARefactoring() throws {
+    func testBugVariantsStillApplyAfterRefactoring() throws {
         try copyKit()
         let reference = "kit/Sources/Lab2Raft/Reference"
         let rewrap =
@@ -44,7 +45,7 @@ final class VariantProcessTests: ProcessTestCase {
         try expect([labs, "zoo", "--kit", "kit", "--check", "kit/Tests/Lab2Raft/Bugs"], 0, " apply")
     }
 
-    func testABugCanBuildOnAnAlternative() throws {
+    func testBugVariantCanBeBasedOnAlternativeSolution() throws {
         let text = "On: Lab2Raft/one-actor-that-polls\n" + planted
         try apply(text.replacingOccurrences(of: "\n", with: "\r\n"), 0, "1 of 1 apply")
         XCTAssertEqual(try contents(of: "out/bug/Lab2Raft/New.swift"), "let planted = 1\n")
@@ -52,7 +53,7 @@ final class VariantProcessTests: ProcessTestCase {
         try expect([labs, "zoo", "own", "--to", "out"], 1, "exists already")
     }
 
-    func testABugCanAskForTheExtendedRaft() throws {
+    func testBugVariantCanRequireExtendedRaft() throws {
         try apply(planted, 0, "1 of 1 apply")
         XCTAssertFalse(isExtended)
         try apply("On: Lab6\n" + planted, 0, "1 of 1 apply")
@@ -90,7 +91,7 @@ final class VariantProcessTests: ProcessTestCase {
         }
     }
 
-    func testCheatsApplyToTheReference() throws {
+    func testCheatPatchesApplyToReferenceSolution() throws {
         let cheats = "\(repository)/Tests/Project/Cheats"
         let patches = try FileManager.default.contentsOfDirectory(atPath: cheats).map { "\(cheats)/\($0)" }
             .filter { try $0.hasSuffix(".patch") && read($0).contains("Base: reference") }

@@ -84,7 +84,7 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(points, [7, nil, 5, nil, 5])
     }
 
-    func testACourseKeepsItsProfilesVersion() throws {
+    func testCourseKeepsItsProfileVersion() throws {
         let labels = [
             "seeds = 2": "standard 1", "profile = mit": "mit 1", "format = 1\nprofile = standard": "standard 1",
             "format = 1\nprofile = standard 2": "standard 2", "profile = mit\nformat = 2": "mit 2",

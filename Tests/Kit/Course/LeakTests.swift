@@ -45,7 +45,7 @@ final class LeakTests: XCTestCase {
         try Shell.run(["bash", "\(kit)/\(script)"] + arguments, environment: ["LAB_COURSE": ""])
     }
 
-    /// Records the current files as the kit's own, as its maintainers do.
+    /// Records the current files in the kit's list of published files, as a maintainer would.
     private func publish() throws {
         try Git(folder: kit).run("add", "--all")
         XCTAssertEqual(try published("--write", "--skeleton").status, 0)
@@ -100,7 +100,7 @@ final class LeakTests: XCTestCase {
         XCTAssertFalse(installed.contains("testExam"), installed)
     }
 
-    func testALeakStopsAnInstallationAlsoWithoutARepository() throws {
+    func testLeakBlocksInstallationEvenWithoutGitRepository() throws {
         try put(given + answer, at: skeleton)
         XCTAssertThrowsError(try install())
         try FileManager.default.removeItem(atPath: "\(kit)/.git")
@@ -173,7 +173,7 @@ final class LeakTests: XCTestCase {
         XCTAssert(try check(naming: ["Sources/Docs", "Sources/Lab2Raft/sketch.png"], needsEveryName: true).proof.holds)
     }
 
-    func testTheKitsOwnGradersMustNotRepeatASolution() throws {
+    func testBuiltInGradersMustNotContainSolutionCode() throws {
         try put(answer, at: "Sources/Lab2Raft/Grading/Model.swift")
         try publish()
         XCTAssertEqual(
@@ -213,9 +213,9 @@ final class LeakTests: XCTestCase {
         XCTAssert(try history().proof.holds)
     }
 
-    func testAnUpgradeOfTheKitIsNoLeak() throws {
+    func testKitUpgradeIsNotReportedAsLeak() throws {
         try releaseUnchecked()
-        // The new skeleton shows less of the reference than the one that students have.
+        // The new skeleton reveals less of the reference solution than the skeleton that was already released.
         try put("// Write this.\n", at: skeleton)
         try publish()
         XCTAssertEqual(try check(needsEveryName: true).listing + history().proof.problems, [])
@@ -227,7 +227,7 @@ final class LeakTests: XCTestCase {
         try publish()
         let release: ReleaseFolder = try ReleaseFolder(students)
         _ = try release.write(source(), keepsSkeleton: true)
-        // As in a week in which the lab was not released yet.
+        // Simulate a week in which the lab had not been released yet.
         try release.write("Raft\n", to: file)
         try release.commit("Release")
         XCTAssertEqual(try history().proof.problems, [])

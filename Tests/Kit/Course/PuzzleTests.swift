@@ -14,7 +14,7 @@ final class PuzzleTests: XCTestCase {
         return try CourseReader.read(Data(text.utf8), named: "course.ini", against: TestCatalogue(kit: repository))
     }
 
-    /// The files that a release of a course has, and what it says about its puzzles.
+    /// Returns the files in a course's release, and the messages about its puzzles.
     private func release(_ course: Course, through last: String? = nil, earlier: [String] = []) throws -> (
         files: [String], notes: [String]
     ) {

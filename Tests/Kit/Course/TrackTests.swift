@@ -5,7 +5,7 @@ import XCTest
 @testable import CourseCommands
 @testable import InstructorCommands
 
-/// The 6.5840 track has names of its own, and changes nothing for a course of the other labs.
+/// The MIT 6.5840 track has its own lab names, and does not affect a course that uses the standard labs.
 final class TrackTests: XCTestCase {
     private func catalogue() throws -> TestCatalogue {
         let test = "class T: LabTestCase {\n    func testBasic() {}\n    func testOnlyHere() {}\n}"
@@ -30,7 +30,7 @@ final class TrackTests: XCTestCase {
             ["", "Lab", "LabKit", "MITKit", "MIT1A", "Lab2Raft", "mit2", "2A"].compactMap { LabName($0) }, [])
     }
 
-    func testATestCountsForThePartThatItsTargetOrClassBeginsWith() {
+    func testTargetOrClassPrefixDeterminesLabPart() {
         let tests = ["MIT1Tests.T/t", "MIT4BTests.T/t", "MIT1Exam.T/t", "Exam.MIT4BExam/t", "MITExam.T/t"].map(
             TestName.init)
         XCTAssertEqual(tests.map(\.coursePart), ["MIT1", "MIT4B", "MIT1", "MIT4B", "MITExam"])

@@ -38,7 +38,7 @@ final class ContractTests: XCTestCase {
     }
 
     /// The compiler does not notice a missing method that has a default implementation.
-    func testEveryMemberHasAStub() {
+    func testSkeletonHasStubForEveryProtocolMember() {
         for lab in Document.labs {
             let missing = missingStubs(of: files(in: "Sources/\(lab)/Contract"), in: files(in: "Labs/\(lab)"))
             assertNone(missing.map { "Labs/\(lab) has no stub for \($0)" })

@@ -53,7 +53,7 @@ struct Pattern {
         expression = try! NSRegularExpression(pattern: pattern, options: .anchorsMatchLines)
     }
 
-    /// For each match, its text and then that of each group. A group that took no part is empty.
+    /// Returns the text of each match, followed by its capture groups. An unmatched group is empty.
     func matches(in text: String) -> [[String]] {
         let units = Array(text.utf16)
         return expression.matches(in: text, range: NSRange(location: 0, length: units.count)).map { match in

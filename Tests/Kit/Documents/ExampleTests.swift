@@ -3,7 +3,7 @@ import XCTest
 
 @testable import SimulatedWorld
 
-/// The concurrency examples that the labs' pages link to compile, and work in the simulator.
+/// Checks that the documentation's concurrency examples compile and work in the simulator.
 final class ExampleTests: XCTestCase {
     func testThePageShowsTheCodeThatIsTested() throws {
         let page = try Document(reading: "Sources/Kit/Interface/LabKit/LabKit.docc/ConcurrencyExamples.md")
@@ -14,7 +14,7 @@ final class ExampleTests: XCTestCase {
         assertNone(examples.filter { !code.contains($0) })
     }
 
-    func testAMajorityDoesNotWaitForTheRest() {
+    func testMajorityPollDoesNotWaitForSlowPeers() {
         let cases: [(votes: [Bool?], agrees: Bool, waits: Bool)] = [
             ([true, nil, true], true, false), ([false, nil, false], false, false), ([false, true, true], true, false),
             ([true, false, nil], false, true), ([true, true, false, false], false, false),
@@ -30,7 +30,7 @@ final class ExampleTests: XCTestCase {
         }
     }
 
-    func testWorkEndsAtItsDeadline() {
+    func testTimeoutCancelsWorkAtDeadline() {
         simulate { world, server in
             let replies = [await server.handle(Lookup(key: "x")), await server.handle(Lookup(key: "missing"))]
             XCTAssertEqual(replies, [Lookup.Reply(value: "1"), Lookup.Reply(value: nil)])

@@ -25,7 +25,7 @@ final class LabPageTests: XCTestCase {
         }
     }
 
-    func testAnUnknownTestIsFound() {
+    func testUnknownTestNameInPageIsDetected() {
         let page = Document("a", "```sh\nswift test --filter '(testA|testB)$'\n```\n")
         XCTAssertEqual(unknownTests(in: page, tests: ["testA"]), ["a names testB, which does not exist"])
     }

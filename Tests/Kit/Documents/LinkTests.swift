@@ -24,7 +24,7 @@ final class LinkTests: XCTestCase {
     }
 
     func testReferencesInSwiftResolve() {
-        // Unit tests make up pages of their own.
+        // Skip unit tests, because they refer to fictitious pages.
         let files = Document.course.filter { $0.isSwift && ($0.isGrader || !$0.isIn("Tests/")) }
         assertNone(files.flatMap { deadReferences(in: $0) })
     }

@@ -12,7 +12,7 @@ final class SourceTests: XCTestCase {
         return files.flatMap { file in pattern.matches(in: file.text).map { "\(file.path): \($0[0])" } }
     }
 
-    /// Where the kit or the command line names a file of a lab's Bench folder.
+    /// Finds the places where the kit or the command-line tool mentions a file in a lab's Bench folder.
     private func mentionsOfBenchmarks(in files: [Document]) -> [String] {
         let benchmark = Pattern(#"^Sources/Lab\w+/Bench/(\w+Bench)\.swift$"#)
         let names = files.flatMap { benchmark.matches(in: $0.path) }.map { $0[1] }
@@ -45,11 +45,11 @@ final class SourceTests: XCTestCase {
         assertNone(mentionsOfBenchmarks(in: Document.all))
     }
 
-    func testEverySafetyKindSaysWhyItIsSound() {
+    func testEverySafetyCheckDocumentsItsSoundness() {
         assertNone(unexplainedSafetyKinds(in: Document.all.filter { $0.isSwift && $0.isIn("Sources/") }))
     }
 
-    func testEverySafetyKindIsHarmOrAPrecursor() {
+    func testEverySafetyFailureKindIsClassifiedAsHarmOrPrecursor() {
         assertNone(occurrences(of: unmarkedKind, in: Document.all.filter { $0.isSwift && $0.isIn("Sources/") }))
     }
 

@@ -33,7 +33,7 @@ final class MomentSearchTests: XCTestCase {
         XCTAssertEqual(finding.decisive?.step, 400)
     }
 
-    func testNoStepIsDecisiveIfTheCurveRisesGradually() throws {
+    func testNoStepIsDecisiveIfFailureRateRisesGradually() throws {
         XCTAssertNil(try search { Double($0) / 1000 }.find().decisive)
     }
 

@@ -29,7 +29,7 @@ final class ReductionTests: XCTestCase {
         return (original, try shrinker.shrink())
     }
 
-    func testALongRunIsCutDownToTheLostWrite() throws {
+    func testShrinkerReducesLongRunToLostWrite() throws {
         for (checksValues, rule) in [(false, "notLinearizable"), (true, "wrongValue")] {
             let (original, shrunk) = try shrink(scenario(checksValues: checksValues))
             XCTAssertEqual(original.failure?.rule, rule)

@@ -22,7 +22,7 @@ final class RunFileTests: XCTestCase {
     }
 
     /// An older kit would check the test's expectations in such a run, so it must refuse the file.
-    func testOnlyARunWithoutExpectationsNeedsVersion3() throws {
+    func testRunFileNeedsVersion3OnlyIfExpectationsAreDisabled() throws {
         for (list, version) in [("without commands", 2), (Spare.expectations, 3)] {
             var choices = ChoiceScript()
             choices[list] = [1]

@@ -2,11 +2,11 @@ import Experiments
 import Simulation
 import XCTest
 
-/// Shrinking, on runs that consist of nothing but choices.
+/// Tests the shrinker on synthetic runs that consist only of random choices.
 final class ShrinkerTests: XCTestCase {
     private let failure = Outcome.Failure(rule: "twoLeaders", message: "")
 
-    /// Shrinks a run that fails if its choices meet a condition, and has an event for each choice that it is given.
+    /// Shrinks a synthetic run, which has one event per choice and fails if its choices meet a condition.
     private func shrink(
         _ lists: [String: [UInt64]], while fails: @escaping (ChoiceScript) -> Bool
     ) throws -> Shrinker.Run {
@@ -45,7 +45,7 @@ final class ShrinkerTests: XCTestCase {
         XCTAssertFalse(shrinker.isComplete)
     }
 
-    /// Shrinks a run of 40 commands, of which the failure needs the 8th, on 5 servers, of which it needs 3.
+    /// Shrinks a run of 40 commands on 5 servers. The failure requires only the 8th command and 3 servers.
     private func leaveOut(isOfRule: Bool) throws -> Shrinker.Run {
         let failure = Outcome.Failure(rule: "twoLeaders", message: "", isOfRule: isOfRule)
         let spare = ["without commands": Spare(count: 40, most: 1), "without servers": Spare(count: 1, most: 4)]
@@ -69,7 +69,7 @@ final class ShrinkerTests: XCTestCase {
         XCTAssertEqual(smallest.script["without servers"], [2])
     }
 
-    /// A test's own expectation holds only for the whole test.
+    /// An assertion in a test's script is valid only if no command or server is removed.
     func testFailedTestExpectationKeepsAllCommandsAndServers() throws {
         XCTAssertEqual(try leaveOut(isOfRule: false).outcome.eventCount, 45)
     }

@@ -14,7 +14,7 @@ final class ArchiveTests: FolderTestCase {
         XCTAssertEqual(try read(path).files, [raft[0]: Data(source.utf8)], path, line: line)
     }
 
-    /// A zip archive of one file, with bytes replaced, so that no program is needed.
+    /// Builds a zip archive of one file without an external program, and optionally replaces some of its bytes.
     private func zip(replacing old: String = "", with new: String = "") throws -> Data {
         let archive = try read("work").zipArchive
         return old.isEmpty ? archive : Data(Array(archive).replacing(Array(old.utf8), with: Array(new.utf8)))
@@ -117,7 +117,7 @@ final class ArchiveTests: FolderTestCase {
         }
     }
 
-    func testBombsAreRefusedBeforeTheyAreUnpacked() throws {
+    func testArchiveBombsAreRefusedBeforeUnpacking() throws {
         try shell("truncate -s 100G zeros; tar -c zeros | head -c 4096 | gzip >bomb.tgz; tar -c work >a.tar")
         assertRefused("bomb.tgz", "the limit of 2048 MB")
         try shell("(cat a.tar; head -c 3M /dev/zero) | gzip >tail.tgz")

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Grading
 
-/// The limits on all processes of a build together, with a shell in place of the compiler.
+/// Tests the resource limits that a build's processes share. A shell stands in for the compiler.
 final class BuildWatchTests: XCTestCase {
     private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
         .path

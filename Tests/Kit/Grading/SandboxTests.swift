@@ -18,7 +18,7 @@ final class SandboxTests: XCTestCase {
         return try Tool.run(user + words, environment: Sandbox.environment)
     }
 
-    func testARunHasNoCapabilities() throws {
+    func testSandboxedProcessHasNoCapabilities() throws {
         let status = try read("/proc/self/status").output
         XCTAssertTrue(status.contains("CapPrm:\t0000000000000000"), status)
     }

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Grading
 
-/// The self-test, with a script in place of the graders. The sandbox's limits tell the script where it runs.
+/// The self-test, with a script in place of the graders. The script detects the sandbox by its resource limits.
 final class SelfTestTests: FolderTestCase {
     private func report(_ kind: String) -> String {
         #"echo '{"test":"T","seed":1,"passed":false,"digest":"","failure":{"kind":"\#(kind)","message":""}}' >&4"#
@@ -36,7 +36,7 @@ final class SelfTestTests: FolderTestCase {
         }
     }
 
-    func testTheProcessLimitLeavesRoomForTheUsersOwnThreads() throws {
+    func testProcessLimitAllowsForExistingUserThreads() throws {
         let release = DispatchSemaphore(value: 0)
         for _ in 0..<200 { Thread.detachNewThread { release.wait() } }
         defer { for _ in 0..<200 { release.signal() } }

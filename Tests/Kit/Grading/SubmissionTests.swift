@@ -7,7 +7,7 @@ import XCTest
 final class SubmissionTests: FolderTestCase {
     override func setUpWithError() throws { try put("a/Lab2Raft/Raft.swift") }
 
-    func testOnlyTheLabsSwiftFilesAreRead() throws {
+    func testOnlySwiftFilesInLabFolderAreRead() throws {
         wanted = ["Lab2Raft", "Lab3KVRaft"]
         for name in ["Raft.swift~", "report (1).pdf", "a\"b.txt", ".DS_Store", "._Raft.swift", "Raft.swift.orig"] {
             try put("a/Lab2Raft/\(name)", "\u{0}")

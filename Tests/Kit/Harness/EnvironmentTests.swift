@@ -17,7 +17,7 @@ final class EnvironmentTests: XCTestCase {
         }
     }
 
-    func testAProfileKeepsTheCoursesVersionUnlessItNamesOne() throws {
+    func testProfileVersionDefaultsToCourseSetting() throws {
         var course = Course()
         course.format = 1
         let labels = try ["", "mit", "mit 2", "strict-2"].map {

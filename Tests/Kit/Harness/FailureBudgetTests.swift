@@ -4,7 +4,7 @@ import XCTest
 @testable import Harness
 
 final class FailureBudgetTests: XCTestCase {
-    /// How many of these runs are made before the rest is skipped.
+    /// Returns how many of these runs execute before the failure budget is spent.
     private func made(of kinds: [LabFailure.Kind], steps: Int = 1, isGraded: Bool, version: Int = 3) throws -> Int {
         let order = try JSONDecoder().decode(RunOrder.self, from: Data(#"{"seeds":[1],"proofs":{}}"#.utf8))
         let variables = ["LAB_PROFILE": "standard \(version)"].merging(isGraded ? ["LAB_FAILURES": "1"] : [:]) { $1 }

@@ -65,7 +65,7 @@ final class JudgeTests: XCTestCase {
             "9A.10; 9A.1")
     }
 
-    func testAdviceCostsPointsInMITsProfileOnlyIfMITEnforcesIt() {
+    func testMITProfilePenalisesOnlyAdviceThatMITEnforces() {
         let rubric: Rubric = Rubric(
             lab: "Lab9Sample", buildsOn: [.kit], requirements: Rubric.sample.requirements,
             mitTests: ["testTimers", "testSpeed"], advice: ["9A.2", "9A.3"])
@@ -121,7 +121,7 @@ final class JudgeTests: XCTestCase {
         return Scenario(Scripted.self, (), timeLimit: .seconds(10), judge: judge, body: body)
     }
 
-    /// The requirement or kind that fails the test, and those of the warnings.
+    /// Returns the requirement or failure kind of the test's failure and of each warning.
     private func verdict(
         _ method: String, of target: String = "Lab9ATests", in profile: Profile = .standard, _ body: @escaping Body
     ) -> String {

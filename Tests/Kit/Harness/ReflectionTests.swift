@@ -6,7 +6,7 @@ import XCTest
 
 /// Lab code must not be able to reach the rest of the simulation by reflecting on its handles.
 final class ReflectionTests: XCTestCase {
-    func testHandlesShowNothingToMirror() {
+    func testHandlesExposeNoStateThroughReflection() {
         let world = World(seed: 1, timeLimit: .seconds(60))
         _ = world.addMachine("S0", isServer: true)
         let failure = world.run {

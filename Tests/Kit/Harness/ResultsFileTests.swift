@@ -41,7 +41,7 @@ final class ResultsFileTests: XCTestCase {
         XCTAssertEqual(entry["message"] as? String, failure.message)
     }
 
-    func testTheLargestSeedIsExact() throws {
+    func testLargestSeedIsWrittenWithoutRounding() throws {
         try ResultsFile.append(sampleResult(seed: .max), test: "T.C/m", points: 0, to: path)
         XCTAssertEqual(try lines(of: path).first?["seed"] as? UInt64, 0xffff_ffff_ffff_ffff)
     }

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Harness
 
-/// One score from several test programs.
+/// Tests how the results of several test executables are combined into one score.
 final class ScoreRelayTests: XCTestCase {
     private let file = URL(fileURLWithPath: temporaryPath())
 

@@ -76,7 +76,7 @@ final class SummaryTests: XCTestCase {
         XCTAssert(text.contains("    testA\n      testB\n      testC\n      and 2 more\n"), text)
     }
 
-    func testASafetyViolationCapsItsLabAndNoOther() throws {
+    func testSafetyViolationCapsScoreOfItsLabOnly() throws {
         record("Lab2BTests.T/testA", points: 60, failed: [])
         record("Lab2ATests.T/testB", points: 38, failed: [])
         record("HiddenTests.Lab2AHiddenTests/testC", points: 2, failed: [1], kind: .votedTwice)

@@ -4,7 +4,7 @@ import XCTest
 @testable import Harness
 @testable import SimulatedWorld
 
-/// An `await` that stays on one actor and waits for nothing lets no other task of that actor run.
+/// An `await` that stays on one actor and has nothing to wait for must not yield to the actor's other tasks.
 final class SuspensionTests: XCTestCase {
     private typealias Work = @Sendable () async -> Void
     private typealias Start = @Sendable (World, Node, Host, @escaping Work) async -> Void
@@ -38,7 +38,7 @@ final class SuspensionTests: XCTestCase {
         },
     ]
 
-    func testPlainSwiftDoesNotSuspend() async {
+    func testSameActorAwaitDoesNotSuspendInPlainSwift() async {
         let probe = PlainProbe()
         async let rival: Void = probe.compete()
         await probe.measure()
@@ -47,7 +47,7 @@ final class SuspensionTests: XCTestCase {
         XCTAssertEqual(gaps, [])
     }
 
-    func testNoKindOfTaskSuspendsOnANodesActor() {
+    func testSameActorAwaitNeverSuspendsOnNodeActor() {
         for (name, start) in Self.tasks {
             for tally in tallies(start, probe: NodeProbe.init) {
                 XCTAssertEqual(tally.gaps, [], name)
@@ -56,7 +56,7 @@ final class SuspensionTests: XCTestCase {
         }
     }
 
-    func testNoKindOfTaskSuspendsOnAPlainActor() {
+    func testSameActorAwaitNeverSuspendsOnPlainActor() {
         for (name, start) in Self.tasks {
             for tally in tallies(start, probe: { _ in PlainProbe() }) {
                 XCTAssertEqual(tally.gaps, [], name)
@@ -65,7 +65,7 @@ final class SuspensionTests: XCTestCase {
         }
     }
 
-    func testTheFirstRevisionStillSuspends() throws {
+    func testSameActorAwaitStillSuspendsInFirstRevision() throws {
         let start = try XCTUnwrap(Self.tasks["the scenario"])
         for tally in tallies(start, revision: .first, probe: NodeProbe.init) {
             XCTAssert(tally.gaps.contains("a checked continuation"), "\(tally.gaps)")
@@ -83,7 +83,7 @@ final class SuspensionTests: XCTestCase {
         XCTAssertEqual(steps(hops: 10, .second), steps(hops: 1, .second) + 18)
     }
 
-    func testATaskThatPollsByHoppingLetsOthersRun() {
+    func testPollingWithExecutorHopsDoesNotStarveOtherTasks() {
         let world = World(seed: 1, timeLimit: .seconds(60), revision: .third)
         let (isDone, gaveUp) = (Flag(), Flag())
         let failure = world.run {

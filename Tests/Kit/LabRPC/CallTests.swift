@@ -106,7 +106,7 @@ final class CallTests: XCTestCase {
         }
     }
 
-    func testAHandlerRunsOnItsServersMachine() throws {
+    func testHandlerRunsOnServerMachine() throws {
         try Fixture.run { fixture in
             let names = Names()
             fixture.boot(

@@ -38,7 +38,7 @@ final class EndingTests: XCTestCase {
         }
     }
 
-    func testTimeoutUsesCallersClock() throws {
+    func testTimeoutUsesClockOfCaller() throws {
         try Fixture.run { fixture in
             _ = Self.bootSlowServer(fixture)
             let hasty = fixture.simulator.boot(number: 8, name: "hasty", clockRate: 2)
@@ -77,7 +77,7 @@ final class EndingTests: XCTestCase {
         }
     }
 
-    func testTheCallersCrashEndsACallAtOnce() throws {
+    func testCallEndsImmediatelyWhenCallerCrashes() throws {
         try Fixture.run { fixture in
             _ = Self.bootSlowServer(fixture)
             let ended = Counter()
@@ -97,7 +97,7 @@ final class EndingTests: XCTestCase {
     }
 
     /// A crash does not cancel a task that the machine's code started on its own, but ends its call.
-    func testTheCallersCrashEndsTheCallOfAnUnstructuredTask() throws {
+    func testCallFromUnstructuredTaskEndsWhenCallerCrashes() throws {
         try Fixture.run { fixture in
             _ = Self.bootSlowServer(fixture)
             let caller = fixture.boot(2)
@@ -138,7 +138,7 @@ final class EndingTests: XCTestCase {
     }
 
     /// The task is suspended permanently, so it blocks neither the run nor the thread.
-    func testACrashedMachineThatCallsForEverIsParked() throws {
+    func testEndlessCallLoopIsSuspendedAfterCrash() throws {
         try Fixture.run { fixture in
             fixture.boot(1)
             let caller = fixture.boot(2)

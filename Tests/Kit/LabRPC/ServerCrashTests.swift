@@ -15,7 +15,7 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    /// Calls a slow server and does something to it 50 ms later.
+    /// Calls a slow server and injects a fault 50 ms later.
     private func callDuring(
         _ disturb: @escaping @Sendable (Fixture, Machine) -> Void,
         then check: @escaping @Sendable (Fixture, _ reply: [UInt8]?, _ finished: Counter) async throws -> Void
@@ -147,7 +147,7 @@ final class ServerCrashTests: XCTestCase {
         }
     }
 
-    /// A reply that left before the crash does not arrive after it, restart or no restart.
+    /// A reply in flight is lost when its server crashes, even if the server restarts.
     func testAReplyFromBeforeACrashDoesNotArrive() throws {
         for restarts in [false, true] {
             try Fixture.run { fixture in

@@ -75,7 +75,7 @@ final class UnreachableTests: XCTestCase {
     }
 
     /// Detaching the old machine must not remove the one that took its number.
-    func testDetachingAFormerMachineDoesNothing() throws {
+    func testDetachingReplacedMachineHasNoEffect() throws {
         try Fixture.run { fixture in
             let old = fixture.boot(1)
             fixture.boot(1)
@@ -126,7 +126,7 @@ final class UnreachableTests: XCTestCase {
     }
 
     /// A reply that is on its way when the other direction is cut still arrives.
-    func testACutOfTheRequestsDirectionDoesNotStopTheReply() throws {
+    func testReplyArrivesAfterClientToServerLinkIsCut() throws {
         try Fixture.run { fixture in
             let server = Server {
                 fixture.network.setLink(from: 0, to: 1, isUp: false)
@@ -140,7 +140,7 @@ final class UnreachableTests: XCTestCase {
         }
     }
 
-    func testAMachineWithANegativeNumberCallsButIsNotReached() throws {
+    func testMachineWithNegativeNumberCanCallButCannotBeCalled() throws {
         try Fixture.run { fixture in
             fixture.boot(1)
             let outsider = fixture.boot(-1)

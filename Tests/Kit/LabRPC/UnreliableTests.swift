@@ -20,7 +20,7 @@ final class UnreliableTests: XCTestCase {
 
     private func share(of count: Int, in total: Int) -> Double { Double(count) / Double(total) }
 
-    func testFourCallsInFiveGetThrough() throws {
+    func testUnreliableNetworkCompletesFourCallsInFive() throws {
         let server = Server()
         let outcomes = try outcomes(server: server) { $0.setUnreliable(true) }
         let replies = outcomes.filter { $0.reply != nil }.count
@@ -39,7 +39,7 @@ final class UnreliableTests: XCTestCase {
     }
 
     /// As in MIT's labrpc, a lost message fails its call immediately, without a timeout.
-    func testLossIsNoticedAtOnce() throws {
+    func testLostMessageFailsCallImmediately() throws {
         let times = try outcomes { $0.setUnreliable(true) }.filter { $0.reply == nil }.map(\.time)
         XCTAssertLessThanOrEqual(times.max()!, .milliseconds(28))
     }

@@ -32,8 +32,9 @@ final class ByteComparisonTests: XCTestCase {
         }
     }
 
-    /// Repeated values make the checker search; a get that ended without an answer makes it use the model's own states.
-    func testTheSearchKeepsEquivalentStatesApart() throws {
+    /// Repeated values force the checker to search, and a get without a response forces it to use the model's own
+    /// states.
+    func testSearchDistinguishesUnicodeEquivalentStates() throws {
         let (a, b) = (
             KeyValueModel.Input.put(key: "x", value: composed), KeyValueModel.Input.put(key: "x", value: decomposed)
         )

@@ -40,7 +40,8 @@ extension XCTestCase {
         XCTAssertGreaterThan(min(good, bad), Int(seeds) / 20, "\(good) good, \(bad) bad", line: line)
     }
 
-    /// Checks by brute force that a core is not linearizable, but becomes so without any one of its operations.
+    /// Checks by brute force that a core (a minimal counterexample) is not linearizable, but becomes so without any one
+    /// of its operations.
     private func isMinimal<Object: Model>(
         _ core: [Int], of history: [ClientOperation<Object.Input, Object.Output>], _ partition: String, _ model: Object
     ) -> Bool {

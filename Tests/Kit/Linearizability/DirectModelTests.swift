@@ -80,7 +80,7 @@ final class DirectModelTests: XCTestCase {
         }
         XCTAssertEqual(evidence.core.count, 2)
 
-        // Every third client crashes, and the last acquire is one too many.
+        // Every third client crashes, and the last acquire violates mutual exclusion.
         let locking = (0..<5_002).map { number in
             Locking(
                 client: number, input: number % 2 == 0 || number == 5_001 ? .acquire(name: "l") : .release(name: "l"),

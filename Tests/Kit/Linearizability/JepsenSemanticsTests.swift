@@ -3,7 +3,7 @@ import XCTest
 
 /// The semantics of Jepsen's events.
 final class JepsenSemanticsTests: XCTestCase {
-    func testAFailedOperationDidNotHappen() throws {
+    func testFailedOperationHasNoEffect() throws {
         let start = done("write", "1") + "1 :invoke :cas [1 2]\n1 :fail :cas [1 2]\n"
         XCTAssertEqual(try verdict(start + read("1")), true)
         XCTAssertEqual(try verdict(start + read("2")), false)

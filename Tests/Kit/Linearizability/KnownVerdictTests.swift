@@ -76,8 +76,8 @@ final class KnownVerdictTests: XCTestCase {
         }
     }
 
-    /// Checks that a core is not linearizable, but becomes so without any one of its operations. Each case is checked
-    /// as a separate history, without the minimizer's shortcuts.
+    /// Checks that a core (a minimal counterexample) is not linearizable, but becomes so without any one of its
+    /// operations. Each case is checked as a separate history, without the minimizer's shortcuts.
     private func checkCore<Object: Model>(
         of evidence: Evidence, _ history: [ClientOperation<Object.Input, Object.Output>], _ model: Object,
         _ name: String

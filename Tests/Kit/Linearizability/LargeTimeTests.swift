@@ -11,7 +11,7 @@ final class LargeTimeTests: XCTestCase {
         XCTAssertTrue(far.contains("1797768000000000003 to 1797768000000000004"))
     }
 
-    func testThePageGetsOffsetsThatJavaScriptCanHold() throws {
+    func testPageTimeOffsetsFitJavaScriptNumbers() throws {
         let page = try staleRead(at: epoch).page(title: "")
         XCTAssertTrue(page.contains(#""origin":"1797768000000000000""#))
         XCTAssertTrue(page.contains("[2,3,4,0,"))

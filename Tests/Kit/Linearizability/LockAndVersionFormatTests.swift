@@ -23,7 +23,7 @@ final class LockAndVersionFormatTests: XCTestCase {
         XCTAssertEqual(try parsed.isLinearizable(), true)
     }
 
-    func testARefusedPutIsNamedOnlyIfNoOtherPutExplainsTheGet() throws {
+    func testExplanationBlamesRejectedPutOnlyIfNoOtherPutMatchesRead() throws {
         func explain(_ outcomes: VersionedRegisterModel.Output...) throws -> Explanation<VersionedRegisterModel> {
             let operations: [(VersionedRegisterModel.Input, VersionedRegisterModel.Output)] =
                 [(.put(key: "x", value: "a", version: 0), .done), (.put(key: "x", value: "b", version: 1), .done)]

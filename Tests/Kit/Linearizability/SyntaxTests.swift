@@ -56,12 +56,12 @@ final class SyntaxTests: XCTestCase {
         var dice = Dice(seed: 44)
         for _ in 0..<2_000 {
             let value = randomDatum(depth: 3, isJSON: false, &dice)
-            // The reflection shows the structure, so that a fault in the printer can't hide one in the parser.
+            // Compare the values by reflection, so that a bug in the printer cannot hide a bug in the parser.
             XCTAssertEqual(Array("\(try edn(value.edn))".utf8), Array("\(value)".utf8))
         }
     }
 
-    func testJSONOfFoundationIsReadBack() throws {
+    func testJSONWrittenByFoundationIsParsed() throws {
         var dice = Dice(seed: 45)
         for round in 0..<2_000 {
             let value = randomDatum(depth: 3, isJSON: true, &dice)

@@ -8,7 +8,8 @@ final class JournalTests: XCTestCase {
     private typealias State = [[UInt8]]
 
     private static let empty: State = [[], [], []]
-    /// Growth in the middle, a snapshot, a record of two sectors, and a block that shrinks.
+    /// The states to commit. They cover growth in the middle of the data, a snapshot, a record of two sectors, and a
+    /// block that shrinks.
     private static let states: [State] = [
         ["[a]", "", ""], ["[a,b]", "", "w"], ["[]", "snapshot of a and b", "w"],
         ["[" + String(repeating: "c", count: 420) + "]", "snapshot of a and b", ""], ["[d]", "snapshot of c", ""],
@@ -71,7 +72,7 @@ final class JournalTests: XCTestCase {
         }
     }
 
-    /// A killed process leaves unsynced bytes in the page cache, and the next one acts on them.
+    /// A killed process leaves unsynced bytes in the page cache, and the restarted process acts on those bytes.
     func testRecoveredStateSurvivesLaterPowerFailure() throws {
         for operations in 0... {
             let files = LossyFiles()
@@ -81,7 +82,7 @@ final class JournalTests: XCTestCase {
         }
     }
 
-    func testAChangeToAnyByteIsRefused() throws {
+    func testJournalWithAnyCorruptByteIsRejected() throws {
         let file = try written(Self.states)
         for index in file.indices {
             var damaged = file
@@ -168,7 +169,8 @@ final class JournalTests: XCTestCase {
         XCTAssertEqual(Checksum.of(Array("123456789".utf8)[...]), 0xE306_9283)
     }
 
-    /// Users have such files: never change this one. It was built from the documented format, not by `Journal`.
+    /// Never change this fixture, because users have journals in this format. It was built from the documented format,
+    /// not by `Journal`.
     func testFormatVersion1IsUnchanged() throws {
         let encoded = """
             UVVPUlVNREIAAAABpQAAAAxDAc+sUzAgb2YgYSB0ZXN0kR2xhKWlAAAAJEeIeCMAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA

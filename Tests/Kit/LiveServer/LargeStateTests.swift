@@ -8,7 +8,7 @@ import XCTest
 final class LargeStateTests: XCTestCase {
     private let largeKey = String(repeating: "k", count: Limits.largeMessage + 1)
 
-    func testTheSnapshotThresholdGrowsUnlessItIsGiven() throws {
+    func testSnapshotThresholdGrowsUnlessConfigured() throws {
         for (options, expected) in [([:], 1 << 17), (["--max-raft-state": "65536"], nil)] {
             let cluster = try ToyCluster(size: 1) { $0.options = options }
             try cluster.start(0)
@@ -31,7 +31,7 @@ final class LargeStateTests: XCTestCase {
         XCTAssertEqual(cluster.servers[1]?.requests, 2)
     }
 
-    func testAFollowerWithALargeStateWaitsForItsSilentLeader() throws {
+    func testLargeStateExtendsFollowerTimeout() throws {
         let cluster = try ToyCluster(size: 2)
         cluster.role = "follower"
         for id in 0..<2 { try cluster.start(id) }

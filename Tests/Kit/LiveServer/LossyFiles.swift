@@ -71,8 +71,8 @@ final class LossyFiles: FileLayer {
     /// The disk after a power failure that loses everything unsynced.
     var synced: LossyFiles { LossyFiles(unsyncedNames[0].mapValues { Array($0.bytes.prefix($0.syncedCount)) }) }
 
-    /// Every disk that a power failure can leave now: the journal's unsynced end is cut at any byte, or any set of its
-    /// sectors is unwritten, with or without the padding.
+    /// All possible disk states after a power failure now: the journal's unsynced end is cut at any byte, or any set of
+    /// its sectors is unwritten, with or without the padding.
     var outcomesOfPowerFailure: [LossyFiles] {
         unsyncedNames.flatMap { names -> [LossyFiles] in
             let others = names.mapValues { Array($0.bytes.prefix($0.syncedCount)) }

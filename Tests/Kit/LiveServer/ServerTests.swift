@@ -13,8 +13,8 @@ final class ServerTests: XCTestCase {
 
     // MARK: - Durability
 
-    /// Either disk fails at each of its operations in turn. A request, a reply or an answer that left before the sync
-    /// would show a write that the sender's disk lacks.
+    /// Fails each operation of each disk in turn. A message sent before the sync would reveal a write that is missing
+    /// from the sender's disk.
     func testNoMessageIsSentBeforeStateIsSynced() throws {
         for failing in 0..<2 {
             for operations in 0..<6 {
@@ -30,7 +30,7 @@ final class ServerTests: XCTestCase {
                     for index in answers.indices where answers[index] == "+OK" {
                         XCTAssert(durable[1].contains("k\(index)"))
                     }
-                    // The survivor gets time to act on what the other sent before it failed.
+                    // Give the surviving server time to handle the failed server's last messages.
                     if cluster.processes[failing] == nil { return try finish(cluster, client, failing: failing) }
                     if answers.count == sent {
                         client.send("SET k\(sent) v\n")

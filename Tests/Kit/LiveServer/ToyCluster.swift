@@ -4,11 +4,11 @@ import XCTest
 
 @testable import LiveServer
 
-/// Real servers in this process, on real sockets and lossy disks. The test turns their event loops.
+/// Real servers in this process, on real sockets and lossy disks. The test drives their event loops.
 ///
 /// The service is a toy: a server saves each write and passes it to the next server, until all have it.
 final class ToyCluster {
-    /// Private, so that its reflected name holds an address.
+    /// This type is private, so that its reflected name contains a memory address.
     private struct Command: RPC {
         var key: String
         var value: String?
@@ -152,7 +152,8 @@ final class ToyCluster {
         }
     }
 
-    /// The server has Swift's global executor for this turn only, because the simulator's tests need it too.
+    /// Runs one iteration of a server's event loop. The server takes over Swift's global executor only temporarily,
+    /// because the simulator's tests need it too.
     private func turn(_ id: Int) {
         guard let process = processes[id], let symbol = dlsym(dlopen(nil, RTLD_NOW), "swift_task_enqueueGlobal_hook")
         else { return }

@@ -31,7 +31,7 @@ final class WeavingTests: XCTestCase {
         return try WovenBug(number: number, texts: [Self.path: text], base: base)
     }
 
-    /// The woven file on one line, without its marks.
+    /// Weaves the bugs into one source file, and returns it on one line without the markers.
     private func woven(_ bugs: WovenBug...) -> String {
         WovenSolution(bugs, in: base).texts[Self.path, default: ""].split(separator: "\n")
             .filter { !$0.hasPrefix("//") }.flatMap { $0.split(separator: " ") }.joined(separator: " ")
@@ -41,14 +41,14 @@ final class WeavingTests: XCTestCase {
         XCTAssertTrue(text.contains(part), text, line: line)
     }
 
-    func testEachChangedBodyBecomesABranch() throws {
+    func testWeavingTurnsEachChangedFunctionBodyIntoBranch() throws {
         assert(
             woven(try bug(1, ("{ Timing.pause }", "{ 1 }")), try bug(2, ("{ Timing.pause }", "{ 2 }"))),
             contains: "func wait() -> Int { guard !isSelected(bug: 1) else { return 1 } "
                 + "guard !isSelected(bug: 2) else { return 2 } do { return Timing.pause } }")
     }
 
-    func testAChangedConstantIsCopiedAndItsUsersBranch() throws {
+    func testWeavingCopiesChangedConstantAndBranchesWhereItIsUsed() throws {
         let text = woven(try bug(7, ("pause = 10", "pause = 99")))
         assert(text, contains: "static let pause = 10 static let pause_bug7 = 99 }")
         assert(text, contains: "(bug: 7) else { return Timing.pause_bug7 } do { return Timing.pause }")
@@ -90,7 +90,7 @@ final class WeavingTests: XCTestCase {
         XCTAssertThrowsError(try WovenBug(number: 1, texts: [Self.path: Self.source, "Lab/New.swift": ""], base: base))
     }
 
-    func testErrorsAreTracedToTheirBugs() throws {
+    func testCompilerErrorsAreAttributedToBugVariants() throws {
         let bugs = [
             try bug(1, ("{ Timing.pause }", "{ first }")), try bug(2, ("{ Timing.pause }", "{ second }")),
             try bug(3, ("nap()", "third()")), try bug(4),

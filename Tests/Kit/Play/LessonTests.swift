@@ -2,7 +2,7 @@ import LabPlay
 import XCTest
 
 final class LessonTests: XCTestCase {
-    func testAVoteIsSplit() throws {
+    func testSplitVoteCanBePlayed() throws {
         let reply = try play(moves("crash S4; timeout S0; timeout S1; settle S0 S2; settle S1 S3; settle"))
         XCTAssertEqual(reply.roles, "ccfff")
         XCTAssertEqual(reply.view.machines.map(\.term), [1, 1, 1, 1, 0])

@@ -64,7 +64,7 @@ final class MoveTests: XCTestCase {
         XCTAssertEqual(try play(increments, in: "MIT4A").view.operations.map(\.result), ["1", "wrongLeader", nil])
     }
 
-    func testTwoRunsEqualOneLongRun() throws {
+    func testTwoRunMovesGiveSameDigestAsOneLongMove() throws {
         let digest = try play(["run 900"]).steps.last?.digest
         XCTAssertEqual(try play(["run 400", "run 500"]).steps.last?.digest, digest)
         XCTAssertNotEqual(try play(["run 900"], seed: 2).steps.last?.digest, digest)

@@ -33,7 +33,7 @@ final class MovesFileTests: XCTestCase {
         XCTAssertThrowsError(try MovesFile.check(Array(repeating: "heal", count: 5001)))
     }
 
-    func testAHiddenTestEscapesItsMoves() throws {
+    func testMovesAreEscapedInGeneratedHiddenTest() throws {
         let test = try file.hiddenTest(named: "figure8")
         XCTAssertEqual(test.path, "Tests/Hidden/Lab2CHiddenFigure8/Lab2CHiddenFigure8Tests.swift")
         XCTAssertTrue(test.source.contains(#""ask S0 submit \"\\(é)","#), test.source)

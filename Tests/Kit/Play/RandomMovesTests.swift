@@ -2,17 +2,18 @@ import Foundation
 import LabPlay
 import XCTest
 
-/// No sequence of offered moves makes the reference look wrong, in a game or in the hidden test that is saved from it.
+/// The reference solution must pass under any sequence of legal moves, both in a game and in a hidden test saved from
+/// that game.
 final class RandomMovesTests: XCTestCase {
-    func testLab1() throws { try check("Lab1") }
-    func testLab2() throws { for part in ["Lab2A", "Lab2B", "Lab2C"] { try check(part) } }
-    func testLab3() throws { for part in ["Lab3A", "Lab3B"] { try check(part) } }
-    func testLab5() throws { try check("Lab5") }
-    func testLab6() throws { for part in ["Lab6A", "Lab6B"] { try check(part) } }
-    func testLab7() throws { for part in ["Lab7A", "Lab7B"] { try check(part) } }
-    func testMIT2() throws { for part in ["MIT2A", "MIT2B"] { try check(part) } }
-    func testMIT3() throws { try check("MIT3D") }
-    func testMIT4() throws { for part in ["MIT4A", "MIT4B", "MIT4C"] { try check(part) } }
+    func testRandomMovesPassInLab1() throws { try check("Lab1") }
+    func testRandomMovesPassInLab2() throws { for part in ["Lab2A", "Lab2B", "Lab2C"] { try check(part) } }
+    func testRandomMovesPassInLab3() throws { for part in ["Lab3A", "Lab3B"] { try check(part) } }
+    func testRandomMovesPassInLab5() throws { try check("Lab5") }
+    func testRandomMovesPassInLab6() throws { for part in ["Lab6A", "Lab6B"] { try check(part) } }
+    func testRandomMovesPassInLab7() throws { for part in ["Lab7A", "Lab7B"] { try check(part) } }
+    func testRandomMovesPassInMIT2() throws { for part in ["MIT2A", "MIT2B"] { try check(part) } }
+    func testRandomMovesPassInMIT3() throws { try check("MIT3D") }
+    func testRandomMovesPassInMIT4() throws { for part in ["MIT4A", "MIT4B", "MIT4C"] { try check(part) } }
 
     /// `PLAY_GAMES=100` searches longer.
     private func check(_ part: String) throws {
@@ -46,7 +47,8 @@ final class RandomMovesTests: XCTestCase {
         return (MovesFile(start: game.start, moves: last.steps.map(\.move)), last)
     }
 
-    /// Picks a kind first, because most offers are about messages, and favours the kinds that make progress.
+    /// Picks a random move. The kind of move is drawn first, because most available moves concern messages. Kinds that
+    /// make progress are favoured.
     private static func pick(from offers: [PlayReply.Offer], using random: inout SeededGenerator) -> String {
         let favoured = [
             "ask", "ask", "ask", "deliver", "deliver", "settle", "settle", "run", "restart", "resume", "heal",

@@ -33,7 +33,7 @@ extension CustomCluster: Playable {
 }
 
 final class TakeoverTests: XCTestCase {
-    /// A test that sends one request after a second, which takes 20 ms, and another after two.
+    /// Takes over a test that sends requests after one and two seconds. The first request takes 20 ms.
     private func takeOver(at time: UInt64? = nil, _ moves: [String]) throws -> PlayReply {
         var start = PlayStart(lab: "Lab1A", seed: 1, profile: .standard)
         (start.test, start.at) = ("Lab1ATests.Counter/testTwice", time)

@@ -1,7 +1,7 @@
 import Foundation
 import XCTest
 
-/// A file that the skeleton provides has the reference's code. Its comments may address the student.
+/// Provided files must have the same code in the skeleton and the reference solution. Only their comments may differ.
 final class ProvidedCodeTests: XCTestCase {
     private struct Lab: Decodable {
         let provided: [String]?
@@ -9,7 +9,7 @@ final class ProvidedCodeTests: XCTestCase {
 
     private let root = URL(fileURLWithPath: #filePath).pathComponents.dropLast(4).joined(separator: "/")
 
-    func testExactlyTheProvidedFilesHaveTheCodeOfTheReference() throws {
+    func testSkeletonMatchesReferenceInExactlyTheProvidedFiles() throws {
         let files = FileManager.default
         let labs = try files.contentsOfDirectory(atPath: "\(root)/Labs").filter { !$0.contains(".") }
         XCTAssertFalse(labs.isEmpty)

@@ -27,7 +27,7 @@ struct PublicDeclaration {
             var head: String = line
             let hasBody: Bool = line.contains(" func ") || line.contains(" init(")
             while hasBody, !head.hasSuffix("{"), !line.hasSuffix("}"), let next = lines.popFirst() { head += next }
-            // An attribute of several lines hides the comment, and only deprecations are that long.
+            // A multi-line attribute hides the doc comment from this parser. Only deprecation attributes are that long.
             if !comment.isEmpty, !comment.contains(where: { $0.hasPrefix("@available") }) {
                 found.append(
                     PublicDeclaration(owner: owner, comment: comment.filter { !$0.hasPrefix("@") }, head: head))

@@ -12,7 +12,8 @@ final class PageTests: PageTestCase {
         for text in ["http:", "https:", "src=", "<link", "@import", "import("] {
             XCTAssertFalse(page.contains(text), text)
         }
-        // Only the record's script and the page's own are closed. The tag inside the record is escaped.
+        // The only closing tags belong to the record's script and the page's script. The tag inside the record is
+        // escaped.
         XCTAssertEqual(page.components(separatedBy: "</script>").count, 3)
     }
 

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import RunRecord
 
-/// The export for Perfetto, read by the rules in its sources (google/perfetto, src/trace_processor:
+/// Checks the export against the parsing rules in Perfetto's source code (google/perfetto, src/trace_processor:
 /// sorter/trace_sorter.h for the order of events, importers/common/flow_tracker.cc for the arrows).
 final class PerfettoTraceTests: XCTestCase {
     private struct Event: Decodable {
@@ -50,7 +50,7 @@ final class PerfettoTraceTests: XCTestCase {
         }
     }
 
-    func testOnlyEventsThatShareAnInstantAreMoved() throws {
+    func testExportShiftsOnlySimultaneousEvents() throws {
         let sends = try export(burst()).filter { $0.ph == "X" && $0.name.hasPrefix("->") }
         XCTAssertEqual(sends.map(\.ts), [1000, 1001, 2002])
     }

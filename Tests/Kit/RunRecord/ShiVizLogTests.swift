@@ -3,8 +3,8 @@ import XCTest
 
 @testable import RunRecord
 
-/// The export for ShiViz, read by the rules in its sources (DistributedClocks/shiviz: js/shiviz.js for an upload,
-/// js/model/parser.js for the events, js/model/modelGraph.js for the clocks).
+/// Checks the export against the parsing rules in ShiViz's source code (DistributedClocks/shiviz: js/shiviz.js for an
+/// upload, js/model/parser.js for the events, js/model/modelGraph.js for the clocks).
 final class ShiVizLogTests: XCTestCase {
     private struct Event {
         let text: String
@@ -12,7 +12,7 @@ final class ShiVizLogTests: XCTestCase {
         let clock: [String: Int]
     }
 
-    func testAnUploadHasEveryEventWithValidClocks() throws {
+    func testExportHasEveryEventWithValidVectorClock() throws {
         let run = try RecordedRun(reading: sampleRecord())
         let events = try upload(ShiVizLog.text(of: run))
         XCTAssertEqual(events.count, run.events.count { $0.machine != nil && $0.kind != .lost })

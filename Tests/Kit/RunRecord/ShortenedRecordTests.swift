@@ -4,7 +4,7 @@ import XCTest
 
 /// Records that are shortened to fit into a page.
 final class ShortenedRecordTests: XCTestCase {
-    func testALongRunLosesOnlyItsEarlierMessages() throws {
+    func testShorteningRecordDropsOnlyEarlierMessages() throws {
         let record = sampleRecord()
         XCTAssertEqual(ShortenedRecord.lines(of: record, limit: record.count), record)
         let short = try RecordedRun(reading: ShortenedRecord.lines(of: record, limit: record.count - 100))

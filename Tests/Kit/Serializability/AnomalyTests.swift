@@ -2,7 +2,8 @@ import Serializability
 import XCTest
 
 final class AnomalyTests: XCTestCase {
-    /// `x+1` appends and `x=1,2` reads. `aborted` and `unknown` are outcomes. All overlap, unless `@5` gives a time.
+    /// `x+1` appends and `x=1,2` reads. `aborted` and `unknown` are outcomes. All transactions overlap, unless `@5`
+    /// gives a time.
     private func history(_ texts: [String]) -> [RecordedTransaction] {
         texts.enumerated().map { index, text in
             let words = text.split(separator: " ")

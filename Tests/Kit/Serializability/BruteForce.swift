@@ -1,6 +1,6 @@
 import Serializability
 
-/// Decides a level by trying every execution. It knows nothing of dependencies or cycles.
+/// Checks an isolation level by trying every execution. It knows nothing of dependencies or cycles.
 struct BruteForce {
     private typealias Store = [String: [String]]
 

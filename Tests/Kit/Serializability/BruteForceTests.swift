@@ -2,7 +2,7 @@ import Serializability
 import XCTest
 
 final class BruteForceTests: XCTestCase {
-    func testVerdictsAndNamesAgreeWithBruteForce() throws {
+    func testVerdictsAndAnomalyNamesAgreeWithBruteForce() throws {
         var kinds: Set<Anomaly.Kind> = []
         var strongestLevels: Set<IsolationLevel?> = []
         for seed in 0..<40000 {
@@ -37,7 +37,7 @@ final class BruteForceTests: XCTestCase {
 }
 
 extension Anomaly.Kind {
-    /// The weakest level that forbids it.
+    /// The weakest isolation level that forbids this anomaly.
     var forbiddenFrom: IsolationLevel {
         switch self {
         case .lostUpdate, .nonRepeatableRead, .readSkew, .longFork, .writeConflict: .snapshotIsolation

@@ -1,12 +1,12 @@
 import Serializability
 
-/// Small histories of a store that reads from old snapshots, and sometimes does worse.
+/// Generates small histories of a store that reads from old snapshots and sometimes has more severe anomalies.
 struct RandomHistory {
     private var state: UInt64
 
     init(seed: Int) { state = UInt64(seed) }
 
-    /// SplitMix64, so that a seed means the same with every version of Swift.
+    /// SplitMix64, so that a seed gives the same numbers with every version of Swift.
     private mutating func below(_ bound: Int) -> Int {
         state &+= 0x9e37_79b9_7f4a_7c15
         var mixed = (state ^ state >> 30) &* 0xbf58_476d_1ce4_e5b9
@@ -30,7 +30,7 @@ struct RandomHistory {
                 if below(12) == 0 { snapshot = stores[below(stores.count)] }
                 if below(2) == 0 {
                     valueCount += 1
-                    // Putting it first in the list lets later reads contradict the order of the commits.
+                    // Inserting the value first in the list lets later reads contradict the order of the commits.
                     let position = below(lieRate) == 0 ? 0 : store[key, default: []].count
                     store[key, default: []].insert("\(valueCount)", at: position)
                     appended.insert(key)
@@ -76,7 +76,7 @@ struct RandomHistory {
         return history
     }
 
-    /// Transactions that read only empty lists, so that the order of all appends is open.
+    /// Transactions that read only empty lists, so that the order of all appends is unconstrained.
     mutating func makeUnread() -> [RecordedTransaction] {
         let count = 4 + below(3)
         return (0..<count).map { index in

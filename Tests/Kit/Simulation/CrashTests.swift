@@ -3,7 +3,7 @@ import XCTest
 @testable import Simulation
 
 final class CrashTests: XCTestCase {
-    func testATaskAndItsChildrenEndAndFreeTheirMemory() throws {
+    func testCrashEndsAndFreesTaskAndItsChildren() throws {
         try simulate { simulator, machine in
             let objects = LiveObjectCounter()
             let server = simulator.boot(number: 1, name: "S1")
@@ -36,7 +36,7 @@ final class CrashTests: XCTestCase {
         }
     }
 
-    func testASleepThrowsCancellationErrorAtOnce() throws {
+    func testCrashMakesSleepThrowCancellationError() throws {
         try simulate { simulator, machine in
             let notes = Notes()
             let server = simulator.boot(number: 1, name: "S1")
@@ -146,14 +146,14 @@ final class CrashTests: XCTestCase {
         XCTAssertTrue((1...50).contains(steps.lines.count), "\(steps.lines.count) rounds after the crash")
     }
 
-    func testALoopThatIgnoresItsCancellationIsParked() throws {
+    func testLoopIgnoringCancellationIsSuspendedAfterCrash() throws {
         try assertIsParked { machine in
             if machine.isRunning { try? await machine.sleep(for: .milliseconds(10)) } else { await Task.yield() }
         }
     }
 
-    /// The commonest loop in lab code that forgets about crashes.
-    func testALoopThatIgnoresTheErrorOfItsSleepIsParked() throws {
+    /// This loop is the most common way in which lab code fails to handle a crash.
+    func testLoopIgnoringSleepErrorIsSuspendedAfterCrash() throws {
         try assertIsParked { try? await $0.sleep(for: .milliseconds(10)) }
     }
 

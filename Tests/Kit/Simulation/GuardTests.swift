@@ -5,7 +5,7 @@ import XCTest
 
 /// The checks that stop a misbehaving run, and their messages.
 final class GuardTests: XCTestCase {
-    func testALivelockNamesTheBusyMachine() throws {
+    func testLivelockReportNamesBusyMachine() throws {
         var limits = Limits()
         limits.stepsAtOneInstant = 500
         let failure = try failure(limits: limits) { simulator, machine in

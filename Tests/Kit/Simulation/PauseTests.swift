@@ -22,7 +22,7 @@ final class PauseTests: XCTestCase {
         }
     }
 
-    func testAPauseIsEndedEarly() throws {
+    func testPauseCanBeEndedEarly() throws {
         try simulate { simulator, machine in
             let (server, notes) = (simulator.boot(number: 1, name: "S1"), Notes())
             server.pause(for: .seconds(100))

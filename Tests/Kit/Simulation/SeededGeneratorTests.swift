@@ -3,7 +3,7 @@ import XCTest
 
 final class SeededGeneratorTests: XCTestCase {
     /// The expected values come from the reference implementation of SplitMix64.
-    func testIsSplitMix64() {
+    func testGeneratorMatchesSplitMix64() {
         var generator = SeededGenerator(seed: 1_234_567)
         XCTAssertEqual(generator.next(), 6_457_827_717_110_365_317)
         XCTAssertEqual(generator.next(), 3_203_168_211_198_807_973)

@@ -17,7 +17,7 @@ final class SleepTests: XCTestCase {
     }
 
     /// Sleeping until a past deadline succeeds, and yields to other tasks.
-    func testAPastDeadlineLetsOthersRun() throws {
+    func testSleepUntilPastDeadlineYieldsToOtherTasks() throws {
         try simulate { simulator, machine in
             try await machine.sleep(for: .seconds(1))
             let notes = Notes()

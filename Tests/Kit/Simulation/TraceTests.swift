@@ -23,7 +23,7 @@ final class TraceTests: XCTestCase {
         XCTAssertEqual(trace.digest, self.trace(capacity: 10, notes: 5).digest)
     }
 
-    /// The digest covers the whole run, whatever is kept.
+    /// The digest covers the whole run, however few events the trace retains.
     func testDigestDoesNotDependOnCapacity() {
         XCTAssertEqual(trace(capacity: 2, notes: 50).digest, trace(capacity: 100, notes: 50).digest)
         XCTAssertNotEqual(trace(capacity: 2, notes: 50).digest, trace(capacity: 2, notes: 51).digest)

@@ -2,7 +2,7 @@ import Simulation
 import XCTest
 
 final class VirtualTimeTests: XCTestCase {
-    func testAddsAndSubtracts() {
+    func testVirtualTimeSupportsAdditionAndSubtraction() {
         let start = VirtualTime.zero + .milliseconds(5)
         XCTAssertEqual(start.nanoseconds, 5_000_000)
         XCTAssertEqual(start + .seconds(2) - start, .seconds(2))
@@ -13,7 +13,7 @@ final class VirtualTimeTests: XCTestCase {
         XCTAssertEqual(time, .zero + .milliseconds(8))
     }
 
-    func testNeverGoesBackwards() {
+    func testVirtualTimeNeverGoesBackwards() {
         let time = VirtualTime.zero + .seconds(1)
         XCTAssertEqual(time + .seconds(-3), time)
         XCTAssertEqual(VirtualTime.zero - time, .zero)

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Simulation
 
-/// A blocked thread ends the process, so the run that blocks has a process of its own.
+/// The watchdog exits the process when a thread blocks, so each blocking run uses a child process.
 final class WatchdogTests: XCTestCase {
     func testABlockedThreadEndsTheProcess() throws {
         let outcome = try ChildProcess.run("WatchdogTests/testChildProcessBlocksOnServer")
@@ -12,7 +12,7 @@ final class WatchdogTests: XCTestCase {
         XCTAssertFalse(outcome.text.contains("<went on>"), outcome.text)
     }
 
-    func testABlockedTestNamesNoMachine() throws {
+    func testWatchdogReportNamesNoMachineWhenTestBodyBlocks() throws {
         let outcome = try ChildProcess.run("WatchdogTests/testChildProcessBlocksInTestBody")
         XCTAssertEqual(outcome.status, 70, outcome.text)
         XCTAssertTrue(outcome.text.contains("<machine nil is blocked>"), outcome.text)
@@ -24,13 +24,13 @@ final class WatchdogTests: XCTestCase {
         XCTAssertTrue(outcome.text.contains("<went on>"), outcome.text)
     }
 
-    func testReturningCallsPostponeWatchdogForLimitedTime() throws {
+    func testWatchdogIsPostponedForLimitedTimeWhileCallsComplete() throws {
         let outcome = try ChildProcess.run("WatchdogTests/testChildProcessMakesCallsForever")
         XCTAssertTrue(outcome.text.contains("<went on>"), outcome.text)
         XCTAssertEqual(outcome.status, 70, outcome.text)
     }
 
-    func testALoopThatMostlySleepsEndsTheProcess() throws {
+    func testWatchdogFiresOnPollingLoopThatMostlySleeps() throws {
         let outcome = try ChildProcess.run("WatchdogTests/testChildProcessPollsForever")
         XCTAssertEqual(outcome.status, 70, outcome.text)
     }

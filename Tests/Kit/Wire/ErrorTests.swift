@@ -106,7 +106,7 @@ final class ErrorTests: XCTestCase {
             Set<Int>.self, [0x07, 0x81, 0x81, 0x82, 0x00],
             "expected 3 different elements for Set<Int> "
                 + "at the top level (byte 0), found 2")
-        // "1" and "01" are different names of the same number.
+        // The distinct keys "1" and "01" decode to the same integer.
         XCTAssertThrowsError(try decode([Int: Int].self, [0x08, 0x41, 0x31, 0x81, 0x42, 0x30, 0x31, 0x81, 0x00]))
     }
 

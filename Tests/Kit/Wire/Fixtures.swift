@@ -83,7 +83,7 @@ final class Dog: Animal {
     }
 }
 
-/// A key made of any name.
+/// A coding key with an arbitrary name.
 struct Name: CodingKey {
     let stringValue: String
     var intValue: Int? { nil }

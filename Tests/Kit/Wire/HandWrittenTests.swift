@@ -3,7 +3,7 @@ import XCTest
 
 /// Hand-written `Codable` conformances that behave differently from synthesized ones.
 final class HandWrittenTests: XCTestCase {
-    /// Fills two nested containers and a superclass encoder in turns with their parent.
+    /// Interleaves writes to a parent container, two nested containers and a superclass encoder.
     private struct Interleaved: Codable, Equatable {
         var numbers = [1, 2, 3]
 

@@ -12,7 +12,7 @@ final class AdverseElectionTests: LabTestCase {
             cluster.disconnect(stale)
             let second = try await cluster.checkOneLeader()
 
-            // It can send again but receives nothing, so it never learns that it was deposed.
+            // The old leader can send again but receives nothing, so it never learns that it was deposed.
             for server in 0..<5 where server != stale { cluster.setLink(from: server, to: stale, isUp: false) }
             cluster.connect(stale)
             try await cluster.sleep(for: cluster.electionTimeout)
@@ -176,7 +176,7 @@ final class AdverseElectionTests: LabTestCase {
 
     /// An isolated server must keep starting elections, with timeouts that vary and do not grow.
     ///
-    /// Its timeouts are also compared with those of followers that have just lost their leader.
+    /// The disconnected server's timeouts are also compared with those of followers that have just lost their leader.
     func testTimeOutsAreDrawnAnew() {
         raft(Raft.self, servers: 3, points: 3, stage: .election) { cluster in
             // A follower is disconnected, so it loses one election after another.
@@ -230,7 +230,7 @@ final class AdverseElectionTests: LabTestCase {
                 cluster.disconnect(ahead)
                 try await cluster.sleep(for: .seconds(2))
 
-                // Shortly before its next election, it returns and the leader is disconnected.
+                // Shortly before that follower's next election, it is reconnected and the leader is disconnected.
                 try await cluster.waitForElection(of: ahead, within: .seconds(1))
                 try await cluster.sleep(for: .milliseconds(330))
                 cluster.disconnect(leader)
@@ -259,8 +259,8 @@ final class AdverseElectionTests: LabTestCase {
                 cluster.partition([])
                 try await cluster.sleep(for: .seconds(40))
 
-                // Two are reconnected. The third stays away, so that its timer cannot hide long timeouts in the other
-                // two.
+                // Two servers are reconnected. The third stays away, so that its timer cannot hide long timeouts in the
+                // other two.
                 cluster.heal()
                 try await cluster.checkOneLeader(among: (0..<3).filter { $0 != round })
                 cluster.connect(round)
@@ -291,7 +291,7 @@ extension RaftCluster {
         disconnect(ahead)
         try await sleep(for: .seconds(1))
 
-        // It returns, but its requests are lost. Its reply to a heartbeat deposes the leader.
+        // The follower reconnects, but its requests are lost. Its reply to a heartbeat deposes the leader.
         let silence = world.messages.drop(.requests(from: [ahead], to: Set(0..<5).subtracting([ahead])))
         defer { silence.end() }
         connect(ahead)
@@ -326,8 +326,8 @@ extension RaftCluster {
                 """)
     }
 
-    /// Times the first election of ten disconnected followers, and compares that with the later elections of the last
-    /// one.
+    /// Times the first election of ten disconnected followers, and compares these timeouts with the last follower's
+    /// later timeouts.
     fileprivate func expectTimeoutsNotToGrow() async throws {
         var (alone, first) = (0, [Duration]())
         for _ in 0..<10 {
@@ -337,7 +337,7 @@ extension RaftCluster {
             try await waitForRequest(from: leader, to: alone)
             disconnect(alone)
             let start = world.now
-            // Skip its reply to the last heartbeat, which may be an RPC of its own.
+            // Skip the follower's reply to the last heartbeat, which may be an RPC of its own.
             try await sleep(for: .milliseconds(50))
             try await waitForElection(of: alone, within: .seconds(5))
             first.append(world.now - start)

@@ -97,7 +97,8 @@ final class LostMessageTests: LabTestCase {
                 cluster.disconnect(ahead)
                 try await cluster.sleep(for: .seconds(3))
 
-                // It returns and rejects every request. The network holds these rejections, and drops its own requests.
+                // The follower reconnects and rejects every request. The network holds these rejections, and drops its
+                // own requests.
                 messages.drop(.requests(from: [ahead], to: [old, next]))
                 let rejections = [old, next].map { messages.hold(.replies(from: [ahead], to: [$0])) }
                 // A constant latency keeps the rejections in the order of their requests.
@@ -118,7 +119,8 @@ final class LostMessageTests: LabTestCase {
                 rejections[rejectsVoteRequest ? 1 : 0].release(1)
                 try await cluster.sleep(for: cluster.timeToReactToRejection)
 
-                // If the new leader ignored it, the rejections of its heartbeats arrive. It must now step down.
+                // If the new leader ignored the stale rejection, deliver the rejections of its heartbeats. The leader
+                // must now step down.
                 if rejectsVoteRequest, cluster.status(of: next)?.term == term {
                     rejections[1].end()
                     try await cluster.sleep(for: cluster.timeToReactToRejection)
@@ -144,7 +146,7 @@ final class LostMessageTests: LabTestCase {
                 cluster.disconnect(ahead)
                 try await cluster.sleep(for: .seconds(2))
 
-                // It returns, and the network holds its RequestVote to the third server.
+                // The follower reconnects, and the network holds its RequestVote to the third server.
                 messages.drop(.requests(from: [old, next], to: [ahead]))
                 messages.drop(.requests(from: [ahead], to: [old]))
                 let newerRequest = messages.hold(.requests(from: [ahead], to: [next]))

@@ -20,7 +20,7 @@ extension AdverseReplicationTests {
                 try await cluster.sleep(for: .milliseconds(5))
             }
 
-            // At least a quarter of them must have been applied by now.
+            // At least a quarter of the commands must have been applied by now.
             try cluster.expectProgress(to: 100, of: 400, in: .seconds(2))
         }
     }
@@ -37,7 +37,8 @@ extension AdverseReplicationTests {
                 try await cluster.agree(on: "the first, \(term)", servers: 3, retry: true)
                 try await cluster.expectCommits(ofRounds: 15, by: leader, within: .milliseconds(700))
 
-                // It is disconnected with a request in flight, and replaced. It may lead again in a later round.
+                // The leader is disconnected with a request in flight, and replaced. It may lead again in a later
+                // round.
                 cluster.disconnect(leader)
                 _ = cluster.submit("lost, \(term)", to: leader)
                 try await cluster.checkOneLeader()
@@ -94,7 +95,7 @@ extension AdverseReplicationTests {
             try cluster.expectBytes(
                 since: before, atMost: 50_000, given: idle, to: "stay idle while replies arrive that are 3 s late")
 
-            // Neither must old rejections.
+            // Old rejections must not make the leader resend the command either.
             try await cluster.expectNoResendAfterLateRejections()
         }
     }
@@ -123,7 +124,7 @@ extension RaftCluster {
         defer { for rule in [late, prompt] { rule.end() } }
         // If the leader waits indefinitely for each reply, it has sent nothing more, and there is nothing to check.
         guard try await world.wait(within: .seconds(2), until: { lastApplied(on: behind) >= index }) else { return }
-        // A leader that awaits one reply at a time must first give up on one that is held.
+        // A leader that awaits one reply at a time must first give up on the held reply.
         try await sleep(for: timeToAbandonRequest)
 
         // The old rejections arrive.

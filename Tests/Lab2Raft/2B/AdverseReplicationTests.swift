@@ -54,7 +54,7 @@ final class AdverseReplicationTests: LabTestCase {
             guard cluster.status(of: mute)?.term == term else { return }
             sameTerm.reach()
 
-            // The requests that it rejects must still reset its election timer.
+            // The requests that the old leader rejects must still reset its election timer.
             try await cluster.sleep(for: .seconds(4))
             try cluster.expectSameTerm(term, as: try cluster.settledTerm())
         }
@@ -78,7 +78,8 @@ final class AdverseReplicationTests: LabTestCase {
             }
             try cluster.expectProgress(to: 11, of: 11, in: .seconds(1))
 
-            // Now the leader takes 3 s for each. The followers must apply new commands, and start no election.
+            // Now the leader takes 3 s to apply each command. The followers must apply new commands, and start no
+            // election.
             cluster.setServicePause(.seconds(3), of: leader)
             for server in 0..<3 where server != leader { cluster.setServicePause(.zero, of: server) }
             for number in 1...4 { _ = cluster.submit("slower \(number)", to: leader) }
@@ -129,7 +130,7 @@ final class AdverseReplicationTests: LabTestCase {
                 for server in outdated { cluster.disconnect(server) }
                 try await cluster.agree(on: "round \(round), five", servers: 5, retry: true)
 
-                // They return, and all but one of the servers that have the command are disconnected.
+                // The four servers reconnect, and all but one of the servers that have the command are disconnected.
                 let survivor = upToDate.last!
                 for server in [leader] + upToDate.dropLast() { cluster.disconnect(server) }
                 for server in outdated { cluster.connect(server) }
@@ -300,7 +301,7 @@ final class AdverseReplicationTests: LabTestCase {
             for server in 0..<5 where server != leader { cluster.setLink(from: server, to: leader, isUp: false) }
             let index = try cluster.acceptedIndex(of: "to a deaf leader", by: leader, expecting: 2...2)
             try await cluster.sleep(for: cluster.electionTimeout)
-            // If it steps down, its successor may commit the command together with a no-op.
+            // If the leader steps down, its successor may commit the command together with a no-op.
             guard cluster.commitCount <= index else { return }
             noReplies.reach()
 
@@ -319,7 +320,7 @@ final class AdverseReplicationTests: LabTestCase {
 
             // The network splits into two halves.
             cluster.partition([[leader, others[0]], otherHalf])
-            // The leader's half may commit this, because the other half cannot elect a leader without it.
+            // The leader's half may commit this command, because the other half cannot elect a leader without it.
             try cluster.expectAccepted("with half", by: leader, at: 2...2)
 
             // The other half must still have no leader after three seconds.
@@ -339,7 +340,7 @@ final class AdverseReplicationTests: LabTestCase {
 
             // A burst of commands follows.
             for number in 6...1105 { _ = cluster.submit("alone \(number)", to: 0) }
-            // The wait is generous, because no requirement limits how quickly they are applied.
+            // The wait is generous, because no requirement limits how quickly the commands are applied.
             try await cluster.world.wait(within: .seconds(15)) { cluster.lastApplied >= 1105 }
 
             // The next command must follow the whole burst.
@@ -385,7 +386,7 @@ final class AdverseReplicationTests: LabTestCase {
             else { return }
             backlog.reach()
 
-            // It is disconnected and starts elections, but must still apply all six.
+            // The follower is disconnected and starts elections, but must still apply all six commands.
             cluster.disconnect(away)
             try await cluster.expectAllApplied("S\(away) knew that it was committed before it was cut off")
         }
@@ -462,7 +463,8 @@ final class AdverseReplicationTests: LabTestCase {
             let purpose = "elect a leader and stay idle, when all have the same log of 100,000 bytes"
             try cluster.expectBytes(since: before, atMost: 50_000, given: idle, to: purpose)
 
-            // A disconnected leader appends one entry that is not committed. Replacing it must not cost the whole log.
+            // A disconnected leader appends one entry that is not committed. Replacing it must not resend the whole
+            // log.
             cluster.heal()
             cluster.connect(leader)
             let second = try await cluster.checkOneLeader()
@@ -476,7 +478,8 @@ final class AdverseReplicationTests: LabTestCase {
                 since: beforeReturn, atMost: 80_000, given: idle,
                 to: "bring back S\(second), which had one wrong entry at the end of those 100,000 bytes")
 
-            // A follower misses one entry, and returns under a new leader. That must not cost the whole log either.
+            // A follower misses one entry, and returns under a new leader. The leader must not resend the whole log
+            // either.
             let third = try await cluster.checkOneLeader()
             let behind = (third + 1) % 5
             cluster.disconnect(behind)
@@ -518,7 +521,8 @@ final class AdverseReplicationTests: LabTestCase {
 
 extension RaftCluster {
     /// Checks that every server applies the whole log within 6 s.
-    /// - Parameter reason: what had happened to the last command, to follow "though".
+    /// - Parameter reason: what had happened to the last command, as a clause that follows "though" in the failure
+    /// message.
     fileprivate func expectAllApplied(_ reason: String) async throws {
         let last = (0..<size).compactMap { inspect($0)?.lastIndex }.max() ?? 0
         world.enforces(.seconds(6), .noAgreement)

@@ -29,7 +29,8 @@ final class ConflictTests: LabTestCase {
                 of: older, by: voters,
                 question: "Does a server vote for a candidate of a newer term whose log is longer than its own?")
 
-            // It commits its entries. When the network heals, they must replace those of the newer leader.
+            // The older leader commits its entries. When the network heals, they must replace those of the newer
+            // leader.
             _ = cluster.submit("of the newest term", to: older)
             try await cluster.sleep(for: .milliseconds(300))
             cluster.heal()
@@ -41,7 +42,7 @@ final class ConflictTests: LabTestCase {
     /// The only server that can win is in an older term than its voters. It must learn their term and win a later
     /// election.
     ///
-    /// That server is first a deposed leader, and then a follower.
+    /// The server with the longest log is first a deposed leader, and then a follower.
     func testTheLongestLogIsInAnOlderTerm() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
             for (round, isLeader) in [true, false].enumerated() {
@@ -176,7 +177,7 @@ extension RaftCluster {
         }
         sameTerm.reach(if: hasCaughtUp)
 
-        // It joins the majority, and must replace its entry instead of committing it.
+        // The follower joins the majority, and must replace its entry instead of committing it.
         partition([rest + [follower]])
         try await sleep(for: .milliseconds(300))
         heal()
@@ -251,7 +252,8 @@ extension RaftCluster {
         world.enforces(.seconds(5), .noLeader)
         let isElected = { self.status(of: server).map { $0.isLeader && $0.term > term } ?? false }
         if try await world.wait(within: .seconds(5), until: isElected) { return }
-        // A voter needs this server's vote to win, which the invariants accept only if a hidden no-op can justify it.
+        // A voter can win only with this server's vote. The invariants allow that vote only if a hidden no-op entry
+        // could make the voter's log up to date.
         let winner: Int? = voters.first { status(of: $0).map { $0.isLeader && $0.term > term } ?? false }
         if let rival = ahead ?? winner {
             let fact: String =

@@ -25,7 +25,7 @@ final class AdversePersistenceTests: LabTestCase {
                 for server in 0..<3 { cluster.crash(server) }
                 for server in 0..<3 where server != leader { cluster.start(server) }
 
-                // They must not wait for the leader that they voted for.
+                // The followers must not wait for the leader that they voted for.
                 try await cluster.checkOneLeader()
                 cluster.start(leader)
             }
@@ -128,11 +128,11 @@ final class AdversePersistenceTests: LabTestCase {
                 for number in 0..<8 { _ = cluster.submit("given up, \(round).\(number)", to: leader) }
                 try await cluster.agree(on: "in their place, \(round)", servers: 2, retry: true)
 
-                // It returns, and must truncate its log.
+                // The old leader reconnects, and must truncate its log.
                 cluster.connect(leader)
                 try await cluster.agree(on: "after, \(round)", servers: 3, retry: true)
 
-                // It restarts. An invariant checks that its disk holds the truncated log (`notDurable`).
+                // The old leader restarts. An invariant checks that its disk holds the truncated log (`notDurable`).
                 cluster.restart(leader)
             }
         }
@@ -148,8 +148,8 @@ final class AdversePersistenceTests: LabTestCase {
             }
             try await cluster.agree(on: "the last", servers: 3, retry: true)
 
-            // They restart, and apply the log again during the final recovery. An invariant checks that each command is
-            // the same as before (`applyMismatch`).
+            // The servers restart, and apply the log again during the final recovery. An invariant checks that each
+            // command is the same as before (`applyMismatch`).
             for server in 0..<3 { cluster.crash(server) }
             cluster.startAll()
         }
@@ -167,7 +167,7 @@ final class AdversePersistenceTests: LabTestCase {
             let (follower, last, term) = ((leader + 1) % 3, cluster.lastApplied, cluster.status(of: leader)?.term)
             try await cluster.sleep(for: .milliseconds(500))
 
-            // A follower restarts, and must apply them again within 3 s.
+            // A follower restarts, and must apply the commands again within 3 s.
             cluster.restart(follower)
             cluster.world.enforces(.seconds(3), .noAgreement)
             // An election ends the check, because a new leader may need a command to learn what is committed.

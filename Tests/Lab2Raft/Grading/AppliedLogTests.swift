@@ -78,7 +78,7 @@ final class AppliedLogTests: XCTestCase {
         XCTAssertEqual(log.count(at: 2), 1)
     }
 
-    func testARestartedServerOfAClusterBeginsWithIndexOne() {
+    func testRestartedServerMustApplyFromIndexOne() {
         assertPasses(Good.self) { cluster in
             try await cluster.agree(on: "a", servers: 3, retry: false)
             cluster.restart(1)

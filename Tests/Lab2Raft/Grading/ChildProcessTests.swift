@@ -61,13 +61,13 @@ final class ChildProcessTests: XCTestCase {
     }
 
     func testUnstartedPartIsExplainedOnce() throws {
-        let child = try Child("testIsNotBegun,GradingRaftTests.ChildFixtures/testIsNotBegunEither", ["LAB_SEEDS": "2"])
+        let child = try Child("testNoSolution,GradingRaftTests.ChildFixtures/testNoSolutionRepeat", ["LAB_SEEDS": "2"])
         XCTAssertEqual(child.status, 1)
         XCTAssertEqual(child.output.components(separatedBy: "  The last events").count, 2, child.output)
         XCTAssert(child.output.contains("  Check:       No server has sent"), child.output)
         XCTAssert(child.output.contains("  Lab 2A (2 tests): see Sources/Lab2Raft/HANDOUT.md#steps\n"), child.output)
         let line = """
-            ChildFixtures.testIsNotBegunEither : failed - noLeader, as in testIsNotBegun above: no server has sent a \
+            ChildFixtures.testNoSolutionRepeat : failed - noLeader, as in testNoSolution above: no server has sent a \
             message to another yet; begin with run() in Lab2Raft/Raft.swift
 
             """
@@ -75,7 +75,8 @@ final class ChildProcessTests: XCTestCase {
     }
 
     func testSolutionThatSendsMessagesCountsAsStarted() throws {
-        let child = try Child("testHasBegun,GradingRaftTests.ChildFixtures/testHasBegun", ["LAB_SEEDS": "1"])
+        let child = try Child(
+            "testIncompleteSolution,GradingRaftTests.ChildFixtures/testIncompleteSolution", ["LAB_SEEDS": "1"])
         XCTAssertFalse(child.output.contains("HANDOUT.md#steps"), child.output)
     }
 
@@ -88,10 +89,10 @@ final class ChildProcessTests: XCTestCase {
 
     func testNondeterminismIsFoundAndReplayed() throws {
         for variables in [["LAB_SEEDS": "2"], ["LAB_SEED": "1"]] {
-            let child = try Child("testDiffers", variables)
+            let child = try Child("testDivergentRuns", variables)
             XCTAssertEqual(child.status, 1)
-            XCTAssert(child.output.contains("testDiffers failed: nondeterminism"), child.output)
-            try child.assertEndsWithReplay(of: "testDiffers", seed: 1)
+            XCTAssert(child.output.contains("testDivergentRuns failed: nondeterminism"), child.output)
+            try child.assertEndsWithReplay(of: "testDivergentRuns", seed: 1)
         }
     }
 
@@ -106,7 +107,7 @@ final class ChildProcessTests: XCTestCase {
         }
     }
 
-    func testTooManyStepsEndTheTestWithItsFirstSeed() throws {
+    func testExceedingStepLimitSkipsRemainingSeeds() throws {
         let child = try Child("testTooManySteps", ["LAB_SEEDS": "5", "LAB_RESULTS": results])
         XCTAssertEqual(child.status, 1)
         XCTAssert(child.output.contains("testTooManySteps failed: tooManySteps"), child.output)
@@ -223,23 +224,23 @@ final class ChildFixtures: LabTestCase {
         }
     }
 
-    func testIsNotBegun() {
+    func testNoSolution() {
         unchecked(IsNotBegun.self) { cluster in
             try await cluster.sleep(for: .seconds(1))
             throw LabFailure(.noLeader, message: "nobody leads")
         }
     }
 
-    func testIsNotBegunEither() { testIsNotBegun() }
+    func testNoSolutionRepeat() { testNoSolution() }
 
-    func testHasBegun() {
+    func testIncompleteSolution() {
         unchecked(HasBegun.self) { cluster in
             try await cluster.sleep(for: .seconds(1))
             throw LabFailure(.noLeader, message: "nobody leads")
         }
     }
 
-    func testDiffers() {
+    func testDivergentRuns() {
         unchecked(SystemDice.self) { try await $0.sleep(for: .seconds(1)) }
     }
 

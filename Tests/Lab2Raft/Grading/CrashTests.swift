@@ -129,8 +129,8 @@ private actor CountsBoots: Stub {
     }
 }
 
-/// Goes on after its crash: saves, calls, applies, logs and throws as soon as its sleep is cancelled. Its term is what
-/// it found on its disk.
+/// Goes on after its crash: saves, calls, applies, logs and throws as soon as its sleep is cancelled. It reports the
+/// value on its disk as its term.
 private actor RunsAfterCrash: Stub {
     let site: Site
     let found: Int

@@ -15,10 +15,11 @@ final class FatalEndingTests: XCTestCase {
 
     /// Takes long, because the watchdog measures real time.
     func testBlockedThreadIsReported() throws {
-        let child = try Child("testBlocks", ["LAB_SEEDS": "2", "LAB_RESULTS": results, "LAB_WATCHDOG": "2"])
+        let child = try Child("testBlocksThread", ["LAB_SEEDS": "2", "LAB_RESULTS": results, "LAB_WATCHDOG": "2"])
         XCTAssertEqual(child.status, 1)
-        XCTAssert(child.output.contains("GradingRaftTests.ChildFixtures/testBlocks failed: blocked"), child.output)
-        try child.assertEndsWithReplay(of: "testBlocks", seed: 1)
+        XCTAssert(
+            child.output.contains("GradingRaftTests.ChildFixtures/testBlocksThread failed: blocked"), child.output)
+        try child.assertEndsWithReplay(of: "testBlocksThread", seed: 1)
         let line = try XCTUnwrap(lines(of: results).first)
         XCTAssertEqual(line["seed"] as? Int, 0x1)
         XCTAssertEqual(line["passed"] as? Bool, false)
@@ -80,7 +81,7 @@ final class FatalEndingTests: XCTestCase {
     #endif
 
     func testTheOtherTestsRunAfterACrash() throws {
-        let methods = ["testBlocks", "testBreaksTheMemory", "testOverflowsTheStack", "testPasses"]
+        let methods = ["testBlocksThread", "testCorruptsTheHeap", "testOverflowsTheStack", "testPasses"]
         let child = try Child(
             methods.joined(separator: ",GradingRaftTests.ChildFixtures/"),
             ["LAB_SEEDS": "2", "LAB_RESULTS": results, "LAB_WATCHDOG": "2"])
@@ -92,7 +93,7 @@ final class FatalEndingTests: XCTestCase {
 
     /// Lab code may crash while its tasks are cancelled after a failure. The student should fix that failure first.
     func testCrashDuringTeardownReportsOriginalFailure() throws {
-        let child = try Child("testTrapsInTheEnd", ["LAB_SEED": "0x1", "LAB_RESULTS": results])
+        let child = try Child("testTrapsInTeardown", ["LAB_SEED": "0x1", "LAB_RESULTS": results])
         let failure = try XCTUnwrap(lines(of: results).last?["failure"] as? [String: Any])
         XCTAssertEqual(failure["kind"] as? String, "crashed", child.output)
         let message = try XCTUnwrap(failure["message"] as? String)
@@ -101,15 +102,15 @@ final class FatalEndingTests: XCTestCase {
     }
 
     #if os(Linux)
-        /// With a corrupt heap, a forked process cannot write a report, so the one prepared in advance is used.
+        /// With a corrupt heap, a forked process cannot write a report, so a report prepared in advance is used.
         func testCrashWithCorruptHeapIsReported() throws {
-            let child = try Child("testBreaksTheMemory", ["LAB_SEED": "0x5", "LAB_RESULTS": results])
+            let child = try Child("testCorruptsTheHeap", ["LAB_SEED": "0x5", "LAB_RESULTS": results])
             XCTAssert(
-                child.output.contains("GradingRaftTests.ChildFixtures/testBreaksTheMemory failed: crashed"),
+                child.output.contains("GradingRaftTests.ChildFixtures/testCorruptsTheHeap failed: crashed"),
                 child.output)
             XCTAssert(child.output.contains("the code under test crashed the whole process"), child.output)
             XCTAssert(child.output.contains("  Run:         seed 0x5, the process ended"), child.output)
-            try child.assertEndsWithReplay(of: "testBreaksTheMemory", seed: 5)
+            try child.assertEndsWithReplay(of: "testCorruptsTheHeap", seed: 5)
             let line = try XCTUnwrap(lines(of: results).first)
             XCTAssertEqual(line["seed"] as? Int, 0x5)
             XCTAssertEqual(line["passed"] as? Bool, false)
@@ -118,7 +119,7 @@ final class FatalEndingTests: XCTestCase {
 }
 
 extension ChildFixtures {
-    func testBlocks() {
+    func testBlocksThread() {
         unchecked(BlocksTheThread.self) { try await $0.sleep(for: .seconds(10)) }
     }
 
@@ -126,7 +127,7 @@ extension ChildFixtures {
         unchecked(Traps.self) { try await $0.sleep(for: .seconds(10)) }
     }
 
-    func testTrapsInTheEnd() {
+    func testTrapsInTeardown() {
         unchecked(TrapsInTheEnd.self) {
             try await $0.sleep(for: .seconds(1))
             throw LabFailure(.noLeader, message: "made up.", question: "Who leads?")
@@ -137,7 +138,7 @@ extension ChildFixtures {
         unchecked(OverflowsTheStack.self) { try await $0.sleep(for: .seconds(10)) }
     }
 
-    func testBreaksTheMemory() {
+    func testCorruptsTheHeap() {
         unchecked(BreaksTheMemory.self) { try await $0.sleep(for: .seconds(10)) }
     }
 }

@@ -88,7 +88,7 @@ final class NemesisTests: XCTestCase {
         XCTAssertFalse(result.events.contains { $0.contains("crashes") }, "\(result.events)")
     }
 
-    func testBefore2CNothingHasToBeOnDisk() {
+    func testPersistenceIsNotRequiredBeforeLab2C() {
         let result = runOnce(ForgetsItsTerm.self, stage: .election) { cluster in
             _ = cluster.submit("ask", to: 0)
             try await cluster.sleep(for: .seconds(1))

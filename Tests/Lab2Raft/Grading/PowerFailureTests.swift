@@ -30,8 +30,8 @@ final class PowerFailureTests: XCTestCase {
         XCTAssertEqual(findings.values, [2, 3])
     }
 
-    /// A server whose power fails at a save has not answered: the reply that the rest of the step would send is neither
-    /// sent nor counted, and what it would apply is not applied.
+    /// After the power fails during a save, the rest of the step has no effect: no reply is sent or counted, and no
+    /// entry is applied.
     func testNothingIsSentOrAppliedAfterPowerFailure() {
         let findings = Findings<Int>()
         let result = runOnce(SavesBeforeItAnswers.self, servers: 2) { cluster in

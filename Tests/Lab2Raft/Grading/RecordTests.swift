@@ -110,9 +110,9 @@ final class RecordTests: XCTestCase {
 
     override func tearDown() { try? FileManager.default.removeItem(atPath: folder) }
 
-    /// A run that ends the process cannot be repeated in it, so its partial record is written on exit.
+    /// A run that kills the process cannot be repeated for recording, so its partial record is written on exit.
     func testCrashedOrBlockedRunIsRecorded() throws {
-        for (method, kind) in [("testTraps", "crashed"), ("testBlocks", "blocked")] {
+        for (method, kind) in [("testTraps", "crashed"), ("testBlocksThread", "blocked")] {
             // Printing a backtrace can take longer than a short limit allows.
             let patience = kind == "blocked" ? "2" : "60"
             let child = try Child(method, ["LAB_SEED": "1", "LAB_WATCHDOG": patience, "LAB_TRACE": folder])
@@ -146,7 +146,7 @@ final class RecordTests: XCTestCase {
         XCTAssert(child.output.contains("labs replay \(file)\n"), child.output)
     }
 
-    func testAFolderThatCantBeMadeIsRefusedBeforeAnyTest() throws {
+    func testUncreatableTraceFolderIsRejectedBeforeTestsRun() throws {
         let child = try Child("testPasses", ["LAB_TRACE": "/dev/null/records"])
         XCTAssertEqual(child.status, 2)
         XCTAssert(

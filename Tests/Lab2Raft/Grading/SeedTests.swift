@@ -167,7 +167,7 @@ private actor RemembersRuns: Stub {
     }
 }
 
-/// Its term is how many microseconds passed on its clock.
+/// Reports the elapsed microseconds on its clock as its term.
 private actor Timekeeper: Stub {
     let site: Site
     let begin: NodeClock.Instant

@@ -36,42 +36,43 @@ final class WorkersTests: XCTestCase {
     }
 
     func testSeedsPassedByWorkersAreNotRerun() throws {
-        let shared = try compareWithOneProcess("testIsLong")
+        let shared = try compareWithOneProcess("testLongRun")
         XCTAssertEqual(shared.results.count, 7)
         XCTAssertEqual(shared.seedsRun, [1, 2, 5])
         XCTAssert(shared.child.output.contains("0 commits, 7 seeds"), shared.child.output)
     }
 
-    func testAFailureRunsAgainForItsReport() throws {
-        let shared = try compareWithOneProcess("testIsLongAndFails")
+    func testFailedSeedIsRerunToProduceReport() throws {
+        let shared = try compareWithOneProcess("testLongRunFails")
         // The last run makes the record from which the report selects its events.
         XCTAssertEqual(shared.seedsRun, [1, 2, 3, 5, 3])
         XCTAssert(shared.child.output.contains("  Seeds:       1 of 7 failed: 0x3"), shared.child.output)
-        try shared.child.assertEndsWithReplay(of: "testIsLongAndFails", seed: 3)
+        try shared.child.assertEndsWithReplay(of: "testLongRunFails", seed: 3)
     }
 
     func testWorkerCrashIsReported() throws {
-        let shared = try compareWithOneProcess("testIsLongAndCrashes")
+        let shared = try compareWithOneProcess("testLongRunCrashes")
         XCTAssertEqual(shared.seedsRun, [1, 2, 3])
-        try shared.child.assertEndsWithReplay(of: "testIsLongAndCrashes", seed: 3)
+        try shared.child.assertEndsWithReplay(of: "testLongRunCrashes", seed: 3)
     }
 
     func testSecondScenarioDoesNotReuseResultsOfFirst() throws {
-        let shared = try compareWithOneProcess("testIsLongAndThenFails")
+        let shared = try compareWithOneProcess("testLongRunThenFailingRun")
         XCTAssertEqual(shared.child.status, 1)
         XCTAssertEqual(shared.seedsRun, [1, 2, 5] + (1...7) + [3])
     }
 
     func testDifferentTestsRunAtOnce() throws {
-        let tests = ["testIsLong", "testIsLongAndFails", "testIsLongAndThenFails", "testIsShort"]
+        let tests = ["testLongRun", "testLongRunFails", "testLongRunThenFailingRun", "testShortRun"]
         let fixtures = tests.joined(separator: ",GradingRaftTests.ChildFixtures/")
         let shared = try compareWithOneProcess(fixtures)
-        // Seven seeds each, dealt out to three processes. The failing seed 3 and a second scenario always run here.
+        // Each test has seven seeds, divided among three processes. The failing seed 3 and a second scenario always run
+        // in the main process.
         XCTAssertEqual(shared.seedsRun, [1, 2, 5, 1, 3, 4, 7, 3, 3, 6] + (1...7) + [3, 2, 5])
     }
 
     func testWorkerResultsMatchAfterTestStopsEarly() throws {
-        let fixtures = "testIsLongAndFails,GradingRaftTests.ChildFixtures/testIsLongAndThenFails"
+        let fixtures = "testLongRunFails,GradingRaftTests.ChildFixtures/testLongRunThenFailingRun"
         let variables = ["LAB_FAILURES": "1"]
         let (alone, shared) = (
             try outcome(of: fixtures, jobs: 1, variables), try outcome(of: fixtures, jobs: 3, variables)
@@ -81,7 +82,7 @@ final class WorkersTests: XCTestCase {
 
     func testWorkersDetectNondeterminismInReruns() throws {
         let variables = ["LAB_SEEDS": "21", "LAB_RERUNS": "3"]
-        let shared = try outcome(of: "testDiffersWithOneSeed", jobs: 2, variables)
+        let shared = try outcome(of: "testDivergentRunsWithOneSeed", jobs: 2, variables)
         XCTAssertFalse(shared.seedsRun.contains(5))
         XCTAssert(shared.child.output.contains("  Seeds:       1 of 21 failed: 0x3"), shared.child.output)
     }
@@ -89,8 +90,8 @@ final class WorkersTests: XCTestCase {
     func testShortOrTracedTestsRunInMainProcess() throws {
         let folder = temporaryPath()
         defer { try? FileManager.default.removeItem(atPath: folder) }
-        XCTAssertEqual(try outcome(of: "testIsLong", jobs: 3, ["LAB_TRACE": folder]).seedsRun, Array(1...7))
-        XCTAssertEqual(try outcome(of: "testIsShort", jobs: 3, ["LAB_RERUNS": "0"]).seedsRun, Array(1...7))
+        XCTAssertEqual(try outcome(of: "testLongRun", jobs: 3, ["LAB_TRACE": folder]).seedsRun, Array(1...7))
+        XCTAssertEqual(try outcome(of: "testShortRun", jobs: 3, ["LAB_RERUNS": "0"]).seedsRun, Array(1...7))
     }
 }
 
@@ -107,20 +108,20 @@ extension ChildFixtures {
         }
     }
 
-    func testIsShort() { idle(turns: 100) }
+    func testShortRun() { idle(turns: 100) }
 
-    func testIsLong() { idle() }
+    func testLongRun() { idle() }
 
-    func testIsLongAndFails() { idle { _ in throw LabFailure(.noLeader, message: "made up.") } }
+    func testLongRunFails() { idle { _ in throw LabFailure(.noLeader, message: "made up.") } }
 
-    func testIsLongAndCrashes() { idle { _ in abort() } }
+    func testLongRunCrashes() { idle { _ in abort() } }
 
-    func testIsLongAndThenFails() {
-        testIsLong()
-        testIsLongAndFails()
+    func testLongRunThenFailingRun() {
+        testLongRun()
+        testLongRunFails()
     }
 
-    func testDiffersWithOneSeed() {
+    func testDivergentRunsWithOneSeed() {
         idle(turns: 4_000) { try await $0.sleep(for: .nanoseconds(Int.random(in: 1...1_000_000_000))) }
     }
 }

@@ -45,11 +45,11 @@ extension RaftScenarios {
             try await cluster.sleep(for: cluster.electionTimeout * 2)
             try cluster.checkNoLeader()
 
-            // One returns, which makes a majority again.
+            // One server reconnects, which makes a majority again.
             cluster.connect(other)
             try await cluster.checkOneLeader()
 
-            // The last one returns, and there must still be a leader.
+            // The last server reconnects, and there must still be a leader.
             cluster.connect(second)
             try await cluster.checkOneLeader()
         }

@@ -62,7 +62,7 @@ extension RaftScenarios {
                 cluster.restart(server(3))
                 try await cluster.agree(on: "round \(round), another three", servers: 3, retry: true)
 
-                // The other two return, and must catch up.
+                // The other two servers reconnect, and must catch up.
                 cluster.connect(server(4))
                 cluster.connect(leader)
             }

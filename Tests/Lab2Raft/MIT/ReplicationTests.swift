@@ -295,7 +295,7 @@ extension RaftCluster {
             commands.append((command, submission.index))
         }
 
-        // All servers must apply them, with at most 42 RPCs.
+        // All servers must apply the commands, with at most 42 RPCs.
         for (command, index) in commands.prefix(extra) {
             guard try await waitForCommit(at: index, servers: 3, term: first.term) != nil else { return false }
             try expect(command, at: index, got: index)

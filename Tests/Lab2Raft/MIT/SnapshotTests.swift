@@ -73,7 +73,7 @@ extension RaftScenarios {
             for number in 0..<12 { try await cluster.agree(on: "first \(number)", servers: 3, retry: true) }
 
             // The command after the first restart saves the log, but takes no snapshot. The second restart still needs
-            // the old one.
+            // the old snapshot.
             for round in 0..<2 {
                 for server in 0..<3 { cluster.restart(server) }
                 try await cluster.agree(on: "after restart \(round)", servers: 3, retry: true)

@@ -147,7 +147,8 @@ final class CandidateTests: XCTestCase {
         XCTAssertEqual(core.applyAll(), [1, 2])
     }
 
-    /// Section 5.4.2 in a cluster of one: even there, entries of an older term wait for one of the current term.
+    /// Section 5.4.2 in a cluster of one: even there, entries of an older term are committed only with an entry of the
+    /// current term.
     func testRestartedSingleServerCommitsOnlyWithCurrentTermEntry() {
         var core = RaftCore.follower(of: 1, term: 3, log: [1, 3])
         core.startElection()

@@ -178,7 +178,7 @@ final class LeaderTests: XCTestCase {
         XCTAssertEqual(core.progress(of: 1)?.matchIndex, 7)
     }
 
-    /// No refusal moves nextIndex to or below what the peer is known to have.
+    /// A rejection never lowers `nextIndex` to or below the peer's `matchIndex`.
     func testNextIndexStaysAboveMatchIndex() {
         var core = RaftCore.leader(term: 8, log: [1, 1, 1, 4])
         core.receiveSuccess(upTo: 3, from: 1)

@@ -32,7 +32,7 @@ final class SnapshotTests: XCTestCase {
         }
     }
 
-    func testHeartbeatsRepeatOnlyASmallSnapshot() {
+    func testHeartbeatsResendSnapshotOnlyIfSmall() {
         for (size, copies) in [(1 << 20, 3), (1 << 20 + 1, 1)] {
             var core = RaftCore.leader(term: 1)
             _ = core.append([1])
@@ -58,7 +58,7 @@ final class SnapshotTests: XCTestCase {
     }
 
     /// Figure 13, step 6: entries after the snapshot are kept if the log has its last entry.
-    func testInstallKeepsTheSuffixOrDiscardsAll() {
+    func testInstallSnapshotKeepsMatchingSuffixOrDiscardsLog() {
         var same = RaftCore.follower(term: 3, log: [1, 1, 3])
         _ = same.answer(install(term: 3, index: 2, of: 1))
         XCTAssertEqual(same.log.terms, [3])

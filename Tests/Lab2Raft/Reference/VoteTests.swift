@@ -89,7 +89,7 @@ final class VoteTests: XCTestCase {
     }
 
     /// Figure 7: its leader can win term 8 with the votes of a, b, e and f; c and d have more up-to-date logs.
-    func testFigure7LeaderWinsWithFourFollowersVotes() {
+    func testFigure7LeaderWinsVotesOfFourFollowers() {
         var servers = Servers(logs: [Figure7.leader] + Figure7.followers.map(\.log))
         XCTAssertEqual(servers.elect(0, in: 8, asking: Array(1...6)), [1, 2, 5, 6])
         XCTAssertTrue(servers.cores[0].isLeader)

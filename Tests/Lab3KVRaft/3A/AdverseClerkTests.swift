@@ -123,7 +123,7 @@ final class AdverseClerkTests: LabTestCase {
                 try await cluster.report(delay: slip) { answered.isSet }
             }
 
-            // It must have taken effect exactly once.
+            // The append must have taken effect exactly once.
             try await client.expect("begin and more", at: "k")
         }
     }

@@ -236,7 +236,7 @@ final class AdverseKeyValueTests: LabTestCase {
                 cluster.servers.partition([[leader], others])
                 let end = cluster.servers.inspect(leader)?.lastIndex ?? 0
 
-                // Seven appends wait on it. Six of their clients leave, so they never retry.
+                // Seven appends wait on the old leader. Six of their clients leave, so they never retry.
                 let client = cluster.makeClient()
                 cluster.setReach(of: client, to: [leader])
                 let answered = Flag()
@@ -369,7 +369,7 @@ final class AdverseKeyValueTests: LabTestCase {
             for client in quiet + [slow] { cluster.setTravelTime(nil, of: client) }
             try await first
             try await same
-            // After this, the delayed duplicates are not of the client's last command.
+            // After this, the delayed duplicates no longer match the client's last command.
             try await slow.put("other", "since")
             try await slow.get("k")
 

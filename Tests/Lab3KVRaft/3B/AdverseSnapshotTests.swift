@@ -61,11 +61,11 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             try await cluster.sleep(for: .milliseconds(300))
             try await cluster.expectNoElection(by: mute, under: leader) { try await cluster.sleep(for: .seconds(4)) }
 
-            // Now it receives nothing, and moves to a newer term.
+            // Now the follower receives nothing, and moves to a newer term.
             cluster.setLink(from: leader, to: mute, isUp: false)
             try await cluster.sleep(for: .seconds(2))
 
-            // It rejects a snapshot, and only that reply can reach the leader.
+            // The follower rejects a snapshot, and only that reply can reach the leader.
             cluster.world.messages.drop(.requests(from: [mute], to: Set(0..<3)))
             let answer = cluster.world.messages.hold(.replies(from: [mute], to: [leader]))
             cluster.heal()
@@ -94,14 +94,14 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             }
             try await cluster.sleep(for: .seconds(2))
 
-            // It can receive again but not send, so the leader stays in the older term.
+            // The follower can receive again but not send, so the leader stays in the older term.
             let leader = try await cluster.checkOneLeader()
             for server in 0..<cluster.size where server != behind {
                 cluster.setLink(from: behind, to: server, isUp: false)
             }
             cluster.connect(behind)
 
-            // It must not install that leader's snapshot.
+            // The follower must not install that leader's snapshot.
             for _ in 0..<50 {
                 let before = cluster.inspect(behind)?.snapshotIndex ?? 0
                 try await cluster.sleep(for: .milliseconds(20))
@@ -120,7 +120,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             else { return }
             staleLeader.reach()
 
-            // It must keep starting elections.
+            // The follower must keep starting elections.
             try await cluster.expectElections(by: behind, despite: leader)
         }
     }
@@ -300,13 +300,13 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             try cluster.servers.expectBytes(cluster.servers.bytesSent - before, within: 0...40_000, to: purpose)
             election.reach()
 
-            // So must the return of a server that lacks one entry, or that has a conflicting one.
+            // The same traffic limit applies when a server reconnects with a missing or conflicting entry.
             for isWrong in [false, true] {
                 try await cluster.reconnectOldLeader(
                     withWrongEntries: isWrong, behind: end, by: client, reaching: catchUp)
             }
 
-            // So must late replies to an older snapshot.
+            // The same traffic limit applies when replies to an older snapshot arrive late.
             try await cluster.expectNoResendAfterLateReply(by: client, reaching: lateReply)
         }
     }
@@ -330,7 +330,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             try await client.put("replaced", "new")
             for _ in 0..<14 { try await client.append("long", part) }
 
-            // It returns and receives the snapshot, while requests are duplicated and reordered.
+            // The follower reconnects and receives the snapshot, while requests are duplicated and reordered.
             let usual = cluster.servers.conditions
             cluster.servers.conditions.duplication = 0.5
             cluster.servers.conditions.requestDelay = .zero ... .milliseconds(20)
@@ -340,7 +340,7 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             }
             cluster.servers.conditions = usual
 
-            // It becomes the leader, and must return the new values.
+            // The follower becomes the leader, and must return the new values.
             try await cluster.forceElection(of: behind)
             try await client.expect("", at: "emptied")
             try await client.expect("new", at: "replaced")
@@ -393,7 +393,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// Raft only: random crashes, including crashes between saves, combine with partitions and lost, duplicated and
     /// late messages. Raft's invariants must hold.
     ///
-    /// These include that each snapshot matches its index (`wrongSnapshot`), and is saved with its log (`notDurable`).
+    /// The invariants check that each snapshot matches its index (`wrongSnapshot`), and is saved with its log
+    /// (`notDurable`).
     func testSnapshotsInChaos() {
         raft(Raft.self, servers: 5, points: 6) { cluster in
             // Servers take frequent snapshots, and sometimes crash right after a save.

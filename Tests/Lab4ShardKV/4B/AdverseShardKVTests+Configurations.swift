@@ -54,7 +54,7 @@ extension AdverseShardKVTests {
                 cluster.setLinksBetween(cluster.machines(of: [oldOwner]), masters, areUp: false)
                 cluster.setLinksBetween(cluster.machines(of: [newOwner]), masters, areUp: true)
 
-                // Both know of the move, so the shard must be served within 5 s.
+                // Both groups know of the move, so the shard must be served within 5 s.
                 let limit = Duration.seconds(5)
                 cluster.world.enforces(limit, .unanswered)
                 let isServed = try await cluster.world.ends(within: limit) {
@@ -212,9 +212,9 @@ extension AdverseShardKVTests {
     /// One server is cut off from its group and the shard master while a shard leaves and returns. Its stale replies
     /// must not lose data or return old values.
     ///
-    /// Other groups and clients can still reach it, even after it restarts and does not know what is committed. It may
-    /// refuse a client's key, and MIT's clerk then retries the same server, so the test disconnects a client that waits
-    /// for long.
+    /// Other groups and clients can still reach the outdated server, even after it restarts and does not know what is
+    /// committed. It may refuse a client's key, and MIT's clerk then retries the same server, so the test disconnects a
+    /// client that waits for long.
     func testAServerIsBehind() {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             try await cluster.join(100, 101)

@@ -24,8 +24,8 @@ extension AdverseShardKVTests {
                 try await cluster.sleep(for: .seconds(1))
                 cluster.setLatency(nil, from: [machine], to: servers)
                 try await first
-                // After this, the duplicates are neither of the client's last command on this shard nor of its last
-                // write. The key's value is also empty, as if it had never been written.
+                // After this, the duplicates match neither the client's last command on this shard nor its last write.
+                // The key's value is also empty, as if it had never been written.
                 try await slow.put("\(key)", "")
                 try await slow.get("\(key)")
 
@@ -138,7 +138,7 @@ extension AdverseShardKVTests {
                     values[key] += " \(round)"
                 }
 
-                // Each must also have taken effect.
+                // Each append must also have taken effect.
                 let reader = cluster.makeClient()
                 for key in values.indices where try await !reader.get("\(key)").hasSuffix(" \(round)") {
                     throw cluster.ignoredWriteFailure(

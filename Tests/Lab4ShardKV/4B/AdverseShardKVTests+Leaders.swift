@@ -198,7 +198,7 @@ extension AdverseShardKVTests {
                     cluster.setLinksInGroup(101, of: leader, areUp: false)
                     try await cluster.sleep(for: .milliseconds(1200))
 
-                    // The shard reaches only the deposed leader, which appends its installation.
+                    // The shard reaches only the deposed leader, which appends a log entry to install the shard.
                     let end = cluster.lastIndex(of: leader, in: 101)
                     cluster.setLinksBetween(cluster.machines(of: [100]), [cluster[101].numbers[leader]], areUp: true)
                     let isAppended = try await cluster.world.wait(within: .seconds(8), lookingEvery: .milliseconds(5)) {

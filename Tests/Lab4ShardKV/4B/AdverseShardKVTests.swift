@@ -294,7 +294,7 @@ final class AdverseShardKVTests: LabTestCase {
                 try await cluster.sleep(for: .seconds(1))
                 // Messages to this group take longer than any sensible timeout.
                 cluster.setLatency(.seconds(4), from: cluster.machines(of: [100]), to: cluster.machines(of: [cut]))
-                // So do messages to the first server of each group, which is not its leader.
+                // The same delay applies to messages to the first server of each group, which is not its leader.
                 for (some, other) in [(100, reached), (reached, 100)] {
                     cluster.setLatency(.seconds(4), from: cluster.machines(of: [some]), to: [cluster[other].numbers[0]])
                 }

@@ -72,7 +72,8 @@ extension ShardKVTests {
             try await cluster.leave(100)
             try await cluster.sleep(for: .seconds(1))
             try await cluster.expectService(of: owned, &values, "group 101 has owned these shards throughout")
-            // Clients now learn configurations that group 101 cannot apply yet. It owns these shards in those too.
+            // Clients now learn configurations that group 101 cannot apply yet. The group still owns its shards in
+            // those configurations.
             try await cluster.join(102)
             let kept = Array(owned.prefix(2))
             for shard in kept { try await cluster.administrator.move(shard: shard, to: 101) }

@@ -192,7 +192,7 @@ final class ShardKVTests: LabTestCase {
                 try await cluster.leave(102)
                 try await cluster.sleep(for: .seconds(3))
 
-                // It gives all of them away, and then gets them back.
+                // Group 101 gives all its shards away, and then gets them back.
                 try await cluster.join(100)
                 try await cluster.join(102)
                 try await cluster.leave(101)

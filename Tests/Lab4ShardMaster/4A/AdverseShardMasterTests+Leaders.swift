@@ -234,7 +234,7 @@ extension AdverseShardMasterTests {
             guard cluster.servers.leader == leader else { return }
             reelection.reach()
 
-            // It must answer the retry within 5 s.
+            // The re-elected leader must answer the retry within 5 s.
             let limit = Duration.seconds(5)
             cluster.world.enforces(limit, .unanswered)
             guard try await cluster.world.ends(within: limit, { try await join.value }) else {

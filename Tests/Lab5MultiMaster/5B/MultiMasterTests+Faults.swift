@@ -55,7 +55,7 @@ extension MultiMasterTests {
     /// One replica is down. The others must switch to each other, write in one round trip again, and finish its open
     /// slots.
     ///
-    /// They must finish those slots even under a constant load of writes.
+    /// The surviving replicas must finish the crashed replica's slots even under a constant load of writes.
     func testADeadReplica() {
         masters(Master.self, points: 6) { cluster in
             let replicas = 0..<cluster.size
@@ -86,7 +86,8 @@ extension MultiMasterTests {
     /// A replica that is cut off must complete no write or read, while the other two continue. It must finish
     /// everything when it reconnects.
     ///
-    /// Finally, its clients' tasks are cancelled during the outage, and it must still finish the open slot.
+    /// Finally, the isolated replica's client tasks are cancelled during the outage, and the replica must still finish
+    /// the open slot.
     func testAReplicaAlone() {
         masters(Master.self, points: 5) { cluster in
             let replicas = 0..<cluster.size

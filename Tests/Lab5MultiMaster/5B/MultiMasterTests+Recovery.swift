@@ -120,7 +120,7 @@ extension MultiMasterTests {
                     try await cluster.until("the decision for R0's slot is sent to R0") { news.count > 0 }
                     try await cluster.pass(1)
                 } else if isSpared {
-                    // Let both others begin, and deliver only R0's last request.
+                    // Let the other two replicas begin, and deliver only R0's last request.
                     try await cluster.pass(8)
                     held.lose(held.heldCount - 1)
                 } else {

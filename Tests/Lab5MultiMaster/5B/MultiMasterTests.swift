@@ -108,8 +108,8 @@ final class MultiMasterTests: LabTestCase {
 
     /// A write that is decided before an earlier slot of its column must wait for that slot before it returns.
     ///
-    /// Otherwise the earlier slot could pull a later write ahead of both. The same holds at any replica: R0 also
-    /// receives the second write, and learns that it is decided in R1's column.
+    /// Otherwise the earlier slot could depend on a later write, which would then be applied before both slots. The
+    /// same holds at any replica: R0 also receives the second write, and learns that it is decided in R1's column.
     func testReturnsInOrder() {
         masters(Master.self, points: 7) { cluster in
             try await cluster.pair([0: 1, 1: 2])

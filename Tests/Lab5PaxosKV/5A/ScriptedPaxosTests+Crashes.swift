@@ -7,9 +7,9 @@ extension ScriptedPaxosTests {
     /// A proposer crashes after one acceptor has accepted its value. After it restarts, it must not use that ballot
     /// again.
     ///
-    /// It then proposes another value to the acceptors that have no vote. There are five cases: its own acceptor never
-    /// saw the ballot; its own acceptor accepted it; it decides other instances first; the ballot was that of its
-    /// second attempt; and a refusal had made it jump far ahead.
+    /// The restarted proposer then proposes another value to the acceptors that have no vote. There are five cases: its
+    /// own acceptor never saw the ballot; its own acceptor accepted it; it decides other instances first; the ballot
+    /// was that of its second attempt; and a refusal had made it jump far ahead.
     func testAProposerRestarts() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let parts = [(1, 2, 0), (0, 1, 2), (1, 2, 0), (1, 2, 0), (1, 2, 0)]
@@ -91,8 +91,8 @@ extension ScriptedPaxosTests {
     /// Two of four servers are not a majority and must decide nothing. All proposals must finish once the others
     /// return.
     ///
-    /// The cases are one acceptor that accepts, two that reply, two that have accepted when three reply, and an outage
-    /// of half a minute.
+    /// There are four cases: only one acceptor accepts; only two acceptors reply; three reply, but only two of them
+    /// have accepted; and an outage lasts half a minute.
     func testAMinority() {
         paxos(PaxosServer.self, Clerk.self, servers: 4, points: 4) { cluster in
             try await cluster.acceptAlone()
@@ -205,8 +205,8 @@ extension ScriptedPaxosTests {
 }
 
 extension PaxosCluster {
-    /// Has the restarted S0 decide other instances. If its numbers restart too low, its next ballot is one that it has
-    /// used before.
+    /// Has the restarted S0 decide other instances. If its ballot numbers restart too low, its next ballot is one that
+    /// it has used before.
     fileprivate func proposeElsewhere(below used: Ballot) async throws {
         for version in 1...20 {
             let y = Instance(key: "elsewhere", version: version)

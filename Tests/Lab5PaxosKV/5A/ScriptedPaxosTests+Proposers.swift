@@ -165,8 +165,8 @@ extension ScriptedPaxosTests {
 
     /// Two proposers keep preempting each other in lockstep. Random pauses must let both finish with the same value.
     ///
-    /// Each sends `Prepare` just before the other's `Accept` arrives. The test repeats this with two proposers on one
-    /// server, so a fixed pause per server does not help.
+    /// Each proposer sends `Prepare` just before the other's `Accept` arrives. The test repeats this with two proposers
+    /// on one server, so a fixed pause per server does not help.
     func testADuelInLockstep() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             for (server, delay) in [(2, 11), (0, 20)] {

@@ -47,7 +47,7 @@ final class RoundTests: XCTestCase {
         }
     }
 
-    func testAReadProposesNothingOfItsOwn() {
+    func testReadNeverProposesNewValue() {
         var round = Round(x, in: ballot, own: nil, acceptors: 3)
         round.receive(promise(0))
         round.receive(promise(1))

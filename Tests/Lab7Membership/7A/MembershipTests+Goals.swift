@@ -69,7 +69,7 @@ extension MembershipTests {
     /// Deposes a leader during a change and later re-elects it. It must not resume its old goal until it is asked
     /// again.
     ///
-    /// The leader in between is given a different goal.
+    /// The intervening leader is given a different target membership.
     func testALeaderIsAskedAgain() {
         members(MemberServer.self, servers: 6, points: 4) { cluster in
             let goal = Membership(voters: trio(1))
@@ -183,7 +183,7 @@ extension MemberCluster {
                 """)
     }
 
-    /// Checks that the cluster has the second of two goals that were requested back to back.
+    /// Checks that the cluster has the second of two target memberships that were requested back to back.
     fileprivate func expectLast(of goals: [Membership], askedOf leader: Int) throws {
         if leaders.first.flatMap({ membership(of: $0) })?.membership == goals[1] { return }
         throw LabFailure(

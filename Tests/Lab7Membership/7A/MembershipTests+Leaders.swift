@@ -54,7 +54,7 @@ extension MembershipTests {
     /// Two leaders try to leave a joint configuration for different memberships. The second must first commit an entry
     /// of its own term.
     ///
-    /// Once it has done so, the first leader's change can no longer be committed.
+    /// Once that entry is committed, the first leader's change can no longer be committed.
     func testTwoLeadersWithOtherPlans() {
         members(MemberServer.self, servers: 12, points: 7) { cluster in
             let trios = (0..<4).map(trio)
@@ -137,7 +137,8 @@ extension MembershipTests {
 
     /// A leader removes itself and can reach only one of the three remaining voters. It must return no read index.
     ///
-    /// It does not learn that its removal is committed. The other two voters elect a new leader and commit a write.
+    /// The departing leader does not learn that its removal is committed. The other two voters elect a new leader and
+    /// commit a write.
     func testAReadAtALeaderThatLeaves() {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 4) { cluster in
             let removal = cluster.world.mark("two voters have the leader's removal before it is cut off")

@@ -29,7 +29,7 @@ extension MembershipTests {
     /// Adds a learner that lacks hundreds of entries. It must catch up from a snapshot under a new leader before it
     /// gets a vote.
     ///
-    /// Until then, neither it nor a second learner may count towards a commit or an election.
+    /// Until its promotion, neither this learner nor a second learner may count towards a commit or an election.
     func testALearner() {
         members(MemberServer.self, servers: 5, points: 6) { cluster in
             cluster.servers.snapshotInterval = 50
@@ -50,7 +50,7 @@ extension MembershipTests {
             try await cluster.write()
             let successor = try await cluster.leader()
             try await cluster.expectAllApplied(on: 4, after: "S\(successor) was elected")
-            // One voter of three is left, and two learners that have everything.
+            // One voter of three is left, and two learners that have the whole log.
             let voter = (0..<3).first { $0 != leader && $0 != successor }!
             cluster.servers.crash(voter)
             try await cluster.expectNoWrite(
@@ -147,7 +147,7 @@ extension MembershipTests {
     /// Crashes the leader when only a learner has received its own promotion. That server has the longest log and must
     /// win the election.
     ///
-    /// It cannot know whether its promotion is committed.
+    /// The promoted server cannot know whether its promotion is committed.
     func testOnlyTheNewVoterKnows() {
         members(MemberServer.self, servers: 3, first: .majority([0, 1]), points: 5) { cluster in
             let crash = cluster.world.mark("the leader crashes when only the learner has received its promotion")
@@ -225,9 +225,9 @@ extension MembershipTests {
     /// Crashes the leader when only the old voters have the entry that removes them. One of them must lead again,
     /// commit it and step down, although no client writes.
     ///
-    /// Their logs are longer than those of all new voters, and they receive the entry twice. A candidate needs two new
-    /// voters, and at first it can reach only one. With even seeds, the old voters become learners instead of leaving.
-    /// They are not the initial membership.
+    /// The old voters' logs are longer than those of all new voters, and they receive the entry twice. A candidate
+    /// needs two new voters, and at first it can reach only one. With even seeds, the old voters become learners
+    /// instead of leaving. They are not the initial membership.
     func testOldVotersAreStillNeeded() {
         members(MemberServer.self, servers: 6, first: .majority([0]), points: 5) { cluster in
             let (old, new) = (trio(0), trio(1))
@@ -294,7 +294,7 @@ extension MembershipTests {
 
     /// A server learns from a snapshot that it has become a voter. It must then be able to win an election.
     ///
-    /// It is down while it is added and promoted, which is allowed because the log is still short.
+    /// The server is down while it is added and promoted, which is allowed because the log is still short.
     func testAVoteInASnapshot() {
         members(MemberServer.self, servers: 4, points: 4) { cluster in
             cluster.servers.crash(3)
@@ -356,8 +356,8 @@ extension MemberCluster {
                 """)
     }
 
-    /// Checks that a leader is elected after one of two voters restarts with the only copy of the entry that takes its
-    /// vote.
+    /// Checks that a leader is elected after one of two voters restarts with the only copy of the entry that removes it
+    /// from the voters.
     fileprivate func expectLeader(afterRestartOf leaving: Int) async throws {
         world.enforces(.seconds(30), .noLeader)
         if try await world.wait(within: .seconds(30), until: { !leaders.isEmpty }) { return }

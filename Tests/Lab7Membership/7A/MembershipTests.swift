@@ -181,7 +181,8 @@ final class MembershipTests: LabTestCase {
     /// Two administrators each add a server to the same membership. The leader must refuse the second proposal as
     /// outdated.
     ///
-    /// Accepting it would undo the first. Finally one learner is removed, and the leader must stop sending to it.
+    /// Accepting the second proposal would undo the first. Finally one learner is removed, and the leader must stop
+    /// sending to it.
     func testTwoAdministrators() {
         members(MemberServer.self, servers: 5, points: 4) { cluster in
             let leader = try await cluster.settle()

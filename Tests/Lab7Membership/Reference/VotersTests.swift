@@ -27,7 +27,7 @@ final class VotersTests: XCTestCase {
         XCTAssertTrue(Voters.all([single, nested]).isCoherent(with: nested))
     }
 
-    func testIsCoherentMatchesGradersOverlapCheck() {
+    func testCoherenceCheckAgreesWithGraderOnQuorumOverlap() {
         for voters in shapes {
             for others in shapes {
                 XCTAssertEqual(

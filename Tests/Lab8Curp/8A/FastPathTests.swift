@@ -7,7 +7,8 @@ final class FastPathTests: LabTestCase {
     /// With three servers, a command without conflicts must take one round trip, one request per server and one log
     /// entry.
     ///
-    /// One extra request is allowed. Fifty commands on different keys must also fit on the records together.
+    /// One extra request is allowed. Fifty commands on different keys must also fit in the witnesses' records at the
+    /// same time.
     func testOneRoundTripWithThreeServers() {
         curp(CurpServer.self, Clerk.self, points: 5) { try await $0.completeInOneRoundTrip() }
     }

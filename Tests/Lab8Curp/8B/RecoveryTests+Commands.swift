@@ -81,7 +81,8 @@ extension RecoveryTests {
         curp(CurpServer.self, Clerk.self, maxRaftState: 2000, points: 6) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
             var active = try await cluster.settle(client)
-            // The followers have the commands both in their logs and on record, so recovery may append them again.
+            // The followers have the commands both in their logs and in their witness records, so recovery may append
+            // them again.
             let answers = cluster.messages.hold(
                 .replies(from: Set(cluster.others(than: active.leader)), to: [active.leader]))
             let early = script.command(.append("0 "), at: "e")
@@ -246,7 +247,7 @@ extension RecoveryTests {
     func testThePowerFails() {
         curp(CurpServer.self, Clerk.self, maxRaftState: 1500, points: 6) { cluster in
             let clients = (0..<5).map { _ in cluster.makeClient() }
-            // This puts more than one marker in the log.
+            // This puts more than one view marker in the log.
             cluster.servers.restart(try await cluster.settle(clients[0]).leader)
             for client in clients { _ = try await cluster.settle(client) }
             let active = try await cluster.waitForView(after: .none)

@@ -25,8 +25,8 @@ extension RecoveryTests {
             let leader = try await cluster.waitForQuestions(among: [0, 1, 2], [reports])
             let follower = [0, 1, 2].first { $0 != leader && $0 != active.leader }!
             cluster.change(to: [follower, 3, 4], at: leader)
-            // If the leader starts the change immediately, the next leader collects only from servers with empty
-            // records.
+            // If the leader starts the change immediately, the next leader recovers commands only from witnesses that
+            // have recorded none.
             try await cluster.world.wait(within: .seconds(2)) { cluster.inspect(3)?.view ?? .none > active.view }
             reports.end()
             try await other.expect("1 ", at: "x")

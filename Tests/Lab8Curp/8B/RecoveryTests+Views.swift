@@ -104,8 +104,8 @@ extension RecoveryTests {
 
     /// A server knows the new term but has not executed the new marker. It must refuse commands for the new view.
     ///
-    /// The marker would clear them from its record. Later, a new leader must recover a command although the first reply
-    /// comes from that server.
+    /// Executing the view marker would clear those commands from the server's witness record. Later, a new leader must
+    /// recover a command although the first reply comes from that server.
     func testALateMarker() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 7) { cluster in
             let (client, script) = (cluster.makeClient(), cluster.makeScript())

@@ -77,8 +77,8 @@ final class RecoveryTests: LabTestCase {
             let (client, script) = (cluster.makeClient(), cluster.makeScript())
             var active = try await cluster.settle(client)
             let late = cluster.others(than: active.leader)[cluster.servers.random(below: 2)]
-            // `late` crashes with two commands on record. The others execute the first, and no server executes the
-            // second.
+            // `late` crashes with two commands in its witness record. The others execute the first, and no server
+            // executes the second.
             let entries = cluster.messages.hold(.requests(from: [active.leader], to: [late]))
             try await client.append("x", "1 ")
             let orphan = script.command(.put("2"), at: "k")
@@ -105,7 +105,7 @@ final class RecoveryTests: LabTestCase {
             try await cluster.expect(roundTrips: 1, since: "all servers are in the same view") {
                 try await client.put("x", "2")
             }
-            // Each of these takes Raft's state beyond the limit at once.
+            // Each of these puts is enough to make Raft's state exceed the size limit.
             for _ in 0..<8 { try await client.put("y", String(repeating: "long ", count: 500)) }
             try await cluster.expectShortLogs(after: "8 writes of 2,500 bytes each", limit: 2000)
         }

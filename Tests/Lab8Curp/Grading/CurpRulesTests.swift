@@ -184,7 +184,7 @@ final class CurpRulesTests: XCTestCase {
         }
     }
 
-    func testALateProposalIsNotTheClientsNextOperation() {
+    func testLateProposalIsNotMistakenForNextClientOperation() {
         let put = command(.put("1"))
         expect(nil) { () throws(LabFailure) in
             var commands = try completed(put, returning: nil)

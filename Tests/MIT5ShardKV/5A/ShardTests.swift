@@ -157,7 +157,7 @@ final class ShardTests: LabTestCase {
                 while world.now - start < .seconds(4) {
                     try await unmoved.check()
                     gets.count += unmoved.pairs.count
-                    // A client that is on course for three times the required number waits, to keep the run short.
+                    // To keep the run short, limit each client to three times the required rate of gets.
                     let due = start + .seconds(4) * gets.count / 300
                     if world.now < due { try await world.sleep(for: due - world.now) }
                 }

@@ -34,7 +34,7 @@ final class ShardOwnersTests: XCTestCase {
         XCTAssertEqual(report(1, after: 7, serves: [0, 1]), .twoOwners)
     }
 
-    func testANewGroupsShardsCountOnceTheyAreAssigned() {
+    func testShardsOfNewGroupAreCheckedOnceAssigned() {
         XCTAssertNil(report(3, after: 0, serves: [0, 1]))
         XCTAssertNil(report(1, after: 5, serves: [0]))
         assigned[3] = [1]

@@ -124,7 +124,7 @@ package struct AppliedLog {
                     to apply, in order.
                     """)
         }
-        // The snapshot of the index that the service has reached changes nothing.
+        // A snapshot at the service's last applied index changes nothing.
         guard index >= lastApplied[server] else {
             throw violation(
                 .applyOrder,

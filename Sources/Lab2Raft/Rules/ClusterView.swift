@@ -160,8 +160,8 @@ package final class ClusterView {
         isQuorum(for: candidate) { votes[term]?[$0] == candidate || unseenVotes.contains($0, for: candidate, in: term) }
     }
 
-    /// Whether a server appended an entry as the leader, and no commit rests on its copy. A later leader counts that
-    /// copy only together with an entry of its own.
+    /// Whether a server appended an entry as the leader, and no commit depends on its copy. A later leader counts that
+    /// copy only together with an entry of its own term.
     func isAbandoned(at index: Int, term: Int, before change: Change) -> Bool {
         let leads = change.before.role == .leader && change.before.term == term
         return term == change.before.lastTerm && leaders[term] == change.server

@@ -41,7 +41,7 @@ final class EntriesOfTheLeader: ChangeRule {
         }
         if leader == server, leadersTerm == after.term { return }
         var led: String { leadersTerm == after.term ? "that term" : "term \(leadersTerm)" }
-        // A term that it led itself explains only entries that it appended before it stepped down.
+        // If the server itself led the term, that explains only entries appended before it stepped down.
         if leader == server, !change.removedTerms.isEmpty || change.before.role == .follower, leaders.count == 1 {
             let fact = "changed its log at index \(firstChanged), though no other server has led since its own term"
             throw violation(change, at: firstChanged, fact, in: cluster)

@@ -13,7 +13,7 @@ final class FalseLeader: RequestRule {
     /// What a server sent while it led a term.
     private struct Sent {
         let term: Int
-        /// Its only request; nil if it sent different ones.
+        /// The one distinct request that the leader sent; nil if it sent several.
         var only: LeavingMessage?
     }
 

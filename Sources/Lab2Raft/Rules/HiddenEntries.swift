@@ -11,7 +11,7 @@ struct HiddenEntries {
         let saved: Block
         let reported: ClusterView.Server
 
-        /// The first of some terms of which the saved log has an entry.
+        /// The first of `terms` that occurs in the saved log.
         func firstSavedTerm(among terms: [Int]) -> Int? {
             guard !terms.isEmpty else { return nil }
             let columns: [[Int]] = SavedColumns.read(saved.bytes { _ in })

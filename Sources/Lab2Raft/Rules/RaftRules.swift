@@ -41,7 +41,7 @@ package final class RaftRules: LifeObserver, StepObserver {
     private var kinds: [(method: ObjectIdentifier, carriesTerm: Bool)] = []
     /// The latest request that a server began to handle, and in which step of the simulation.
     private var handled: (server: Int, step: Int, request: Request)?
-    /// The same for requests that belong to Raft, from any sender.
+    /// The server and step of the latest Raft request whose handler began, from any sender.
     private var begun: (server: Int, step: Int)?
     /// The server that lost power in the current step.
     private var poweredOff: (server: Int, probe: RaftProbe)?
@@ -203,7 +203,7 @@ package final class RaftRules: LifeObserver, StepObserver {
             check { (monitor) throws(LabFailure) in
                 try monitor.checkTrial(of: server, trial.state(), logTerm: trial.logTerm)
             }
-            // Reading a long log back takes time, so an old disk with a short one is kept.
+            // Restoring a long log is slow, so keep an older disk with a short log.
             if trial.state().lastIndex <= 50 { outside.remember(server, storage, trial.state()) }
         }
     }

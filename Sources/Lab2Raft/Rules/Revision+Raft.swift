@@ -8,7 +8,7 @@ extension Revision {
     package var excusesOutdatedCandidates: Bool { self >= .second }
     /// Whether repairing a log by one entry in each round trip is a slip, not a stall.
     package var excusesRepairByOneEntry: Bool { self >= .second }
-    /// Whether a few more RPCs for each command and heartbeat are a slip against the requirement on batching.
+    /// Whether a few extra RPCs per command and heartbeat count only as a minor violation of the batching requirement.
     package var excusesRPCsForEachCommand: Bool { self >= .second }
     /// Whether a leader gets 650 ms instead of 400 to react to a stale refusal.
     package var waitsLongerAfterStaleRefusal: Bool { self >= .second }

@@ -102,7 +102,7 @@ package final class SafetyMonitor {
         if let commit { try raise(commit.naming(request, to: server, isRestart: false, in: cluster)) }
     }
 
-    /// Passes on a slip, and throws anything worse unless its check is switched off.
+    /// Reports a minor violation, and throws a more serious one unless its check is disabled.
     private func raise(_ failure: LabFailure) throws(LabFailure) {
         guard failure.severity.isSlip, let didSlip else { return try checks.raise(failure) }
         didSlip(failure)
@@ -215,7 +215,7 @@ package final class SafetyMonitor {
     /// A server has lost power in the middle of a step.
     /// - Parameter state: the state that it would have had at the end of that step.
     func powerDidFail(on server: Int, _ state: RaftState, logTerm: (Int) -> Int?) {
-        // What it sent in that step before the save may arrive.
+        // Messages that the server sent in that step before the save may still arrive.
         cluster.noteUnseenTerms(of: server, from: cluster.servers[server].state, through: state.term)
         if state.role == .leader { cluster.noteLeader(server, inTerm: state.term) }
         durability?.powerDidFail(on: server, state, in: cluster, logTerm: logTerm)
@@ -287,7 +287,7 @@ extension LabFailure {
         }
         if isRestart {
             failure.message += " \(cluster.name(server)) has just restarted, and restored this state from its disk."
-            // The commit index is not saved, so the rule's own question is the right one.
+            // The commit index is not persistent, so keep the invariant's original advice.
             if kind == .commitBelowSnapshot { return failure }
             failure.question = """
                 Does init restore exactly what was saved? Are the term, the vote and the log saved in one call, before \

@@ -71,7 +71,7 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
         let patience = cluster.acceptsLibraryHabits && state.role == .leader ? Self.leadersPatience : Self.patience
         guard time - since > patience else { return }
         self.newer[server] = nil
-        // It may have been removed before its reply was read.
+        // The replying server may have been removed from the cluster before its reply was read.
         guard cluster.hasVote(newer.server, for: server) else { return }
         throw LabFailure(
             .termIgnored, nodes: [server, newer.server], term: state.term, section: "5.1",

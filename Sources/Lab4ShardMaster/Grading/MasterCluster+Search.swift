@@ -48,7 +48,7 @@ private final class AdministratorWorkload<Master: ShardMasterServer, Clerk: Shar
     /// a run has either one change at a time, which may name anything, or several that name different groups.
     private let overlaps: Bool
     private let restarts: Double
-    /// The groups that unfinished changes name.
+    /// The groups that pending configuration changes involve.
     private var named: [Int] = []
     private var joins: Int = 0
 

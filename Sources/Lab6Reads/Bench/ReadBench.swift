@@ -62,6 +62,6 @@ private final class Measured: @unchecked Sendable {
 }
 
 extension ReadCost {
-    /// In the order of the columns. Entries and saves are those of all gets together.
+    /// The values in column order. Entries and saves are totals over all gets.
     fileprivate var values: [Double] { [messages, roundTrips, Double(entries), Double(saves)] }
 }

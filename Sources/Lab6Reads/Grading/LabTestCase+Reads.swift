@@ -92,7 +92,7 @@ extension ReadCluster: Cluster {
     /// Ends all faults: restarts every crashed server and heals the network.
     func endFaults() { servers.endFaults() }
 
-    /// Explains a time limit by a client whose request was never answered.
+    /// The failure to report at the time limit if a client's request was never answered.
     package var whatWasWaitedFor: LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > .seconds(20) else { return nil }
         return LabFailure(

@@ -8,7 +8,7 @@ final class Lab6Play: PlayableLab {
     static let parts: [String] = ["Lab6B", "Lab6A"]
 
     static func newCluster(for part: String, servers: Int?) -> NewCluster {
-        // With a wide bound, a lease that ignores it is easy to expose.
+        // A large clock error bound makes it easy to expose a lease that ignores clock drift.
         NewCluster(ReadCluster<ReadServer, Clerk>.self, .init(servers: servers ?? 3, clockError: 0.5))
     }
 }

@@ -27,7 +27,7 @@ extension LabFailure.Kind {
     package static let wrongTotal: Self = Self(harm: "wrongTotal")
     /// No transaction committed for a long time.
     package static let noCommit: Self = Self(rawValue: "noCommit")
-    /// The checker could not decide whether the history has its isolation.
+    /// The checker could not decide whether the history satisfies its isolation level.
     package static let isolationUndecided: Self = Self(rawValue: "isolationUndecided")
     /// A transaction without any conflict or fault did not commit.
     package static let needlessAbort: Self = Self(rawValue: "needlessAbort")

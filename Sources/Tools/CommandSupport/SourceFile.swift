@@ -4,10 +4,10 @@
 package struct SourceFile {
     /// A line that is neither empty nor a comment.
     package struct CodeLine {
-        /// Its index among all lines.
+        /// The line's index in the file, counting empty lines and comments.
         package let index: Int
         package let indentation: Int
-        /// Without spaces, and without a comment at its end.
+        /// The line's text without spaces or a trailing comment.
         package let code: [UInt8]
     }
 
@@ -42,7 +42,7 @@ package struct SourceFile {
         return bytes[..<(end ?? bytes.count)].filter { $0 > 0x20 }
     }
 
-    /// Each run of whole lines that has this code, however it is wrapped.
+    /// Finds each sequence of whole lines that matches `wanted`, ignoring line breaks.
     /// - Returns: ranges of `lines`.
     package func matches(of wanted: [UInt8], in range: Range<Int>) -> [Range<Int>] {
         range.compactMap { first in

@@ -2,7 +2,7 @@ import Foundation
 
 /// The Swift files of a solution, in memory.
 package struct SourceTree {
-    /// By path, such as `Lab2Raft/Raft.swift`.
+    /// The files by path, such as `Lab2Raft/Raft.swift`.
     private var files: [String: SourceFile] = [:]
 
     /// - Parameter texts: the text of each file, by path.
@@ -46,8 +46,7 @@ package struct SourceTree {
         }
     }
 
-    /// Makes a directory hold these files. Files that are the same keep their dates, so that they are not compiled
-    /// again.
+    /// Writes the files to a directory. Unchanged files keep their modification dates, so that they are not recompiled.
     package func write(to directory: String) throws {
         let manager = FileManager.default
         for name in manager.subpaths(atPath: directory) ?? [] where name.hasSuffix(".swift") && files[name] == nil {

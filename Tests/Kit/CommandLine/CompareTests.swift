@@ -21,7 +21,7 @@ final class CompareTests: XCTestCase {
             commits: 0, digest: "", wallMilliseconds: 0, failure: number == nil ? nil : failure, proof: nil)
     }
 
-    func testTheMostSeriousComesFirstWithItsShortestRun() {
+    func testViolationsAreSortedBySeverityAndCiteShortestRun() {
         var warned = result("d")
         warned.warnings = ["2A.9", "2A.14"].compactMap { result("d", violating: $0, .efficiency).failure }
         let all = ViolatedRequirement.all(in: [
@@ -44,7 +44,7 @@ final class CompareTests: XCTestCase {
         XCTAssert(page.contains("got &lt;b>"), page)
     }
 
-    func testABugLinksToItsOverloadWhateverTheComments() {
+    func testBugIndexFindsEditedOverloadRegardlessOfComments() {
         let bugs = [("grant", "Servers vote twice."), ("store", "Entries vanish.")].map {
             "Bug: \($1)\nExpect: Lab2ATests.A/testOther\n@@ Lab A.answer\n-\($0)()"
         }
@@ -67,7 +67,7 @@ final class CompareTests: XCTestCase {
         return violations.flatMap(\.layers).joined(separator: " ")
     }
 
-    func testLayersAreReplacedUntilTheFailureGoes() throws {
+    func testDependenciesAreReplacedUntilFailureDisappears() throws {
         var replaced: [[String]] = []
         let text = try layers(of: "Lab4BTests.A/test") { _, folders, tests in
             replaced.append(folders.filter { $0.value.hasSuffix("/Reference") }.keys.sorted())
@@ -77,7 +77,7 @@ final class CompareTests: XCTestCase {
         XCTAssert(text.contains(/also fails on the reference's Raft.*only on yours.*your Lab3KVRaft/), text)
     }
 
-    func testALayerThatCouldNotBeTriedAloneStaysASuspect() throws {
+    func testDependencyStaysSuspectIfItsReplacementDoesNotBuild() throws {
         let text = try layers(of: "Lab4ATests.A/test") { name, _, tests in
             if name.hasSuffix("Lab2Raft") { throw CommandError("", status: 3) }
             return [self.result(tests[0])]
@@ -85,7 +85,7 @@ final class CompareTests: XCTestCase {
         XCTAssert(text.contains("look at your Raft and Lab3KVRaft"), text)
     }
 
-    func testUnclearEvidenceBlamesNoLayer() throws {
+    func testInconclusiveRerunBlamesNoDependency() throws {
         let test = "Lab3ATests.A/test"
         XCTAssert(try layers(of: test) { _, _, _ in [] }.contains("no result"))
         XCTAssert(try layers(of: test) { _, _, _ in [self.result(test, violating: "3A.1")] }.contains("3A.1 instead"))

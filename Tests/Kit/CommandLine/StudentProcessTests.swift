@@ -44,7 +44,7 @@ final class StudentProcessTests: ProcessTestCase {
         try expect(pack, 0, "files of Lab2Raft. Submit", environment: ["LAB_COURSE": "\(folder)/course.ini"])
     }
 
-    func testATerminalGetsOneScreenOfALongRun() throws {
+    func testReplayLimitsTerminalOutputToOneScreen() throws {
         try expect([labs, "replay", "testBackup", "--graders", graders, "--trace", "run.jsonl"], 0)
         func lines(_ options: String, onTerminal: Bool = true) throws -> Int {
             let command = "'\(labs)' replay run.jsonl \(options)"
@@ -89,7 +89,7 @@ final class StudentProcessTests: ProcessTestCase {
 
     func testExploreSavesItsCorpusAtCtrlC() throws {
         let process = try start([tools, "explore", "Lab2A", "--minutes", "60", "--graders", graders])
-        // It makes the folder after it has begun to watch for Ctrl-C.
+        // The command creates the folder only after installing its Ctrl-C handler.
         let deadline = Date() + 600
         while process.isRunning, !exists(".labs/explore/corpus"), Date() < deadline { usleep(10_000) }
         process.interrupt()
@@ -134,7 +134,7 @@ final class StudentProcessTests: ProcessTestCase {
         try expect([labs, "compare", "Lab2", "--show", "2A.2", "--kit", "kit", "--with", graders], 2, "releases omit")
     }
 
-    func testWhyNeedsAFailedRun() throws {
+    func testWhyCommandRequiresFailedRun() throws {
         try expect(
             labs: "why",
             [
@@ -145,7 +145,7 @@ final class StudentProcessTests: ProcessTestCase {
             ])
     }
 
-    func testWatchTestsAgainAfterEachSave() throws {
+    func testWatchCommandRerunsTestsAfterEachSave() throws {
         // The temporary folder is the kit, so that no file of the repository is touched.
         try write("", to: "Labs/Saved.swift")
         let watch = try start(

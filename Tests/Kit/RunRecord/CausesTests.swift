@@ -3,7 +3,7 @@ import XCTest
 @testable import RunRecord
 
 final class CausesTests: XCTestCase {
-    func testAWrongResultShowsTheWriteAndHidesReplication() {
+    func testCausesOfWrongResultIncludeWriteAndOmitReplication() {
         let run = Script()
         run.call(1, by: "C0", ["op": "put", "key": "x", "value": "lost"])
         let put = run.deliver("Put", from: "C0", to: "S0", ["key": "x", "value": "lost"])

@@ -105,7 +105,7 @@ final class TransactionCheckTests: XCTestCase {
         XCTAssertEqual(run(Faulty<Cancels>.self) { _ = try await $0.values(of: ["x"]) }?.kind, .misuse)
     }
 
-    func testHalfATransferChangesTheTotal() {
+    func testPartialBankTransferIsReportedAsWrongTotal() {
         XCTAssertEqual(run(Faulty<LosesPutsOnS0>.self) { try await $0.runOnLossyNetwork(.bank) }?.kind, .wrongTotal)
     }
 

@@ -7,7 +7,7 @@ import XCTest
 @testable import MIT4KVRaftGrading
 @testable import SimulatedWorld
 
-/// Each check of MIT4 finds the mistake that it is for.
+/// Each check of MIT4 detects the bug that it targets.
 final class ReplicationCheckTests: XCTestCase {
     private func counter<Flaw: SubmitFlaw>(
         _ flaw: Flaw.Type, _ body: @escaping @Sendable (RSMCluster<Flawed<Flaw>>) async throws -> Void

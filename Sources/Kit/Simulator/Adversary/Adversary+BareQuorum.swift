@@ -4,8 +4,8 @@ import SimulatedWorld
 // Healing every server hides a stall that another server can resolve, so some runs first heal only a quorum. The idea
 // is from TigerBeetle's liveness mode.
 extension Adversary {
-    /// How long the quorum may take in all, and the last part of that time in which no milestone may change. No
-    /// requirement allows more.
+    /// The quorum's total time limit, and the final period in which no milestone may change. No requirement allows more
+    /// time.
     private static let patience: (total: Duration, quiet: Duration) = (.seconds(30), .seconds(20))
 
     /// Connects a smallest quorum of each group, cuts off the other servers, and ends all other faults.

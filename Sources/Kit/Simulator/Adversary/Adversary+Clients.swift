@@ -72,7 +72,7 @@ extension Adversary {
         messages.detours[client] = MessageFaults.Detour(avoided: [], losesReplies: true, end: world.now + .seconds(1))
         try await waitForRoundTrips(dice.pick(4, 2))
         guard busyClients.contains(client) else { return }
-        // Other moves must not wake it.
+        // Other moves must not resume the suspended client.
         busyClients.removeAll { $0 == client }
         world.pause(client, for: .seconds(60))
         switch dice.chance(0.8) ? 0 : dice.pick(1, 2) {

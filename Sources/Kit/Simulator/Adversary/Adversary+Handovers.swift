@@ -1,7 +1,7 @@
 import LabRPC
 import SimulatedWorld
 
-// The moves that aim requests at the time in which a group has no leader, or changes it.
+// The moves that send client requests while a group has no leader or is changing leaders.
 extension Adversary {
     /// Keeps the group without a quorum for longer than a client that gives up would wait.
     func outage() async throws {

@@ -16,7 +16,7 @@ package final class Adversary: @unchecked Sendable {
     /// limit they could multiply.
     private static let maximumLoad: Int = 1000
 
-    /// The kind of request that the adversary wants from a client. A read is of what was written last.
+    /// The kind of request that the adversary wants from a client. A read targets the most recent write.
     package enum Request: Sendable { case any, read, write }
 
     package let dice: Dice

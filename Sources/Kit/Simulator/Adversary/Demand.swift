@@ -8,7 +8,7 @@ package struct Demand {
     let question: String
     let situation: () -> String
     let work: @Sendable (_ connected: [Int]) async throws -> Void
-    /// Numbers that change while the servers do other work that must come first. A change excuses the delay.
+    /// Progress counters for work that the servers must finish first. A change in any counter excuses the delay.
     package var milestones: () -> [Int] = { [] }
     /// The machines that wait for the progress. If there are any, the report shows their events and not the servers'.
     package var waiting: () -> [Int] = { [] }

@@ -36,7 +36,7 @@ final class MessageFaults: ArrivalGate {
 
     /// Whether a message between two servers is blocked.
     var isBlocked: Links = { _, _, _ in false }
-    /// The messages that a move keeps for later, and its number.
+    /// The number of the move that is capturing messages for later delivery, and the links that it captures.
     var capture: (move: Int, matches: Links)?
     /// The server whose requests from other servers a move will repeat later, and the move's number.
     var copying: (move: Int, server: Int)?

@@ -92,7 +92,7 @@ enum Move: String, CaseIterable {
     case split
     /// A leader loses its leadership, and leads again.
     case reelect
-    /// Cuts a working leader off, and asks it for what its successor has written.
+    /// Isolates an active leader, and then asks it to read its successor's writes.
     case depose
     case partition
     case crash
@@ -118,7 +118,7 @@ enum Move: String, CaseIterable {
     /// A deposed leader gets the requests of an earlier read again, and then the replies that it had not needed.
     case replay
 
-    /// The share of runs that enable it.
+    /// The fraction of runs that enable this move.
     func popularity(within model: FaultModel) -> Double {
         switch self {
         case .suspend: model.subject == .service ? 0.45 : 0.1

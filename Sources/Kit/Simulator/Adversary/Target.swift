@@ -57,7 +57,7 @@ package final class Target {
     private let isRunning: (_ index: Int) -> Bool
     /// The voters in a server's own configuration, if they can change.
     package var voters: ((_ index: Int) -> [Int])?
-    /// Whether some running servers must make progress without the others, if that is not true of every majority.
+    /// Whether a set of running servers must make progress without the others. Nil if every majority must.
     package var mustProgress: ((_ indexes: [Int]) -> Bool)?
     /// Makes a server take a snapshot, if the test plays its service.
     package var takeSnapshot: ((_ index: Int) -> Void)?

@@ -17,13 +17,13 @@ package struct Circumstances: OptionSet, Sendable {
 
 /// The effect of a finding on its run and its test.
 package enum Ruling: Sendable {
-    /// It is not reported.
+    /// The finding is not reported.
     case ignored
-    /// It is reported, and costs nothing.
+    /// The finding is reported, but costs no points.
     case warning
-    /// It fails the test, but the run continues.
+    /// The finding fails the test, but the run continues.
     case charged
-    /// It ends the run and fails the test.
+    /// The finding ends the run and fails the test.
     case fatal
 }
 
@@ -46,7 +46,7 @@ package struct Findings {
     package fileprivate(set) var tolerated: [LabFailure] = []
     /// Nil unless `labs requirements` compares the bounds with the requirements.
     package var bounds: Set<Bound>?
-    /// The first excuse of each kind that a safety check has accepted.
+    /// The reasons why safety checks accepted behaviour that looked unsafe. Only the first of each kind is kept.
     package fileprivate(set) var excuses: [LabFailure] = []
 }
 

@@ -2,13 +2,13 @@ import Experiments
 import Harness
 import Simulation
 
-// What a Raft takes while nothing goes wrong but single servers, for `labs compare`. A round trip is 10 ms, and the
-// harness's service takes no time.
+// Measures Raft's time and traffic on a reliable network, for `labs compare`. A round trip is 10 ms, and the harness's
+// service takes no time.
 
 extension RaftCluster: MeasuredCluster {
     package static var measuredSetups: [Setup] { [Setup(servers: 5, stage: nil)] }
 
-    /// How many commands come at once, and how many a server misses.
+    /// The number of commands in a burst, and the number that a lagging server misses.
     private static var crowd: Int { 100 }
 
     package func measure(with meter: Meter) async throws {
@@ -27,14 +27,14 @@ extension RaftCluster: MeasuredCluster {
                 meter.note($0, as: Raft5.elect2)
             }
             connect(old)
-            // It hears of the new term, and all is quiet again.
+            // Let the old leader learn of the new term, and the cluster settle.
             try await sleep(for: .seconds(1))
         }
         try await measureRepair(meter)
         try await measureRecovery(meter)
     }
 
-    /// Waits for a leader, and tells how long that took.
+    /// Waits for a leader, and passes the elapsed time to `tell`.
     private func electLeader(among servers: [Int], _ tell: (Duration) -> Void) async throws -> Int {
         let start = world.now
         var leader: Int?
@@ -56,7 +56,7 @@ extension RaftCluster: MeasuredCluster {
         let start = world.now
         var last = 0
         for number in 0..<count {
-            // Long enough that what a message says besides hardly counts.
+            // The command is long enough to make a message's other fields negligible.
             let command = "command \(number) at \(start) " + String(repeating: "x", count: 70)
             guard let submission = submit(command, to: leader), submission.isLeader else {
                 throw given(up: "S\(leader) was no longer the leader, though nothing had failed")
@@ -70,7 +70,7 @@ extension RaftCluster: MeasuredCluster {
         return world.now - start
     }
 
-    /// Commands that come now and then, at any moment between two heartbeats.
+    /// Measures isolated commands, submitted at varying times between two heartbeats.
     private func measureSingleCommands(_ meter: Meter, _ leader: Int) async throws {
         for _ in 0..<40 {
             try await sleep(for: .milliseconds(50 + random(below: 150)))
@@ -78,7 +78,7 @@ extension RaftCluster: MeasuredCluster {
         }
     }
 
-    /// Commands that come one after the other.
+    /// Measures the traffic for sequential commands.
     private func measureTraffic(_ meter: Meter, _ leader: Int) async throws {
         let disks = group.disks
         for disk in disks { disk.savedBytes = 0 }
@@ -99,7 +99,7 @@ extension RaftCluster: MeasuredCluster {
         try await sleep(for: .milliseconds(500))
     }
 
-    /// A server is down while commands are committed, and then gets them.
+    /// Measures how a server catches up on commands that were committed while it was down.
     private func measureCatchUp(_ meter: Meter, _ leader: Int) async throws {
         let late = (leader + 1) % size
         crash(late)
@@ -123,7 +123,7 @@ extension RaftCluster: MeasuredCluster {
         meter.note(Double(world.network.traffic.calls - calls), as: Raft5.idleRequests)
     }
 
-    /// A deposed leader returns with entries that were never committed.
+    /// Measures log repair when a deposed leader returns with uncommitted entries.
     private func measureRepair(_ meter: Meter) async throws {
         let stale = try await electLeader(among: connectedServers) { _ in }
         disconnect(stale)
@@ -145,7 +145,7 @@ extension RaftCluster: MeasuredCluster {
         try await sleep(for: .seconds(1))
     }
 
-    /// The power fails everywhere.
+    /// Measures recovery after all servers crash.
     private func measureRecovery(_ meter: Meter) async throws {
         for server in 0..<size { crash(server) }
         startAll()

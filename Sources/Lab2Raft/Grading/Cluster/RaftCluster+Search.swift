@@ -54,7 +54,7 @@ extension RaftCluster {
         }
     }
 
-    /// The server among these that leads their newest term, if any.
+    /// The leader of the highest term among these servers, if any.
     private func newestTermsLeader(among servers: [Int]) -> Int? {
         let term = servers.map { rules.lastSeen($0).term }.max()
         return servers.first { rules.lastSeen($0).role == .leader && rules.lastSeen($0).term == term }

@@ -1,6 +1,6 @@
 import Experiments
 
-/// What is measured of a Raft with five servers, by name.
+/// The names of the metrics for a Raft cluster of five servers.
 enum Raft5 {
     static let elect = "the first leader is elected"
     static let elect2 = "a new leader, after the old one is cut off"
@@ -20,7 +20,7 @@ enum Raft5 {
 
     private static let core = "Sources/Lab2Raft/Reference/RaftCore.swift"
 
-    /// The figures, and what it likely means if one is notably worse than another's.
+    /// The metrics, and the likely causes when a solution does notably worse than another.
     static let yardstick = Yardstick(
         subject: "Raft, 5 servers, 10 ms a round trip",
         figures: [
@@ -33,7 +33,7 @@ enum Raft5 {
         ],
         reasons: reasons)
 
-    /// From the cause with the most effects to those that show in one figure only.
+    /// The likely causes, starting with those that affect the most metrics.
     private static let reasons: [Yardstick.Reason] = [
         .init(
             [commit], and: [crowd, catchUp, recovery],

@@ -64,7 +64,8 @@ extension ReadCluster {
         try await expectToLeadOn(
             successor, for: .milliseconds(500), despite: hasty,
             "received a late message from S\(leader), the leader of the previous term")
-        // A lost leadership is only a slip, but a vote of a server that has confirmed a lease is unsafe.
+        // Losing leadership is only a minor violation, but it is unsafe for a server to vote during a lease that it
+        // confirmed.
         guard hasVotedForItself(hasty, after: term), servers.status(of: successor)?.term != term else { return }
         world.hint("a server started an election soon after it received a transfer message of an earlier term.")
         try await deliverATransferDuringALease()

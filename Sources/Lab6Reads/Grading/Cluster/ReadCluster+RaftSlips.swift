@@ -2,7 +2,8 @@ import Harness
 import Lab2RaftGrading
 import LabKit
 
-// Costs that come from the Raft underneath. Lab 2 charges them, so here they cite its requirements and are warnings.
+// Costs caused by the underlying Raft. Lab 2 already penalises them, so here they are warnings that cite its
+// requirements.
 
 extension ReadCluster {
     /// Reports too many messages. If the leader sends heartbeats too often, those were counted with the gets.

@@ -134,7 +134,7 @@ extension ReadCluster {
         let late = messages.hold(.requests(from: [leader], to: [successor]))
         transferLeadership(from: leader, to: successor)
         var isElected = try await wait(within: .seconds(2)) { self.servers.status(of: successor)?.isLeader == true }
-        // That happens by itself only if the leader releases the voters with a message to each of them.
+        // The successor wins unaided only if the leader sends each voter a message that releases its promise.
         if !isElected, world.revision.forcesChangeOfLeader { isElected = try await electWithoutATransfer(successor) }
         guard isElected else { return late.end() }
         servers.crash(dead)

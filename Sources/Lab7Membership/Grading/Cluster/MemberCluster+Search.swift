@@ -31,8 +31,8 @@ extension LabTestCase {
 }
 
 extension MembershipEntry {
-    /// The last membership of some servers, if it is the same at all of them and they are voters that form its quorum.
-    /// Only then is progress certain: otherwise they may follow a leader that needs other servers.
+    /// The latest membership of these servers, if they all agree on it and form a quorum of its voters. Only then is
+    /// progress certain: otherwise they may follow a leader that needs other servers.
     package static func shared(byQuorum servers: [Int], _ last: (Int) -> MembershipEntry?) -> MembershipEntry? {
         guard let entry = servers.first.flatMap(last), entry.membership.voters.canDecide(servers.contains),
             servers.allSatisfy({ entry.membership.voters.contains($0) && last($0) == entry })

@@ -37,7 +37,7 @@ struct OrderSearch {
         var store: [String: String] = [:]
         /// The indexes of the transactions that have not taken effect, in ascending order.
         var remaining: [Int]
-        /// Those of them that have taken their snapshot.
+        /// The remaining transactions that have taken their snapshot.
         var open: Set<Int> = []
     }
 

@@ -25,7 +25,7 @@ public final class TransactionClient: @unchecked Sendable {
     private(set) var isCommitting: Bool = false
     private var isInTransaction: Bool = false
     private var ownPuts: [String: String] = [:]
-    /// It is a violation only if the transaction commits.
+    /// Describes a get that missed the transaction's own put. That is a violation only if the transaction commits.
     private var missedPut: String?
 
     var name: String { platform.name }
@@ -154,7 +154,7 @@ public final class TransactionClient: @unchecked Sendable {
         }
     }
 
-    /// The test separates contending clients, so that a solution need not.
+    /// Backs off after a conflict, so that a solution needs no backoff of its own.
     func backOff(after failures: Int) async throws {
         try await world.sleep(for: .milliseconds(1 + world.random(below: min(500, 20 << min(failures, 5)))))
     }
@@ -209,7 +209,7 @@ public final class TransactionClient: @unchecked Sendable {
         var failure = LabFailure(
             .impossibleValue, nodes: [machineNumber], message: "\(name)'s \(message)",
             question: "Does a get look at the transaction's own puts first, and does begin forget the earlier ones?")
-        // It holds whatever the test does, so a shrunk run must not ignore it.
+        // This invariant holds in every scenario, so a shrunk run must not ignore it.
         failure.isOfRule = true
         return failure.observed(at: world.now)
     }

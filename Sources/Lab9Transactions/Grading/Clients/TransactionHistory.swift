@@ -18,7 +18,7 @@ final class TransactionHistory {
 
     let isolation: TransactionIsolation
     private var entries: [Entry] = []
-    /// As bytes, because Swift considers some different strings equal.
+    /// The values put at each key. They are bytes, because Swift considers some different strings equal.
     private var putValues: [String: Set<[UInt8]>] = [:]
     private var lastTick: Int = -1
     private var elements: Int = 0
@@ -44,7 +44,7 @@ final class TransactionHistory {
     }
 
     func add(_ operation: RecordedTransaction.Operation, to number: Int) {
-        // A report shows the events that mention what its message has in quotes.
+        // A report selects events by the quoted text in the failure message.
         switch operation {
         case .read(let key, let list):
             lists.insert(key)
@@ -95,7 +95,7 @@ final class TransactionHistory {
 
     // MARK: - Checking
 
-    /// The failure if the history so far lacks its isolation or misses a commit; otherwise nil.
+    /// The failure if the history so far violates its isolation level or misses a commit; otherwise nil.
     var failure: LabFailure? {
         let isSnapshot = isolation == .snapshot
         do {

@@ -70,7 +70,8 @@ extension TransactionCluster {
         }
         if let message = lost.value { return try await outlastSilence(after: message, of: writer) }
         mark("a client is paused during its commit")?.reach(if: writer.isCommitting)
-        // The keys that the other client leaves alone must follow what it decides for those that it uses.
+        // The other client commits or rolls back the paused transaction on some keys, and the remaining keys must
+        // agree.
         let order = shuffled(Self.keys).prefix([1, 1, 2, 3][world.random(below: 4)])
         let written = repeatsRequests ? 0 : world.random(below: order.count + 1)
         try await expectUnblocked { client in

@@ -101,7 +101,7 @@ extension TransactionCluster {
         throw stall(.keysBlocked, "\(client.name) could not use the keys of another client in 10 s", since: start)
     }
 
-    /// The failure of clients that make no progress, unless the history already proves something worse.
+    /// The failure for stalled clients, unless the history already shows a more serious violation.
     func stall(_ kind: LabFailure.Kind, _ fact: String, since start: VirtualTime) -> LabFailure {
         if var unsafe = verdict, unsafe.severity == .safety {
             unsafe.isOfRule = true

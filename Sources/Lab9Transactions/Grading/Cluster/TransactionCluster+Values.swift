@@ -1,7 +1,7 @@
 import Harness
 
-// Random transactions with what lists cannot express: puts without a get, and empty, repeated or awkward values. They
-// run in rounds of a few, which keeps the search for their order small.
+// Random transactions that the list workload cannot express: blind puts, and empty, repeated or unusual values. Each
+// round runs only a few, which keeps the search for a valid order small.
 extension TransactionCluster {
     private static let awkwardKeys: [String] = ["", "X", "x ", "x:1", "y/é\n", "y,\"", "z|0", "z\0"]
     private static let awkwardValues: [String] = [

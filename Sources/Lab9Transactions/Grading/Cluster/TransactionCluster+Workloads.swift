@@ -2,9 +2,9 @@ import Harness
 
 /// What random clients do.
 public enum TransactionWorkload: Sendable {
-    /// They read and append to a few lists.
+    /// Clients read and append to a few lists.
     case lists
-    /// They move money between six accounts, and add up all balances.
+    /// Clients move money between six accounts, and add up all balances.
     case bank
 }
 

@@ -9,11 +9,12 @@ struct AllowList {
     /// The entries of `release-also`.
     let extraFiles: [String]
 
-    /// What this release writes itself, unless the instructor provides it.
+    /// The README that a release generates, unless the instructor provides one.
     static let readme: String = "README.md"
     /// The file by which Package.swift recognises a release.
     static let releaseMarker: String = ".release"
-    /// The page in `Labs`. It is no part of the skeleton: each release rewrites its links for the labs that it holds.
+    /// The README of `Labs`. It is not part of the skeleton, because each release rewrites its links for the included
+    /// labs.
     static let pageOfLabs: String = "Labs/README.md"
 
     private static let always: [String] =
@@ -33,7 +34,7 @@ struct AllowList {
         "playing", "puzzles",
         "serving",
     ]
-    /// What an installed kit also holds, because instructors grade with it.
+    /// The additional files of an installed kit, which instructors need for grading.
     private static let forGrading: [String] =
         [
             "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
@@ -122,7 +123,7 @@ struct AllowList {
             || file == "Labs/puzzles.json"
     }
 
-    /// Such a file ships only through `ReleasedPuzzles`.
+    /// Whether a file belongs to a puzzle. Such files ship only through `ReleasedPuzzles`.
     static func isOfPuzzle(_ file: String) -> Bool { file.hasPrefix(TestCatalogue.puzzleFolder + "/") }
 
     static func isHiddenTest(_ file: String) -> Bool { file.hasPrefix("Tests/Hidden/") && !always.contains(file) }

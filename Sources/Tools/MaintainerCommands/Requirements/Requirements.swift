@@ -1,7 +1,7 @@
 import Foundation
 import GradePolicy
 
-/// `labs requirements`: holds the labs' requirements against their tests, their pages and the published profiles.
+/// `labs requirements`: checks the labs' requirements against their tests, their pages and the published profiles.
 func requirements(_ arguments: inout Arguments) throws {
     guard let bundle = try arguments.option("--graders") else {
         throw CommandError("--graders BUNDLE is missing. Run labs help requirements.", status: 2)
@@ -17,7 +17,7 @@ func requirements(_ arguments: inout Arguments) throws {
         guard published == nil else { throw CommandError("--publish needs all labs: leave \(lab) out.", status: 2) }
     }
     if let published { try PublishedProfile.checkIsUnpublished(published) }
-    // The checks need every test. Only the pages follow the course.
+    // The checks need every test, so the course's settings apply only to the pages.
     setenv(Course.variable, "none", 1)
     let grader = Grader(bundle: bundle, lab: lab.map(CourseLab.number))
     let survey = try grader.survey().sorted { $0.test < $1.test }

@@ -13,7 +13,8 @@ struct BugIndex {
         let functions: [SourceFunction]
     }
 
-    /// What the right test adds to the resemblance, which is between 0 and 1. A bug that scores less is ignored.
+    /// The bonus added to a bug's text similarity (0 to 1) if one of the requirement's tests should catch the bug. Bugs
+    /// that score less than this are ignored.
     private static let testScore: Double = 0.2
 
     private let bugs: [Bug]
@@ -40,7 +41,7 @@ struct BugIndex {
             .mapValues { pow(log(Double(bugs.count) / Double($0.count)), 2) }
     }
 
-    /// At most three functions, the best first.
+    /// Up to three functions that implement a requirement, the best match first.
     func functions(for requirement: Requirement) -> [SourceFunction] {
         let words = Self.words(in: requirement.sentence)
         let total = weight(of: words)

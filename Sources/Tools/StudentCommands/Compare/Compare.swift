@@ -57,12 +57,12 @@ private func show(_ number: String, knownTo grader: Grader) throws -> Int32 {
     return 0
 }
 
-/// Runs the failed tests on the reference's lower labs.
+/// Reruns the failed tests with the lab's dependencies replaced by the reference's.
 private func addLayers(to violations: inout [ViolatedRequirement], _ options: CompareOptions, _ progress: ProgressNote)
     throws
 {
     let solution = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
-    // The source of graders that were built elsewhere is unknown.
+    // Prebuilt graders cannot be rebuilt, because their source is unknown.
     guard options.graders == nil, solution != "reference" else { return }
     var hasBuilt = false
     let layers = Layers(solution: Kit.path(solution.isEmpty ? "Labs" : solution)) { name, folders, tests in
@@ -71,7 +71,7 @@ private func addLayers(to violations: inout [ViolatedRequirement], _ options: Co
         hasBuilt = true
         let bundle = try TestBundle.build(mixed, for: TestBundle.labs(of: options.name), progress)
         progress.say("running the failed tests with \(name)")
-        // A seed makes another run on another Raft, so a rare failure needs more seeds to recur.
+        // The same seed gives a different run with a different Raft, so a rare failure needs more seeds to recur.
         return try Grader(bundle: bundle).results(of: tests, seeds: max(6, 2 * options.seeds))
     }
     try layers.explain(&violations)
@@ -109,16 +109,16 @@ private func compareRuns(
     return runs.0.failure == nil ? 0 : 1
 }
 
-/// How `labs compare` was called.
+/// The command-line options of `labs compare`.
 struct CompareOptions {
-    /// `Lab2`, or with a seed the name of a test.
+    /// A lab such as `Lab2`, or a test's name if a seed is given.
     let name: String
     /// The other solution: `reference`, a solution's folder, or built graders.
     let other: String
     let graders: String?
     let seeds: Int
     let seed: String?
-    /// The requirement whose code is wanted.
+    /// The requirement for which to print the reference's code.
     let shown: String?
     let html: String?
     let json: String?

@@ -11,7 +11,7 @@ struct ComparePage {
 
     init(_ report: CompareReport) { self.report = report }
 
-    /// The page, in UTF-8. It needs nothing else.
+    /// The self-contained page, in UTF-8.
     var html: [UInt8] {
         let title = "\(report.lab): yours and \(report.with)"
         return Array(
@@ -119,7 +119,7 @@ struct ComparePage {
             """
     }
 
-    /// Two bars, as long as their values compared with the larger one.
+    /// Draws a metric's two bars, scaled to the larger value.
     private func bars(for row: Comparison.Row, at top: Double) -> String {
         let most = max(row.learner ?? 0, row.other ?? 0, .leastNormalMagnitude)
         func bar(_ value: Double?, _ name: String, at top: Double) -> String {

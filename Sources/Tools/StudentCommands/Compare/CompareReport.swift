@@ -5,7 +5,7 @@ import RunRecord
 
 /// The report of `labs compare`: points, violated requirements, metrics, and likely causes of the differences.
 struct CompareReport: Encodable {
-    /// Which lab or part.
+    /// The lab or part that is compared.
     let lab: String
     /// The display name of the other solution.
     let with: String
@@ -85,7 +85,7 @@ struct CompareReport: Encodable {
         return lines
     }
 
-    /// The reading that explains the technique. Student releases have no reference.
+    /// Where to read about the technique, since student releases do not include the reference.
     static func reading(_ finding: Comparison.Finding) -> String {
         // Some labs describe their protocol on their own page instead of citing a paper.
         let page = finding.file.split(separator: "/").prefix(2).joined(separator: "/") + "/HANDOUT.md"
@@ -101,7 +101,7 @@ struct CompareReport: Encodable {
         return Terminal.isColoured ? "\u{1b}[31m\(line)  <\u{1b}[0m" : line + "  <"
     }
 
-    /// Three digits are enough.
+    /// Formats a value with about three significant digits.
     static func value(_ value: Double?, _ unit: String) -> String {
         guard let value else { return "-" }
         let number = value < 99.95 ? String(format: "%.1f", value) : String(format: "%.0f", value)

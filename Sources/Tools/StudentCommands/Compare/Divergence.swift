@@ -29,7 +29,7 @@ struct Divergence {
 
     var sentence: String { "The runs diverge at \(seconds(time)), and their faults can differ from then on." }
 
-    /// Adds a mark to the record of both runs, and the time to its header.
+    /// Marks the divergence in the combined record of both runs, and adds its time to the header.
     func marking(_ record: [UInt8]) throws -> [UInt8] {
         var lines = String(decoding: record, as: UTF8.self).split(separator: "\n").map(String.init)
         let line = try RecordedRun(reading: record).events.first { $0.time >= time }?.line ?? lines.count
@@ -38,7 +38,7 @@ struct Divergence {
         return Array((lines.joined(separator: "\n") + "\n").utf8)
     }
 
-    /// Without the sizes of saved data, which depend on a solution's encoding.
+    /// An event's variables, except the sizes of saved data, which depend on a solution's encoding.
     private static func variables(in event: RecordEvent) -> [(String, RecordValue)] {
         guard case .fields(let fields) = event["state"] else { return [] }
         return fields.filter { !$0.0.hasSuffix("Size") }

@@ -2,8 +2,8 @@ import Foundation
 import GradePolicy
 import RunRecord
 
-/// Finds out which lab a failure probably comes from. It replaces the learner's lower labs with the reference's, from
-/// the bottom up, for as long as the failure remains.
+/// Finds out which lab a failure probably comes from. It replaces the lab's dependencies with the reference's, from the
+/// bottom up, until the failure disappears.
 struct Layers {
     /// Builds a solution, given as a folder for each lab, and runs some tests.
     /// - Throws: `CommandError` with status 3 if it does not build.
@@ -16,8 +16,8 @@ struct Layers {
     let solution: String
     let run: Run
 
-    /// The labs below a lab that the reference can stand in for, the lowest first. There are none if the lab's own work
-    /// is in those labs.
+    /// The lab's dependencies that the reference can replace, the lowest first. Empty if solving the lab means changing
+    /// those dependencies.
     static func below(_ lab: CourseLab) throws -> [CourseLab] {
         guard FileManager.default.fileExists(atPath: lab.reference) else { return [] }
         let references = try CourseLab.references(for: [lab.number])
@@ -29,7 +29,7 @@ struct Layers {
         let owners = TestCatalogue(kit: Kit.root).folders
         for lab in try CourseLab.all() {
             func isOwn(_ test: String) -> Bool { owners[TestName(test).coursePart] == lab.name }
-            // A requirement that fails in two labs is tried in that of its example.
+            // A requirement that fails in two labs is retested only in the lab of its example run.
             let tests = violations.map { isOwn($0.test) ? $0.failedTests.filter(isOwn) : [] }
             if !tests.joined().isEmpty { try explain(&violations, with: tests, of: lab) }
         }
@@ -65,7 +65,7 @@ struct Layers {
                 let sentence =
                     "Your code does not build on the reference's \(replaced), so it probably needs your own "
                     + "additions to \(replaced)\(cause)."
-                // The code that needs them may be the next to be replaced.
+                // Continue, because the next lab to be replaced may be the one that needs those additions.
                 for index in open { violations[index].layers.append(sentence) }
             }
         }

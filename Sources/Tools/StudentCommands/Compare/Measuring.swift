@@ -3,7 +3,7 @@ import Foundation
 import GradePolicy
 import RunRecord
 
-/// The points that a solution has, test by test.
+/// A solution's points for each test.
 struct Score: Encodable {
     /// One test.
     struct Test: Encodable {
@@ -18,7 +18,7 @@ struct Score: Encodable {
         let seed: UInt64?
     }
 
-    /// One part of the lab, such as `Lab2A`, with the points that the solution has there and could have.
+    /// One part of the lab, such as `Lab2A`, with its earned and maximum points.
     struct Part: Encodable {
         let name: String
         let earned, points: Int
@@ -26,7 +26,7 @@ struct Score: Encodable {
 
     let tests: [Test]
     let parts: [Part]
-    /// Why a lab has fewer points than its tests.
+    /// Explanations of the caps that lowered a lab's score.
     let caps: [String]
     let profile: String = Profile.chosen.label
 
@@ -70,7 +70,7 @@ struct Measuring {
         (bundles, self.options, self.note) = ((bundle, other), options, note)
     }
 
-    /// A comparison for each kind of cluster that tests of the lab have.
+    /// A comparison for each kind of cluster that the lab's tests use.
     func comparisons() throws -> [Comparison] {
         var known: Set<String> = []
         return try firstTests().compactMap { test in
@@ -88,7 +88,7 @@ struct Measuring {
         }
     }
 
-    /// The first test of each class: its others have the same kind of cluster.
+    /// The first test of each class. All tests of a class use the same kind of cluster.
     private func firstTests() throws -> [String] {
         var classes: Set<Substring> = []
         return try Grader(bundle: bundles.1, lab: options.name).tests().filter {

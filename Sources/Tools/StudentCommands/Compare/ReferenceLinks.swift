@@ -2,8 +2,8 @@ import Foundation
 import GradePolicy
 import Weaving
 
-/// Where the reference meets the requirements of one lab. The known bugs decide, unless `Bugs/links.txt` corrects them.
-/// A release has neither.
+/// Links a lab's requirements to the reference's functions that implement them. The links are inferred from the known
+/// bugs, and `Bugs/links.txt` overrides them. A release includes neither source.
 package struct ReferenceLinks {
     /// A function of the reference.
     package struct Link: Encodable {
@@ -20,11 +20,11 @@ package struct ReferenceLinks {
 
     private let rubric: Rubric
     private let folders: [String: String]
-    /// The lab's own come first, because several labs have a `Clerk`.
+    /// The reference's functions. This lab's come first, because several labs have a `Clerk`.
     private let functions: [SourceFunction]
     private let bugs: BugIndex
     private let correctionsFile: String
-    /// The names of functions, by requirement; nil if the lab has no such file.
+    /// The function names in `Bugs/links.txt`, by requirement; nil if the lab has no such file.
     private let corrections: [String: [String]]?
 
     /// - Returns: nil if the lab's reference is not here.
@@ -72,7 +72,7 @@ package struct ReferenceLinks {
         return links
     }
 
-    /// The best comes first.
+    /// The links for a requirement, the best match first.
     package func links(for requirement: Requirement) -> [Link] {
         (corrections?[requirement.number]?.compactMap(function) ?? bugs.functions(for: requirement)).map { function in
             let lab = String(function.path.prefix { $0 != "/" })

@@ -11,9 +11,9 @@ struct ViolatedRequirement: Encodable {
     /// What the solution did in that run, and what to check.
     let message: String
     let question: String?
-    /// Empty if it caused only warnings.
+    /// The tests that failed on this requirement; empty if it caused only warnings.
     let failedTests: [String]
-    /// What became of those tests on the reference's lower labs.
+    /// The outcomes of rerunning the failed tests with the reference's versions of the lab's dependencies.
     var layers: [String] = []
     var links: [ReferenceLinks.Link] = []
 
@@ -53,7 +53,7 @@ struct ViolatedRequirement: Encodable {
         return all.filter { !$0.text.isEmpty }
     }
 
-    /// For a terminal.
+    /// The violation as lines of terminal output.
     var lines: [String] {
         func labelled(_ label: String, _ lines: [String]) -> [String] {
             lines.enumerated().map {

@@ -12,7 +12,7 @@ func replay(_ arguments: inout Arguments) throws -> Int32 {
     do {
         run = try RecordedRun(reading: Array(bytes))
     } catch let error as RecordedRun.Malformed {
-        // It was probably meant as a run file, whose own error is more useful.
+        // A JSON file was probably meant as a run file, so prefer the error from parsing it as one.
         if let file = options.file, file.hasSuffix(".json") { _ = try RunFile(named: file) }
         throw CommandError("\(options.file ?? "the record"): \(error)", status: 2)
     }
@@ -41,7 +41,7 @@ private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
     let warnings = run.verdict?["warnings"]?.list ?? []
     let findings = warnings.flatMap { words(for: $0, isWarning: true) } + (run.failure.map { words(for: $0) } ?? [])
     var events = text.lines(filter)
-    // A file or a pipe gets everything, and so does a user who has chosen a part of the run.
+    // Limit the output to one screen only on a terminal, and only if the user has not selected part of the run.
     if Terminal.isOutput, !options.showsAll, filter.last == nil, filter.times == RecordFilter().times,
         events.count > 5 * Terminal.height
     {
@@ -51,7 +51,7 @@ private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
     return ([headline(of: run, options)] + events + findings).joined(separator: "\n") + "\n"
 }
 
-/// The last events up to a time that fit into some lines.
+/// As many of the last events before a given time as fit on the screen.
 private func screenful(of text: ColumnText, _ filter: RecordFilter, until time: UInt64?, height: Int) -> [String] {
     var filter = filter
     (filter.times, filter.last) = (0...(time ?? .max), height)
@@ -97,7 +97,7 @@ private func runRecorded(_ options: ReplayOptions) throws -> Data {
     return try recordRun(of: test, seed: options.seed, in: bundle, shrunk: options.shrunk, note)
 }
 
-/// Runs a seed in a process of its own, which writes everything down.
+/// Runs and records a seed in a separate process.
 /// - Parameters:
 ///   - test: `Target.Class/method`.
 ///   - bundle: the built graders.

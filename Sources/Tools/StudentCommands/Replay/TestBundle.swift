@@ -11,12 +11,13 @@ enum TestBundle {
     {
         if let name { try check(name) }
         var environment = request(for: name).merging(variables) { $1 }
-        // Where `swift test` has built nothing to reuse, one lab is enough.
+        // If there is no build from `swift test` to reuse, build only the requested lab.
         if !isSharedWithSwiftTest, only.isEmpty, let lab = name.flatMap(LabName.lab) { environment["LAB_ONLY"] = lab }
         return try build("the graders", environment: environment, note).graders
     }
 
-    /// Makes the fast build of some tests, if that saves time. Its own scratch path leaves `swift test` built.
+    /// Builds optimised graders for some tests, if that saves time. A separate scratch path preserves the build of
+    /// `swift test`.
     /// - Parameter seconds: the processor time that their runs would take in the ordinary build.
     /// - Returns: nil if the ordinary build should make the runs.
     static func buildFast(_ tests: [String], forRunsOf seconds: Double, _ progress: ProgressNote) throws -> FastGraders?
@@ -144,7 +145,7 @@ enum TestBundle {
     /// Expands part of a test's name to `Target.Class/method`.
     /// - Throws: `CommandError` if there is none, or several.
     static func find(_ name: String, in bundle: String) throws -> String {
-        // A whole name may be that of a test outside the labs.
+        // A fully qualified name may refer to a test outside the labs.
         if name.contains("/"), (try? Grader(bundle: bundle, lab: name).listedTests())?.contains(name) == true {
             return name
         }

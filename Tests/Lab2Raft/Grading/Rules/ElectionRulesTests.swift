@@ -137,7 +137,7 @@ final class ElectionRulesTests: XCTestCase {
         }
     }
 
-    func testAReleasedVoteElectsNobody() throws {
+    func testReleasedVoteDoesNotCountTowardsQuorum() throws {
         var story = Story()
         try story.step(0, .candidate, term: 1, vote: 0)
         try story.step(1, term: 1, vote: 0)

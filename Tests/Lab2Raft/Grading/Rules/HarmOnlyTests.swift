@@ -35,7 +35,7 @@ final class HarmOnlyTests: XCTestCase {
         XCTAssertEqual(story.cluster.committed.count, 3)
     }
 
-    func testAnEntryThatIsRepairedInTheMiddleIsNoHarm() throws {
+    func testHarmOnlyAcceptsEntryRepairedInMiddleOfLog() throws {
         try story.step(0, .leader, term: 3, vote: 0, log: [2, 3], commit: 2)
         try story.step(1, term: 3, log: [1, 3])
         try story.step(1, term: 3, log: [2, 3], commit: 2)

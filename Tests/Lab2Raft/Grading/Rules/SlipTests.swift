@@ -4,7 +4,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// After a slip the rules raise no false alarm, and still find what is unsafe.
+/// After a minor violation, the invariants raise no false alarm and still detect safety violations.
 final class SlipTests: XCTestCase {
     func testACommitIndexThatDecreasedStillProtectsItsEntries() throws {
         var (story, slips) = (Story(), [LabFailure.Kind]())

@@ -39,7 +39,8 @@ struct NamedEvidence {
         let ends: [Int] = [call, answer].compactMap { event in
             event.flatMap { event in steps.firstIndex { $0.lines.contains(run.events[event].line) } }
         }
-        // The record does not tie a request to an operation, so these are all that the client sent during it.
+        // The record does not link requests to operations, so take every request that the client sent during the
+        // operation.
         let requests: [RecordedRun.Message] = run.events[call..<(answer ?? run.events.count)]
             .filter { $0.kind == .send && $0.machine == run.events[call].machine }.compactMap(run.message)
         let ids: Set<Int> = Set(requests.map(\.id))

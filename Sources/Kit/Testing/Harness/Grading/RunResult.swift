@@ -106,13 +106,13 @@ extension RunResult {
         wallMilliseconds += other.wallMilliseconds
     }
 
-    /// Warns of an excuse in a later run of the same series, unless an earlier run had one.
+    /// Copies a later run's warning about tolerated unsafe-looking behaviour, unless this result already has one.
     mutating func addExcuse(of later: RunResult) {
         guard excuse == nil, let found = later.excuse else { return }
         let message: String = "with seed \(LabEnvironment.name(ofSeed: later.seed)), which this test also ran: "
         var failure: LabFailure = LabFailure(
             found.failure.kind, message: message + found.failure.message, question: found.failure.question)
-        // This run's events are unrelated to it.
+        // This run's events are unrelated to the later run's warning.
         failure.lastEvent = VirtualTime(nanoseconds: 0)
         excuse = found
         warnings.append(Finding(failure, found.citation))

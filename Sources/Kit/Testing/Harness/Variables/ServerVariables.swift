@@ -21,7 +21,8 @@ struct ServerVariables: Sendable {
         time = world.now
     }
 
-    /// The servers among the machines, or else those that last replied to them, or else all.
+    /// The servers in `machines`. Falls back to the servers that last replied to those machines, and then to all
+    /// servers.
     private static func servers(involvedWith machines: [Int], in world: World) -> [Int] {
         let events: [TraceEvent] = world.simulator.trace.events
         var servers: [Int] = machines.filter(world.names.isServer)

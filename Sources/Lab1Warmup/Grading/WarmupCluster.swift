@@ -17,7 +17,7 @@ public final class WarmupCluster<Server: WarmupServer, Clerk: WarmupClerk>: @unc
         self.group = group
         monitor = WarmupMonitor(in: world, server: group.numbers[0]) { key in group.look(at: 0) { $0.value(of: key) } }
         group.observeSteps(by: monitor)
-        group.observeLives(by: monitor)
+        group.observeLifecycle(by: monitor)
         world.messages.add(monitor)
     }
 

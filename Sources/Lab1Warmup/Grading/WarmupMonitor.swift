@@ -3,7 +3,7 @@ import LabRPC
 import RunRecord
 
 /// Checks the server's values after each of its steps, and logs the events of each operation for reports.
-final class WarmupMonitor: StepObserver, LifeObserver, MessageWatcher, @unchecked Sendable {
+final class WarmupMonitor: StepObserver, LifecycleObserver, MessageWatcher, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     /// The time within which an operation must return.

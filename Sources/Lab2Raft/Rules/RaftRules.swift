@@ -7,7 +7,7 @@ import Simulation
 ///
 /// It observes the group and passes the events to a `SafetyMonitor`. It does not depend on a solution's types, so it
 /// works for any service that is built on Raft.
-package final class RaftRules: LifeObserver, StepObserver {
+package final class RaftRules: LifecycleObserver, StepObserver {
     private let names: [String]
     private let numbers: [Int]
     private let disks: [SimulatedDisk]
@@ -75,7 +75,7 @@ package final class RaftRules: LifeObserver, StepObserver {
         record = group.world.recorder.map {
             RaftRecord($0, numbers: group.numbers, names: group.names, disks: group.disks)
         }
-        group.observeLives(by: self)
+        group.observeLifecycle(by: self)
         group.observeSteps(by: self)
         guard let monitor else { return }
         monitor.didSlip = { [unowned self] in violate($0) }

@@ -73,8 +73,8 @@ extension KVCluster: Cluster {
     }
 
     /// Explains a run that reached its time limit: either one client hung, or many operations were slow.
-    package var whatWasWaitedFor: LabFailure? {
-        unanswered(when: "the test reached its time limit") ?? slowProgress ?? servers.whatWasWaitedFor
+    package var timeLimitFailure: LabFailure? {
+        unanswered(when: "the test reached its time limit") ?? slowProgress ?? servers.timeLimitFailure
     }
 
     package var verdict: LabFailure? { clients.failure ?? servers.missingCompaction }

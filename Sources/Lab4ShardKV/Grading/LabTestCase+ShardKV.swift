@@ -73,7 +73,7 @@ extension ShardCluster: Cluster {
         let sizes = (1...setup.groups).map { setup.servers + ($0 == setup.groups ? setup.extraServers : 0) }
         self.init(sizes: sizes, shards: setup.shards, maxRaftState: setup.maxRaftState, world: world)
         isChecked = setup.isChecked
-        world.beginWeatherOfLab4(isTimed: setup.isTimed)
+        world.beginLab4FaultProfile(isTimed: setup.isTimed)
     }
 
     package func start() {

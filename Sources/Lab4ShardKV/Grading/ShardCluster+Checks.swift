@@ -184,8 +184,8 @@ extension ShardCluster {
     }
 
     /// The failure for the client or administrator that has waited longest when the test reaches its time limit.
-    package var whatWasWaitedFor: LabFailure? {
-        let administrator = master.whatWasWaitedFor
+    package var timeLimitFailure: LabFailure? {
+        let administrator = master.timeLimitFailure
         guard let waiting = clients.longestWaiting, waiting.since < administrator?.since ?? world.now else {
             return administrator
         }

@@ -4,7 +4,7 @@ extension ShardCluster {
     /// Adds the last replies between groups to the evidence of a stall. A migration often stalls because a wrong reply
     /// has ended an exchange, so the messages that still repeat do not show the cause.
     func addingMigrations(to failure: LabFailure) -> LabFailure {
-        guard failure.severity == .liveness, !failure.isOfConduct, let sent = world.recorder?.sent else {
+        guard failure.severity == .liveness, !failure.isMisbehaviour, let sent = world.recorder?.sent else {
             return failure
         }
         let groupOf: [Int: Int] = Dictionary(

@@ -52,8 +52,10 @@ extension ShardCluster {
     }
 
     /// Once the configuration is final, a new client must read the keys. Any number of migrations may come first.
-    private func answers(about keys: [String], after administrators: ClientPool<Administrator<MasterClerk>>) -> Demand {
-        var demand = Demand(
+    private func answers(about keys: [String], after administrators: ClientPool<Administrator<MasterClerk>>)
+        -> ProgressRequirement
+    {
+        var demand = ProgressRequirement(
             .unanswered, citing: "4B.7", lack: "the migrations stalled, or a client had no answer",
             question: """
                 Do clerks, hand-overs and queries of the shard master try every server of a group? Which group is \

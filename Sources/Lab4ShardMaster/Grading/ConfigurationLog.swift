@@ -61,7 +61,7 @@ package struct ConfigurationLog: Sendable {
         let numbers = known.keys.filter { $0 >= since }.sorted()
         let first =
             numbers.first { request.isVisible(in: known[$0]!) }
-            ?? numbers.first { request.findsItsGroups(in: known[$0]!) }
+            ?? numbers.first { request.hasAllJoinedGroups(in: known[$0]!) }
         if let first {
             floor = max(floor, first)
             return

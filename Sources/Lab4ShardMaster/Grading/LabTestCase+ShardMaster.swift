@@ -45,7 +45,7 @@ extension MasterCluster: Cluster {
 
     package convenience init(_ setup: Setup, in world: World) {
         self.init(size: setup.servers, shards: setup.shards, world: world)
-        world.beginWeatherOfLab4(isTimed: setup.isTimed)
+        world.beginLab4FaultProfile(isTimed: setup.isTimed)
     }
 
     package func start() {

@@ -21,7 +21,7 @@ extension LabTestCase {
         } attack: { cluster in
             let adversary = Adversary(against: [cluster.target], within: FaultModel(.service), in: cluster.world)
             let workload = AdministratorWorkload(cluster, for: adversary)
-            let demand = Demand(
+            let demand = ProgressRequirement(
                 .unanswered, citing: "4A.10", lack: "a new client's query had no answer",
                 question: "Does the clerk try every server? Can the leader commit with only the connected followers?"
             ) { _ in try await cluster.makeAdministrator().query() }

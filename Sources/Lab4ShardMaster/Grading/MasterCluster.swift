@@ -241,7 +241,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
     }
 
     /// The failure for the administrator that has waited longest when the test reaches its time limit.
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         guard
             let (machine, waiting) = configurations.waiting.min(by: {
                 ($0.value.since, $0.key) < ($1.value.since, $1.key)

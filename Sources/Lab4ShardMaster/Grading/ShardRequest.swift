@@ -51,7 +51,7 @@ enum ShardRequest: Sendable, Equatable, CustomStringConvertible {
     }
 
     /// Whether a configuration has all the groups that a join names, with whatever servers.
-    func findsItsGroups(in config: ShardConfig) -> Bool {
+    func hasAllJoinedGroups(in config: ShardConfig) -> Bool {
         if case .join(let groups) = self { groups.keys.allSatisfy { config.groups[$0] != nil } } else { false }
     }
 

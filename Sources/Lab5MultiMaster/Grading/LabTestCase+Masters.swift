@@ -61,7 +61,7 @@ extension MultiMasterCluster: Cluster {
 
     package func start() {
         messages.add(self)
-        replicas.observeLives(by: self)
+        replicas.observeLifecycle(by: self)
         replicas.observeSteps(by: self)
         replicas.startAll()
     }

@@ -66,7 +66,7 @@ extension PaxosCluster: Cluster {
 
     package func start() {
         messages.add(self)
-        servers.observeLives(by: self)
+        servers.observeLifecycle(by: self)
         servers.startAll()
     }
 
@@ -88,7 +88,7 @@ extension PaxosCluster: Cluster {
     }
 
     /// The failure to report at the time limit. It names the client that has waited longest.
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         guard let waiting = clients.longestWaiting else { return nil }
         // A shorter wait means that the run was slow, not that the request was lost.
         let isForgotten = world.now - waiting.since > .seconds(20)

@@ -93,7 +93,7 @@ extension ReadCluster: Cluster {
     func endFaults() { servers.endFaults() }
 
     /// The failure to report at the time limit if a client's request was never answered.
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > .seconds(20) else { return nil }
         return LabFailure(
             .unanswered, nodes: [waiting.machineNumber], section: "8",

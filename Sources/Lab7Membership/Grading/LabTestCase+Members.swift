@@ -103,7 +103,7 @@ extension MemberCluster: Cluster {
                 """)
     }
 
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         guard let waiting else { return nil }
         let subject = waiting.goal.map { "this membership: \($0.words)" } ?? "a new command to be committed"
         return LabFailure(

@@ -78,7 +78,7 @@ extension CurpCluster: Cluster {
 
     package func start() {
         messages.add(rules)
-        servers.group.observeLives(by: rules)
+        servers.group.observeLifecycle(by: rules)
         servers.group.observeSteps(by: rules)
         servers.group.recordState { [unowned self] in inspect($0)?.variables }
         servers.startAll()
@@ -98,7 +98,7 @@ extension CurpCluster: Cluster {
     }
 
     /// The failure to report if the test timed out because a client was stuck.
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > .seconds(20) else { return nil }
         return LabFailure(
             .unanswered, nodes: [waiting.machineNumber], section: "3.2",

@@ -61,7 +61,7 @@ extension SingleServerCluster: Cluster {
         try clients.expectNoAbandonedPut()
     }
 
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         clients.unanswered(
             question: """
                 Does the clerk send the request again when a call returns nil, and does it stop when it has a reply? \

@@ -101,7 +101,7 @@ extension ShardedStoreCluster {
 
     /// The failure for a run that reaches its time limit. A stuck controller is reported in preference to a stuck
     /// client, because it can block clients.
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         let calls = controllers.compactMap { controller in controller.call.map { (controller, $0) } }
         guard let (controller, call) = calls.min(by: { $0.1.since < $1.1.since }),
             world.now - call.since > .seconds(20)

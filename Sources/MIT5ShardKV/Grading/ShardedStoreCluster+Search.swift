@@ -46,7 +46,7 @@ extension ShardedStoreCluster {
         let keys: [String] = ["k0", "k1", "k2"]
         let workload = StoreWorkload.versioned(for: adversary, keys: keys, make: makeClient, restart: clients.restart)
         let changes = ChangeWorkload(in: self, for: adversary, with: faults, keys: keys)
-        var demand: Demand = Demand(
+        var demand: ProgressRequirement = ProgressRequirement(
             .unanswered, citing: Rubric.clerksFindOwners, lack: "a change stalled, or a client had no answer",
             question: "Do clerks and controllers try every server of a group? " + Self.questionOfWaiting,
             situation: { (self.waitingCallers.map(\.sentence) + [self.situation]).joined(separator: " ") }

@@ -64,7 +64,7 @@ public final class ShardedStoreCluster<
     /// Starts the store. It belongs to no group of servers, because no fault may crash it.
     package func start() {
         let platform: SimulatedPlatform = world.boot(storeMachine, disk: SimulatedDisk())
-        world.startLife(of: platform.machine.perform { Store(node: Node(platform: platform)) }, on: platform)
+        world.startIncarnation(of: platform.machine.perform { Store(node: Node(platform: platform)) }, on: platform)
     }
 
     /// The servers of a group.

@@ -33,7 +33,7 @@ package struct SwiftBuild {
     package func copyGraders(to path: String) throws { try program.copy(to: path) }
 
     /// - Throws: `Interruption.Notice` if it was interrupted; `CommandError` if the test program cannot be made.
-    package func run(_ note: ProgressNote = ProgressNote()) throws -> Outcome {
+    package func run(_ note: ProgressNote = ProgressNote()) throws -> BuildOutput {
         defer { note.end() }
         let buildsTests = options.contains("--build-tests")
         // Release builds of tests need the flag to see what @testable imports.
@@ -48,7 +48,7 @@ package struct SwiftBuild {
             try linkProducts()
             if buildsTests { try makeGraders() }
         }
-        return Outcome(isBuilt: built.status == 0, lines: built.output.components(separatedBy: "\n"))
+        return BuildOutput(isBuilt: built.status == 0, lines: built.output.components(separatedBy: "\n"))
     }
 
     /// Makes `<scratch>/debug` or `<scratch>/release` lead to the products, as the native build system does.
@@ -73,7 +73,7 @@ package struct SwiftBuild {
         }
     }
 
-    package struct Outcome {
+    package struct BuildOutput {
         package let isBuilt: Bool
         /// The output of SwiftPM.
         package let lines: [String]

@@ -50,7 +50,7 @@ package struct Grader {
     }
 
     /// The results of runs that were started together.
-    package struct Outcome {
+    package struct RunResults {
         /// The result of each (test, seed) pair.
         package var results: [ResultLine] = []
         /// A description of each process that ended unexpectedly. A crash or a blocked thread in lab code is reported
@@ -62,8 +62,8 @@ package struct Grader {
 
     /// Waits for runs that were started together. If lab code ends a process, its remaining tests run in a new one.
     /// - Throws: `Interruption.Notice` on an interruption.
-    package func finish(_ runs: [Run], environment: [String: String] = [:]) throws -> Outcome {
-        var outcome = Outcome()
+    package func finish(_ runs: [Run], environment: [String: String] = [:]) throws -> RunResults {
+        var outcome = RunResults()
         for var run in runs {
             while true {
                 let results = try run.finish()

@@ -7,7 +7,7 @@ import XCTest
 final class ConversationTests: XCTestCase {
     private func talk(
         _ script: String, order: String = "", patience: Duration = .seconds(20), limit: Duration = .seconds(30)
-    ) throws -> (Conversation.Outcome, lines: [String]) {
+    ) throws -> (Conversation.Transcript, lines: [String]) {
         var conversation = try Conversation(
             ["sh", "-c", script], environment: ["PATH": "/usr/bin:/bin"], order: Data(order.utf8))
         var lines: [String] = []

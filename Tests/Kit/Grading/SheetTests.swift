@@ -34,7 +34,7 @@ final class SheetTests: XCTestCase {
             Data(
                 (#"{"test":"\#(agree.name)","seed":7,"passed":false,"digest":"","#
                     + #""failure":{"kind":"runThrew","message":\#(message)}}"#).utf8))
-        let outcome = Conversation.Outcome(
+        let outcome = Conversation.Transcript(
             ending: .status(1), reason: nil, errorOutput: "", peakMegabytes: 1, processorSeconds: 0)
         sheet.enter([
             election.name: TestResult(election.name, seeds: seeds, ledger, outcome),

@@ -150,7 +150,7 @@ private actor RunsAfterCrash: Stub {
             await apply([1], at: 1)
             node.disk.save(raftState: [1], snapshot: [2])
             node.log("still here")
-            throw Misfortune.badLuck
+            throw InjectedError.badLuck
         }
     }
 

@@ -71,7 +71,7 @@ final class GuardTests: XCTestCase {
 
     func testErrorThrownByScenarioIsTestError() {
         assertFails(Good.self, "testError", nodes: [], says: ["the test itself threw an error: badLuck"]) { _ in
-            throw Misfortune.badLuck
+            throw InjectedError.badLuck
         }
     }
 
@@ -83,7 +83,7 @@ final class GuardTests: XCTestCase {
     }
 }
 
-enum Misfortune: Error { case badLuck }
+enum InjectedError: Error { case badLuck }
 
 /// S1's run() fails after a second.
 private actor ThrowsFromRun: Stub {
@@ -92,7 +92,7 @@ private actor ThrowsFromRun: Stub {
 
     func run() async throws {
         try await node.clock.sleep(for: .seconds(1))
-        if site.me == 1 { throw Misfortune.badLuck }
+        if site.me == 1 { throw InjectedError.badLuck }
     }
 }
 

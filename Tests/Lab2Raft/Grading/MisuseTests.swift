@@ -56,7 +56,7 @@ private struct Question: RPC { typealias Reply = Lopsided }
 /// Always throws when it is encoded.
 struct Impossible: RPC {
     struct Reply: Codable, Sendable {}
-    func encode(to encoder: any Encoder) throws { throw Misfortune.badLuck }
+    func encode(to encoder: any Encoder) throws { throw InjectedError.badLuck }
 }
 
 private actor AsksLopsidedly: Stub {

@@ -98,7 +98,7 @@ final class SeedTests: XCTestCase {
     }
 
     func testNondeterminismReportMentionsFailureOfEitherRun() throws {
-        let failed = runOnce(SystemDice.self) { _ in throw Misfortune.badLuck }
+        let failed = runOnce(SystemDice.self) { _ in throw InjectedError.badLuck }
         let passed = runOnce(Dice.self) { try await $0.sleep(for: .seconds(1)) }
         for (first, second) in [(failed, passed), (passed, failed)] {
             let failure = try XCTUnwrap(first.compared(with: second).failure)

@@ -11,7 +11,7 @@ final class SuccessionTests: XCTestCase {
         ) {
             cluster in
             var (leaders, taken) = ([Int: Int](), 0)
-            try await cluster.succession(crashes: true).run(elections: 60) { leader in
+            try await cluster.leaderChurn(crashes: true).run(elections: 60) { leader in
                 guard let submission = cluster.submit("command \(taken)", to: leader), submission.isLeader else {
                     return
                 }

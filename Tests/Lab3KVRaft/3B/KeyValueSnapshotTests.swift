@@ -47,7 +47,7 @@ final class KeyValueSnapshotTests: LabTestCase {
             let client = cluster.makeClient()
 
             // The client overwrites and reads one key, within limits on time and RPCs.
-            try await cluster.expectCheap(800, within: .seconds(20), besidesTravel: true) {
+            try await cluster.expectCheap(800, within: .seconds(20), excludingLatency: true) {
                 for _ in 0..<200 {
                     for value in ["0", "1"] {
                         try await client.put("x", value)

@@ -43,11 +43,11 @@ actor WaitsForEver: Liar {
 }
 
 /// Wraps the reference server. A conforming type changes only `inspect()` or the initialiser.
-protocol Boaster: KeyValueServer where Raft == Lab2Raft.Raft {
+protocol WrappedServer: KeyValueServer where Raft == Lab2Raft.Raft {
     nonisolated var server: KVServer { get }
 }
 
-extension Boaster {
+extension WrappedServer {
     nonisolated var node: Node { server.node }
     nonisolated var raft: Lab2Raft.Raft { server.raft }
     func run() async throws { try await server.run() }
@@ -55,7 +55,7 @@ extension Boaster {
 }
 
 /// Reports a hundred entries in its duplicate table.
-actor RemembersTooMany: Boaster {
+actor RemembersTooMany: WrappedServer {
     nonisolated let server: KVServer
     init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
         server = KVServer(node: node, peers: peers, me: me, maxRaftState: maxRaftState)
@@ -64,7 +64,7 @@ actor RemembersTooMany: Boaster {
 }
 
 /// Always reports two waiting requests.
-actor LetsRequestsWait: Boaster {
+actor LetsRequestsWait: WrappedServer {
     nonisolated let server: KVServer
     init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
         server = KVServer(node: node, peers: peers, me: me, maxRaftState: maxRaftState)
@@ -73,7 +73,7 @@ actor LetsRequestsWait: Boaster {
 }
 
 /// Saves a snapshot at startup, regardless of `maxRaftState`.
-actor SavesASnapshot: Boaster {
+actor SavesASnapshot: WrappedServer {
     nonisolated let server: KVServer
     init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
         node.disk.save(raftState: node.disk.raftState, snapshot: [1, 2, 3])

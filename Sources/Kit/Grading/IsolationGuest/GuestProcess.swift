@@ -120,7 +120,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
             report(.timerIsOver) { $0.put(timer.number) }
             return true
         }
-        if let kind = simulator.astray { report(.simulationFailure) { $0.put(kind.rawValue) } }
+        if let kind = simulator.forbiddenAction { report(.simulationFailure) { $0.put(kind.rawValue) } }
     }
 
     // MARK: - The machine

@@ -298,7 +298,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         detachIfFinished()
     }
 
-    package func startLife() { perform(.start) }
+    package func startIncarnation() { perform(.start) }
 
     override package func machineDidCrash() {
         perform(.crash)

@@ -4,13 +4,13 @@
 /// two fields, and 5 % of the time of the tests of Labs 3 and 4. A ``FieldsEncoder`` stores only its output, so it can
 /// be reused for the next value.
 struct FieldsEncoders {
-    private var slots: [(keys: ObjectIdentifier, kept: AnyObject)?] = Array(repeating: nil, count: Places.count)
+    private var slots: [(keys: ObjectIdentifier, kept: AnyObject)?] = Array(repeating: nil, count: CacheSlots.count)
 
     /// Returns the cached container for a key type, creating it if necessary.
     @inline(__always)
     mutating func container<Key: CodingKey>(for keys: Key.Type, of output: WireOutput) -> KeyedEncodingContainer<Key> {
         let type = ObjectIdentifier(keys)
-        let place = Places.place(of: Int(bitPattern: type))
+        let place = CacheSlots.place(of: Int(bitPattern: type))
         if let (known, kept) = slots[place], known == type {
             return unsafeDowncast(kept, to: Kept<KeyedEncodingContainer<Key>>.self).get()
         }
@@ -32,7 +32,7 @@ struct FieldsEncoders {
 /// instructions.
 struct FieldsDecoders {
     private var slots: [(keys: ObjectIdentifier, fields: Fields, kept: AnyObject)?] =
-        Array(repeating: nil, count: Places.count)
+        Array(repeating: nil, count: CacheSlots.count)
 
     /// Returns a container with this key type for the value whose tag is at `start`.
     @inline(__always)
@@ -40,7 +40,7 @@ struct FieldsDecoders {
         for keys: Key.Type, of input: WireInput, start: Int
     ) -> KeyedDecodingContainer<Key> {
         let type = ObjectIdentifier(keys)
-        let place = Places.place(of: Int(bitPattern: type))
+        let place = CacheSlots.place(of: Int(bitPattern: type))
         if let (known, fields, kept) = slots[place], known == type {
             let kept = unsafeDowncast(kept, to: Kept<KeyedDecodingContainer<Key>>.self)
             if kept.isUnshared() {

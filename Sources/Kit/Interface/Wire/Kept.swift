@@ -22,7 +22,7 @@ final class Kept<Value> {
 }
 
 /// The slots of a direct-mapped cache. Entries that hash to the same slot evict each other.
-enum Places {
+enum CacheSlots {
     static let count = 1 << bits
     private static let bits = 11
 

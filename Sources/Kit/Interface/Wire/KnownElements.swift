@@ -35,7 +35,7 @@ struct KnownElements {
 
     @inline(__always)
     private static func slot(of bits: Bits, _ owner: Int) -> Int {
-        Places.place(of: Int(truncatingIfNeeded: bits.wrappedSum()) &+ owner)
+        CacheSlots.place(of: Int(truncatingIfNeeded: bits.wrappedSum()) &+ owner)
     }
 
     /// The cached encoding of an element; nil on a cache miss.
@@ -54,7 +54,7 @@ struct KnownElements {
         _ value: Any, _ bits: Bits, as type: ObjectIdentifier, _ owner: Int, bytes: Slice<UnsafeBufferPointer<UInt8>>
     ) {
         guard bytes.count <= 256 else { return }
-        if slots.isEmpty { slots = Array(repeating: Element(), count: Places.count) }
+        if slots.isEmpty { slots = Array(repeating: Element(), count: CacheSlots.count) }
         slots[Self.slot(of: bits, owner)] = Element(
             type: type, bits: bits, owner: owner, value: value, bytes: Array(bytes))
     }

@@ -13,12 +13,12 @@ struct KnownMessages {
     /// The size of the largest message that is cached, in bytes.
     private static let longest = 1 << 14
 
-    private var slots: [Message?] = Array(repeating: nil, count: Places.count)
+    private var slots: [Message?] = Array(repeating: nil, count: CacheSlots.count)
 
     /// A receiver's messages of the same type and length share a slot, so a new message evicts the one that it
     /// supersedes.
     private static func slot(of type: ObjectIdentifier, _ receiver: Int, _ bytes: [UInt8]) -> Int {
-        Places.place(of: Int(bitPattern: type) &+ receiver << 16 &+ bytes.count)
+        CacheSlots.place(of: Int(bitPattern: type) &+ receiver << 16 &+ bytes.count)
     }
 
     /// The value that this receiver decoded from these bytes earlier; nil on a cache miss.

@@ -10,7 +10,7 @@ extension Adversary {
 
     /// Connects a smallest quorum of each group, cuts off the other servers, and ends all other faults.
     /// - Throws: the demand's failure if the connected servers make no progress.
-    func healBareQuorums(demanding demand: Demand) async throws {
+    func healBareQuorums(demanding demand: ProgressRequirement) async throws {
         guard !world.leavesOut("faults") else { return }
         let needed = hasTime && dice.chance(0.8) ? try await leaveBehind() : []
         let groups = targets.indices.filter { index in !targets[..<index].contains { $0 === targets[index] } }

@@ -85,7 +85,7 @@ package final class Adversary: @unchecked Sendable {
     ///   - work: makes a client's request, preferably at the server with this machine number.
     ///   - administer: makes an administrative request at that server, such as a change of membership.
     package func run(
-        demanding demand: Demand? = nil, work: @escaping (_ server: Int, Request) -> Void,
+        demanding demand: ProgressRequirement? = nil, work: @escaping (_ server: Int, Request) -> Void,
         administer: ((_ server: Int) -> Void)? = nil
     ) async throws {
         (request, self.administer) = (work, administer)

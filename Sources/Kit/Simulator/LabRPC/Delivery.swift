@@ -242,7 +242,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     }
 
     /// Delivers or drops the message now, if it is held.
-    func letGo(isLost: Bool) {
+    func endHold(isLost: Bool) {
         guard isHeld else { return }
         (isHeld, skipsGate) = (false, true)
         if isLost { doom() }

@@ -59,10 +59,10 @@ public final class Message: @unchecked Sendable {
 
     /// Delivers the message now, if it is held. It has no effect if the server is down or the caller has stopped
     /// waiting.
-    public func release() { delivery.letGo(isLost: false) }
+    public func release() { delivery.endHold(isLost: false) }
 
     /// Drops the message, if it is held.
-    public func lose() { delivery.letGo(isLost: true) }
+    public func lose() { delivery.endHold(isLost: true) }
 
     /// Delivers another copy of the request now.
     package func repeatRequest() { delivery.repeatRequest() }

@@ -105,7 +105,7 @@ public final class Network: @unchecked Sendable {
     public func setLink(from: Int, to: Int, isUp: Bool) {
         checker?.check(machines: [from, to], in: #function)
         if simulator.trace.hasListener, from != to, isLinkUp(from: from, to: to) != isUp {
-            simulator.trace.notifyListener(isUp ? .linkMended : .linkCut, subject: from, object: to)
+            simulator.trace.notifyListener(isUp ? .linkHealed : .linkCut, subject: from, object: to)
         }
         links.setCut(!isUp, from: from, to: to)
     }

@@ -28,7 +28,7 @@ extension TraceKind {
     /// The link from one machine to another is cut.
     package static let linkCut = TraceKind(code: 20, verb: "can't send to")
     /// The link from one machine to another is up again.
-    package static let linkMended = TraceKind(code: 21, verb: "can send again to")
+    package static let linkHealed = TraceKind(code: 21, verb: "can send again to")
     /// The network's conditions change, as the event's text describes. The change applies to the whole network if the
     /// event names no machine, to a machine's messages if it names one, and to a directed link if it names two.
     package static let conditionsChanged = TraceKind(code: 22, verb: "has another network:")

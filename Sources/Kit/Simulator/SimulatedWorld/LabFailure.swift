@@ -121,7 +121,7 @@ public struct LabFailure: Error, Sendable, Equatable {
     }
 
     /// Whether the code crashed, blocked or misused the kit. An unfinished lab does not explain such a failure.
-    package var isOfConduct: Bool {
+    package var isMisbehaviour: Bool {
         switch SimulationFailure.Kind(rawValue: kind.rawValue) {
         case .timeLimit, .asleep: false
         case nil: [.misuse, .runThrew, .blocked, .crashed, .nondeterminism, .testError].contains(kind)

@@ -2,7 +2,7 @@ import LabRPC
 import Simulation
 
 /// Observes the starts and crashes of a group's servers, which are identified by their index in the group.
-package protocol LifeObserver: AnyObject {
+package protocol LifecycleObserver: AnyObject {
     /// A server is about to be created from its disk.
     func serverWillStart(_ server: Int)
     /// A server has been created; its `run()` has not begun.
@@ -15,7 +15,7 @@ package protocol LifeObserver: AnyObject {
 }
 
 // By default, events are ignored.
-extension LifeObserver {
+extension LifecycleObserver {
     package func serverWillStart(_ server: Int) {}
     package func serverDidStart(_ server: Int, isRestart: Bool) {}
     package func serverWillLosePower(_ server: Int) {}

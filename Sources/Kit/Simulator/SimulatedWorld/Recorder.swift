@@ -166,7 +166,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
             arrivals.removeAll { $0.receiver == event.subject }
             line(.crash, on: machine)
         case TraceKind.linkCut.code: link(from: machine, to: name(event.object), isCut: true)
-        case TraceKind.linkMended.code: link(from: machine, to: name(event.object), isCut: false)
+        case TraceKind.linkHealed.code: link(from: machine, to: name(event.object), isCut: false)
         case TraceKind.conditionsChanged.code:
             let about = [event.subject, event.object].compactMap { $0 }.map { names[$0] }.joined(separator: " to ")
             networkDidChange(about, event.text ?? "")

@@ -21,12 +21,12 @@ extension ReplicaGroup {
     package func recordState(_ variables: @escaping (_ server: Int) -> [(name: String, value: RecordValue)]?) {
         guard let recorder = world.recorder else { return }
         let observer = StateObserver { [numbers] server in recorder.look(at: numbers[server], variables(server) ?? []) }
-        observeLives(by: observer)
+        observeLifecycle(by: observer)
         observeSteps(by: observer)
     }
 }
 
-private final class StateObserver: LifeObserver, StepObserver {
+private final class StateObserver: LifecycleObserver, StepObserver {
     private let record: (_ server: Int) -> Void
 
     init(_ record: @escaping (_ server: Int) -> Void) { self.record = record }

@@ -44,7 +44,7 @@ package final class Reduction {
 extension World {
     /// Whether to ignore a failure: either a test's own expectation in a shrunk run, or one that `checks` disables.
     package func ignores(_ failure: LabFailure) -> Bool {
-        reduction != nil && !failure.isOfRule && !failure.isOfConduct
+        reduction != nil && !failure.isOfRule && !failure.isMisbehaviour
             || checks.excludes(failure) && !findings.keepsExpectations
     }
 }

@@ -66,7 +66,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     public var size: Int { numbers.count }
 
     /// Adds an observer of starts and crashes. Observers are notified in the order in which they were added.
-    package func observeLives(by observer: some LifeObserver) { machines.lifeObservers.append(observer) }
+    package func observeLifecycle(by observer: some LifecycleObserver) { machines.lifecycleObservers.append(observer) }
 
     /// Adds an observer of steps and messages.
     package func observeSteps(by observer: some StepObserver) { machines.stepObservers.append(observer) }
@@ -76,15 +76,15 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     /// Starts a server from its disk, unless it is already running.
     public func start(_ server: Int) {
         guard has(server), running[server] == nil else { return }
-        for observer in machines.lifeObservers { observer.serverWillStart(server) }
+        for observer in machines.lifecycleObservers { observer.serverWillStart(server) }
         let platform = world.boot(numbers[server], disk: disks[server])
         let replica = create(server, on: platform)
         running[server] = Running(replica: replica, platform: platform)
         machines.running[server] = platform.machine
         let isRestart = hasStarted[server]
         hasStarted[server] = true
-        for observer in machines.lifeObservers { observer.serverDidStart(server, isRestart: isRestart) }
-        world.startLife(of: life(replica), on: platform)
+        for observer in machines.lifecycleObservers { observer.serverDidStart(server, isRestart: isRestart) }
+        world.startIncarnation(of: life(replica), on: platform)
     }
 
     private func create(_ server: Int, on platform: SimulatedPlatform) -> Replica {
@@ -115,7 +115,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         running[server] = nil
         machines.running[server] = nil
         world.crash(victim.platform)
-        for observer in machines.lifeObservers { observer.serverDidCrash(server) }
+        for observer in machines.lifecycleObservers { observer.serverDidCrash(server) }
     }
 
     /// Crashes a server, and starts it again after a while.
@@ -130,14 +130,14 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
         stop(server)
         disks[server].replace()
         hasStarted[server] = false
-        for observer in machines.lifeObservers { observer.diskWasReplaced(of: server) }
+        for observer in machines.lifecycleObservers { observer.diskWasReplaced(of: server) }
     }
 
     /// The nemesis may cut the power right after a save. The rest of that step then has no effect outside the server.
     private func serverDidSave(_ server: Int) {
         // A server that is still being created has sent nothing, so a crash would test nothing.
         guard isRunning(server), let outage = world.nemesis.serverDidSave(on: numbers[server]) else { return }
-        for observer in machines.lifeObservers { observer.serverWillLosePower(server) }
+        for observer in machines.lifecycleObservers { observer.serverWillLosePower(server) }
         crash(server, for: outage)
     }
 
@@ -195,7 +195,7 @@ extension ReplicaGroup where Replica: LabActor {
 final class ReplicaMachines {
     /// Each server's machine; nil if the server is down.
     var running: [Machine?]
-    var lifeObservers: [any LifeObserver] = []
+    var lifecycleObservers: [any LifecycleObserver] = []
     var stepObservers: [any StepObserver] = []
     private let first: Int
     private let nemesis: Nemesis
@@ -264,7 +264,7 @@ final class ReplicaMachines {
 
     /// Releases the observers, which breaks the reference cycles at the end of a run.
     func runDidEnd() {
-        lifeObservers = []
+        lifecycleObservers = []
         stepObservers = []
         crash = nil
     }

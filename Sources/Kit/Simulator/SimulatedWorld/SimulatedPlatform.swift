@@ -167,7 +167,7 @@ extension LabelledMethod {
 /// The process in which a server runs, if it has one of its own.
 package protocol ServerProcess: MachineProcess, RequestHandlerElsewhere {
     /// Calls the server's `run()` in that process.
-    func startLife()
+    func startIncarnation()
     /// Sleeps in that process, for work that the harness does on the server's behalf. After a crash, all of the
     /// machine's sleeps then end in the order in which they began, as they do without isolation.
     /// - Throws: `CancellationError` when the server's task is cancelled or the machine crashes.

@@ -341,8 +341,8 @@ public final class World: @unchecked Sendable {
     func crashClient(_ number: Int) { platforms[number].map(crash) }
 
     /// Calls a server's `run()`, which a crash cancels.
-    package func startLife(of server: some LabActor, on platform: SimulatedPlatform) {
-        if let process = platform.process { return process.startLife() }
+    package func startIncarnation(of server: some LabActor, on platform: SimulatedPlatform) {
+        if let process = platform.process { return process.startIncarnation() }
         platform.machine.spawn(on: server) {
             do {
                 try await server.run()

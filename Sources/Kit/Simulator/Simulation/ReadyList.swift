@@ -35,7 +35,7 @@ struct ReadyList {
         if favoursNewest, choices.seeded(below: 4) > 0 {
             index = jobs.indices.max { jobs[$0].number < jobs[$1].number } ?? index
         }
-        if choices.isInBook { index = decide(index, using: choices) }
+        if choices.hasBook { index = decide(index, using: choices) }
         jobs.swapAt(index, jobs.count - 1)
         return jobs.removeLast()
     }

@@ -269,7 +269,7 @@ public final class Simulator: @unchecked Sendable {
             return run(next)
         }
         if let director { return director() }
-        if var lateness = choices?.takeLateness() {
+        if var lateness = choices?.takeTimerDelays() {
             events.postpone { lateness.delay(of: $0) }
         }
         if let time = events.nextTime {

@@ -52,12 +52,12 @@ package struct Rubric: Codable, Sendable {
 
     /// The requirement to cite when a test has this kind of failure. A requirement that lists the test is preferred to
     /// a general one.
-    /// - Parameter isOfInvariant: whether an invariant found it, in which case a general requirement comes first.
-    package func requirement(brokenBy kind: String, in test: TestName, isOfInvariant: Bool) -> Requirement? {
+    /// - Parameter isInvariantViolation: whether an invariant found it, in which case a general requirement comes first.
+    package func requirement(brokenBy kind: String, in test: TestName, isInvariantViolation: Bool) -> Requirement? {
         let candidates = allRequirements.filter { $0.kinds.contains(kind) }
         let own = position(of: test) == nil ? [] : requirements.filter { $0.kinds.contains(kind) }
         let named = own.filter { ($0.tests + $0.alsoIn).contains(where: test.matches) }
         let general = (named + candidates).first(where: \.isGeneral)
-        return isOfInvariant ? general ?? named.first : named.first ?? general
+        return isInvariantViolation ? general ?? named.first : named.first ?? general
     }
 }

@@ -64,7 +64,7 @@ extension CustomCluster: Cluster {
 
     package var figures: Figures {
         var figures = Figures(servers: serverCount, commits: 0, paper: "the protocol's paper")
-        figures.isOfCourse = false
+        figures.isCourseTest = false
         return figures
     }
 }

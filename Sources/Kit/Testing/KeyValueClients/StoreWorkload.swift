@@ -11,13 +11,13 @@ package protocol SearchClient: Sendable {
 
 extension KVClient: SearchClient {}
 
-extension Demand {
+extension ProgressRequirement {
     /// A new client must write and read a key that no other client uses.
     package static func newClient(
         citing requirement: String, question: String, situation: @escaping () -> String = { "" },
         make: @escaping @Sendable () -> some SearchClient
-    ) -> Demand {
-        Demand(
+    ) -> ProgressRequirement {
+        ProgressRequirement(
             .unanswered, citing: requirement, lack: "a new client could not complete a put and a get",
             question: question, situation: situation
         ) { _ in

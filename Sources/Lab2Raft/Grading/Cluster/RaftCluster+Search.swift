@@ -60,8 +60,8 @@ extension RaftCluster {
         return servers.first { rules.lastSeen($0).role == .leader && rules.lastSeen($0).term == term }
     }
 
-    private var leader: Demand {
-        Demand(
+    private var leader: ProgressRequirement {
+        ProgressRequirement(
             .noLeader, citing: "2A.1", lack: "none of them was elected",
             question: """
                 Does a candidate win with a bare majority, without waiting for the other servers? Does every follower \
@@ -73,8 +73,8 @@ extension RaftCluster {
     }
 
     /// A quorum must commit a command, which is submitted again as a client would.
-    package func newCommand(citing requirement: String, situation: @escaping () -> String) -> Demand {
-        Demand(
+    package func newCommand(citing requirement: String, situation: @escaping () -> String) -> ProgressRequirement {
+        ProgressRequirement(
             .noAgreement, citing: requirement, lack: "no new command was applied",
             question: """
                 If there is a leader, it needs every connected follower. In the timeline, read the replies of the one \

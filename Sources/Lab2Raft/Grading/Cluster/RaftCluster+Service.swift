@@ -59,17 +59,17 @@ extension RaftCluster {
     package var excusesLatency: Bool { world.findings.ruling(LabFailure(.tooSlow, message: ""), []) != .fatal }
 
     /// Checks the time that a client's sequential operations took.
-    /// - Parameter besidesTravel: whether network latency is added to the limit.
+    /// - Parameter excludingLatency: whether network latency is added to the limit.
     /// - Throws: `tooSlow`.
     package func expectSpeed(
-        of operations: Int, taking duration: Duration, within limit: Duration, besidesTravel: Bool,
+        of operations: Int, taking duration: Duration, within limit: Duration, excludingLatency: Bool,
         citing requirement: String
     ) throws {
         let latency = world.faults.latency
         // Each operation takes a round trip from the clerk to the leader, and one from there to a follower.
-        let travel = besidesTravel ? (latency.lowerBound + latency.upperBound) * 2 * operations : .zero
+        let travel = excludingLatency ? (latency.lowerBound + latency.upperBound) * 2 * operations : .zero
         guard duration > limit + travel else { return }
-        let allowance = besidesTravel ? ", plus \(travel.inSeconds) s for network latency" : ""
+        let allowance = excludingLatency ? ", plus \(travel.inSeconds) s for network latency" : ""
         try world.report(
             LabFailure(
                 .tooSlow, section: "8",

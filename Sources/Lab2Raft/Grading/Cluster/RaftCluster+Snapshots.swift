@@ -68,7 +68,7 @@ extension RaftCluster {
                     try applied.checkSaved(bytes, at: saved.snapshotIndex, on: server)
                 }
             })
-        group.observeLives(
+        group.observeLifecycle(
             by: RestartWatch { [unowned self] server in
                 let bytes = group.disks[server].storage.snapshot.bytes { _ in }
                 guard let index = inspect(server)?.snapshotIndex, index > 0 || !bytes.isEmpty else { return }
@@ -203,7 +203,7 @@ private final class SnapshotWatch: StepObserver {
 }
 
 /// Calls a closure whenever a server restarts.
-private final class RestartWatch: LifeObserver {
+private final class RestartWatch: LifecycleObserver {
     private let didRestart: (_ server: Int) -> Void
 
     init(didRestart: @escaping (_ server: Int) -> Void) { self.didRestart = didRestart }

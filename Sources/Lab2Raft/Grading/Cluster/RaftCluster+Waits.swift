@@ -25,7 +25,7 @@ extension RaftCluster {
         if let position = waits.firstIndex(of: wait) { waits.remove(at: position) }
     }
 
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         guard let wait = waits.first else { return nil }
         let goal =
             switch wait.goal {

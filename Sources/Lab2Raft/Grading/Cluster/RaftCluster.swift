@@ -94,7 +94,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
             RaftProbe(server.raft, on: platform, in: world) { inspectService(server, platform) }
         }
         service.cluster = self
-        group.observeLives(by: self)
+        group.observeLifecycle(by: self)
     }
 
     /// Lets the `apply` callbacks reach the cluster, which is initialised after they are created.
@@ -331,7 +331,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     }
 }
 
-extension RaftCluster: LifeObserver {
+extension RaftCluster: LifecycleObserver {
     /// Resets the applied index for the server's new incarnation.
     package func serverWillStart(_ server: Int) { applied.serverDidStart(server) }
 

@@ -23,7 +23,7 @@ extension LabTestCase {
             let adversary = Adversary(
                 against: [cluster.servers.target], within: FaultModel(.service), in: cluster.world)
             let workload = StoreWorkload(for: adversary, make: cluster.makeClient, restart: cluster.restart)
-            let demand = Demand.newClient(
+            let demand = ProgressRequirement.newClient(
                 citing: "3A.1",
                 question: """
                     Does the clerk try every server? Can the leader commit with only the connected followers? In the \

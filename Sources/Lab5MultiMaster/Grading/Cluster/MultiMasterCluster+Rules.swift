@@ -119,7 +119,7 @@ extension MultiMasterCluster: MessageWatcher {
     }
 }
 
-extension MultiMasterCluster: StepObserver, LifeObserver {
+extension MultiMasterCluster: StepObserver, LifecycleObserver {
     /// Records an applied slot. The replica is inspected after its current step, so that a wrong decision is reported
     /// before the wrong order that results from it.
     func replica(_ replica: Int, didApply slot: Slot, _ write: Write?) {

@@ -21,8 +21,8 @@ extension LabTestCase {
 }
 
 extension MultiMasterCluster {
-    private var writesAndReads: Demand {
-        Demand(
+    private var writesAndReads: ProgressRequirement {
+        ProgressRequirement(
             .notSettled, citing: "5B.9", lack: "a write and a read at each of them did not return",
             question: """
                 After a timeout, does a replica ask the other one? Does it finish the open slots and holes of all \

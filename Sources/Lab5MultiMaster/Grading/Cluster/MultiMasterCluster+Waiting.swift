@@ -5,7 +5,7 @@ extension MultiMasterCluster {
     static var grace: Duration { .seconds(10) }
 
     /// The failure to report at the time limit. It names the event that the test was waiting for.
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         awaited.map { awaited in
             LabFailure(
                 .init(rawValue: "timeLimit"), since: awaited.since, section: "step 4",

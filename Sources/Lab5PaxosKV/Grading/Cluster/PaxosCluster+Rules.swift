@@ -136,7 +136,7 @@ extension PaxosCluster: MessageWatcher {
     }
 }
 
-extension PaxosCluster: LifeObserver {
+extension PaxosCluster: LifecycleObserver {
     /// Checks that a restarted server remembers every promise and vote that it has reported.
     package func serverDidStart(_ server: Int, isRestart: Bool) {
         rules.acceptorDidStart(server)

@@ -32,7 +32,7 @@ extension PaxosCluster {
         let target = Target(servers)
         let adversary = Adversary(against: [target], within: FaultModel(.service, clocks: .bounded(0.01)), in: world)
         let dice = adversary.dice
-        let demand = Demand.newClient(
+        let demand = ProgressRequirement.newClient(
             citing: "5A.24",
             question: """
                 Does the clerk try every server? Does a proposer ask every acceptor, and continue as soon as a \

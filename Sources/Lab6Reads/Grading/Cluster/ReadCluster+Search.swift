@@ -43,7 +43,7 @@ extension ReadCluster {
         let transfer = { (server: Int) in
             self.transferLeadership(from: server, to: (server + dice.number(in: 1...4)) % self.size)
         }
-        let demand = Demand(
+        let demand = ProgressRequirement(
             .unanswered, citing: "6A.2", lack: "a new client's get did not return",
             question: """
                 Does the clerk try every server? Can the leader commit, and confirm a read, with only the connected \

@@ -7,7 +7,7 @@ import LabRPC
 ///
 /// An index and a term identify a log entry. Once a leader has appended a membership, this class therefore knows which
 /// logs contain it, without trusting what the other servers report.
-package final class MembershipRules: Electorate, StepObserver, LifeObserver {
+package final class MembershipRules: Electorate, StepObserver, LifecycleObserver {
     /// The observed state of a server.
     struct ObservedState {
         let state: RaftState

@@ -20,7 +20,7 @@ extension RaftCluster {
             }
         }
         follow(rules)
-        group.observeLives(by: rules)
+        group.observeLifecycle(by: rules)
         group.observeSteps(by: rules)
         return rules
     }

@@ -47,7 +47,7 @@ extension CurpCluster {
         let change = { (server: Int) in
             self.change(to: dice.sample(dice.number(in: 2...4), of: Array(0..<self.size)).sorted(), at: server)
         }
-        let demand = Demand.newClient(
+        let demand = ProgressRequirement.newClient(
             citing: "8B.10",
             question: """
                 Does a new leader go on as soon as a majority has replied to Collect? Does the clerk try every server, \

@@ -119,7 +119,7 @@ final class CurpRules {
     }
 }
 
-extension CurpRules: StepObserver, LifeObserver {
+extension CurpRules: StepObserver, LifecycleObserver {
     func serverDidStep(_ server: Int, isIsolated: Bool) { if isIsolated { look(at: server) } }
     func serverWillLosePower(_ server: Int) { powerless.insert(server) }
     func serverDidStart(_ server: Int, isRestart: Bool) {

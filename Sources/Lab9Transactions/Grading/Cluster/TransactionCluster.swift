@@ -108,7 +108,7 @@ extension TransactionCluster: Cluster {
         try await append(to: history.lists.union(["x-last"]).sorted())
     }
 
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         guard world.now - history.lastCommit > Self.commitInterval else { return nil }
         return stall(.noCommit, "the test reached its time limit", since: history.lastCommit)
     }

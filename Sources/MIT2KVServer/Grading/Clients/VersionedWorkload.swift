@@ -43,7 +43,7 @@ package struct VersionedSearchClient<Clerk: VersionedOperations>: SearchClient {
 }
 
 extension VersionedClient {
-    /// This client, adapted for `Demand.newClient`.
+    /// This client, adapted for `ProgressRequirement.newClient`.
     package var forSearch: VersionedSearchClient<Clerk> { VersionedSearchClient(client: self, versions: .init()) }
 }
 

@@ -77,7 +77,7 @@ extension RSMCluster: Cluster {
             var model: FaultModel = FaultModel(.service)
             model.asksCandidates = world.revision.attacksChangesOfLeader
             let adversary = Adversary(against: [cluster.servers.target], within: model, in: world)
-            let demand = Demand(
+            let demand = ProgressRequirement(
                 .unanswered, citing: Rubric.quorumsAnswer, lack: "no call of submit returned a response",
                 question: questionOfProgress, situation: { cluster.situation },
                 work: { connected in

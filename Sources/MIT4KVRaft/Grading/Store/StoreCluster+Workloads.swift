@@ -74,7 +74,8 @@ extension StoreCluster {
                         """))
         }
         try servers.expectSpeed(
-            of: puts, taking: world.now - start, within: .seconds(puts) / rate, besidesTravel: servers.excusesLatency,
+            of: puts, taking: world.now - start, within: .seconds(puts) / rate,
+            excludingLatency: servers.excusesLatency,
             citing: Rubric.storeSpeed)
         try await client.expect("\(puts - 1)", version: puts, at: "k")
     }

@@ -104,7 +104,7 @@ extension StoreCluster: Cluster {
         try clients.expectNoAbandonedPut()
     }
 
-    package var whatWasWaitedFor: LabFailure? {
+    package var timeLimitFailure: LabFailure? {
         clients.unanswered(situation: servers.situation, question: Self.questionOfProgress)
     }
 
@@ -128,7 +128,7 @@ extension StoreCluster: Cluster {
             let adversary = Adversary(against: [cluster.servers.target], within: model, in: cluster.world)
             let workload = StoreWorkload.versioned(
                 for: adversary, make: { cluster.makeClient() }, restart: cluster.clients.restart)
-            let demand = Demand.newClient(
+            let demand = ProgressRequirement.newClient(
                 citing: Rubric.clerksPersist, question: questionOfProgress, situation: { cluster.servers.situation },
                 make: { cluster.makeClient().forSearch })
             cluster.world.enforces(.seconds(30), .unanswered, citing: Rubric.clerksPersist)

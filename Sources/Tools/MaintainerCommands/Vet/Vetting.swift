@@ -141,7 +141,7 @@ struct Vetting {
         -> [ResultLine]
     {
         defer { progress.end() }
-        let outcome: Grader.Outcome = try grader.outcome(of: tests, environment: variables) {
+        let outcome: Grader.RunResults = try grader.outcome(of: tests, environment: variables) {
             progress.sayAndLog("running \(solution): \(counted($0, "run"))")
         }
         if let death = outcome.deaths.first { throw CommandError("\(death).", status: 2) }

@@ -41,10 +41,10 @@ struct FalseAlarmSearch {
     }
 
     /// Keeps every core busy until the deadline or a failure. Each core runs at least one batch.
-    private func run(_ variantRun: VariantRun, until deadline: Date) throws -> Grader.Outcome {
+    private func run(_ variantRun: VariantRun, until deadline: Date) throws -> Grader.RunResults {
         var seeds = FreshSeeds(
             for: try variantRun.grader.tests(), searches: try variantRun.grader.searchTests(), from: firstSeed)
-        var outcome = Grader.Outcome()
+        var outcome = Grader.RunResults()
         var running: [(run: Grader.Run, batch: FreshSeeds.Batch, start: Date)] = []
         defer { for (run, _, _) in running { run.kill() } }
         func environment(of batch: FreshSeeds.Batch) -> [String: String] {

@@ -23,7 +23,7 @@ final class VariantBuilder {
 
     enum BuildResult {
         case built(Program)
-        case failed(SwiftBuild.Outcome)
+        case failed(SwiftBuild.BuildOutput)
     }
 
     /// `debug`, or `release` for many seeds.

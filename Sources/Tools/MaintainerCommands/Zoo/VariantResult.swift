@@ -49,7 +49,7 @@ struct VariantResult: Codable {
     }
 
     /// - Parameter problem: why the graders could not be run at all.
-    init(_ variant: Variant, outcome: Grader.Outcome = .init(), seconds: Double = 0, problem: String? = nil) {
+    init(_ variant: Variant, outcome: Grader.RunResults = .init(), seconds: Double = 0, problem: String? = nil) {
         bug = variant.name
         description = variant.description
         expectedTest = variant.expectedTest

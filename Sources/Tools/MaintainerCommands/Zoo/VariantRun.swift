@@ -46,7 +46,7 @@ final class VariantRun {
         return try result(of: outcome, isShrinking: isShrinking, confirmedBy: confirmer)
     }
 
-    func result(of outcome: Grader.Outcome, isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws
+    func result(of outcome: Grader.RunResults, isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws
         -> VariantResult
     {
         var outcome = outcome
@@ -60,7 +60,7 @@ final class VariantRun {
 
     /// Reproduces each test's first finding in the debug build. If the run differs, the whole test is rerun in the
     /// debug build.
-    private func confirm(_ outcome: inout Grader.Outcome, with builder: VariantBuilder) throws {
+    private func confirm(_ outcome: inout Grader.RunResults, with builder: VariantBuilder) throws {
         let killers = VariantResult(variant, outcome: outcome).killers
         guard !killers.isEmpty else { return }
         guard case .built(let program) = try builder.build(tree, named: variant.name, for: variant.lab) else {

@@ -5,7 +5,7 @@ import Foundation
 ///
 /// It runs untrusted code, so this side never blocks on a pipe, and bounds both the time and the bytes that it accepts.
 package struct Conversation {
-    package struct Outcome: Sendable {
+    package struct Transcript: Sendable {
         package let ending: ChildProcess.Ending
         /// Why the process was killed; nil if it ended by itself.
         package let reason: Reason?
@@ -69,7 +69,7 @@ package struct Conversation {
     ///     reset `patience`, so junk cannot keep the process alive.
     package mutating func finish(
         patience: Duration, deadline: ContinuousClock.Instant, isGivenUp: () -> Bool, take: (Data?) -> Bool
-    ) -> Outcome {
+    ) -> Transcript {
         var lastResult = ContinuousClock.now
         var reason: Reason?
         while true {
@@ -88,7 +88,7 @@ package struct Conversation {
             }
         }
         child.killSession()
-        return Outcome(
+        return Transcript(
             ending: child.ending ?? .status(0), reason: reason,
             errorOutput: String(decoding: errorOutput, as: UTF8.self),
             peakMegabytes: child.peakMegabytes, processorSeconds: child.processorSeconds)

@@ -113,7 +113,7 @@ package final class Examiner: Sendable {
 
     /// The result of a test. If its process died early and the test can still earn points, the remaining seeds run in a
     /// new process.
-    private func finish(_ test: String, _ ledger: Ledger, _ outcome: Conversation.Outcome, lane: Int) throws
+    private func finish(_ test: String, _ ledger: Ledger, _ outcome: Conversation.Transcript, lane: Int) throws
         -> TestResult
     {
         var (ledger, outcome, left) = (ledger, outcome, seeds[...])
@@ -139,7 +139,7 @@ package final class Examiner: Sendable {
         return seeds.prefix(known.count + 1)
     }
 
-    private func runProcess(_ names: [String], seeds: [UInt64], lane: Int) throws -> (Ledger, Conversation.Outcome) {
+    private func runProcess(_ names: [String], seeds: [UInt64], lane: Int) throws -> (Ledger, Conversation.Transcript) {
         var ledger = Ledger(tests: names, seeds: seeds)
         let environment = rules.sandbox.environment(of: rules.program).merging(Self.orderVariables) { $1 }.merging([
             "LAB_PROFILE": rules.profile.label,

@@ -44,7 +44,7 @@ struct SelfTest {
     }
 
     private func run(_ command: [String], _ environment: [String: String]) throws
-        -> (entry: Ledger.Entry?, outcome: Conversation.Outcome)
+        -> (entry: Ledger.Entry?, outcome: Conversation.Transcript)
     {
         var ledger = Ledger(tests: [test], seeds: [1])
         var conversation = try Conversation(

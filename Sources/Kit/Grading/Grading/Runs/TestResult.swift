@@ -63,7 +63,7 @@ package struct TestResult: Codable, Equatable, Sendable {
 
     /// Counts the proven passes of a test. A seed without a result is a failure.
     /// - Parameter outcome: how the process ended; nil if it has gone on to another test.
-    package init(_ test: String, seeds: [UInt64], _ ledger: Ledger, _ outcome: Conversation.Outcome?) {
+    package init(_ test: String, seeds: [UInt64], _ ledger: Ledger, _ outcome: Conversation.Transcript?) {
         var passes = 0
         var digests: [UInt64: String] = [:]
         var first: (seed: UInt64, failure: Ledger.Failure)?
@@ -126,7 +126,7 @@ extension Ledger.Failure {
     }
 
     /// A run without a result.
-    fileprivate static func missing(_ outcome: Conversation.Outcome?) -> Self {
+    fileprivate static func missing(_ outcome: Conversation.Transcript?) -> Self {
         let message =
             switch (outcome?.reason, outcome?.ending) {
             case (.silent, _): "The run was stopped because it gave no result in time."
@@ -142,7 +142,7 @@ extension Ledger.Failure {
     }
 
     /// If the process died, appends the runtime's "Fatal error" line to the message.
-    fileprivate func addingFatalError(_ outcome: Conversation.Outcome?) -> Self {
+    fileprivate func addingFatalError(_ outcome: Conversation.Transcript?) -> Self {
         guard endedProcess || kind == "noResult",
             let line = outcome?.errorOutput.split(separator: "\n").last(where: { $0.contains("Fatal error") })
         else { return self }

@@ -83,21 +83,21 @@ public final class ChoiceBook: @unchecked Sendable {
     func runDidEnd() { lastStep = simulator?.steps }
 
     /// The seed for redrawn choices; nil until the run reaches the plan's divergence point.
-    var seedOfRest: UInt64? {
+    var divergenceSeed: UInt64? {
         guard let turn = plan.turn, simulator?.steps ?? 0 >= turn.step else { return nil }
         return turn.seed
     }
 
     /// Returns the delays for pending timers once, when the run diverges; nil at all other times.
-    func takeLateness() -> Lateness? {
-        guard !hasDelayedTimers, let turn = plan.turn, turn.lateness > 0, seedOfRest != nil else { return nil }
+    func takeTimerDelays() -> Lateness? {
+        guard !hasDelayedTimers, let turn = plan.turn, turn.lateness > 0, divergenceSeed != nil else { return nil }
         hasDelayedTimers = true
         return Lateness(most: turn.lateness, generator: SeededGenerator(seed: turn.seed, purpose: "lateness"))
     }
 
     /// Whether to drop an arriving message because of the plan's additional loss after the run diverges.
     package func losesArrival() -> Bool {
-        guard let turn = plan.turn, turn.loss > 0, lastStep == nil, seedOfRest != nil else { return false }
+        guard let turn = plan.turn, turn.loss > 0, lastStep == nil, divergenceSeed != nil else { return false }
         return losses.chance(turn.loss)
     }
 
@@ -122,7 +122,7 @@ public final class ChoiceBook: @unchecked Sendable {
 
     /// The next scripted choice of a list; nil if there is no script, or the run has diverged from it.
     private func scripted(_ list: List) -> UInt64? {
-        guard plan.script != nil, seedOfRest == nil else { return nil }
+        guard plan.script != nil, divergenceSeed == nil else { return nil }
         return list.next()
     }
 

@@ -77,7 +77,7 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
     /// Draws from the generator, first reseeding it if the run has just diverged.
     @usableFromInline
     mutating func draw<Value>(for book: ChoiceBook, _ body: (inout SeededGenerator) -> Value) -> Value {
-        if !isReseeded, let seed = book.seedOfRest {
+        if !isReseeded, let seed = book.divergenceSeed {
             isReseeded = true
             generator = SeededGenerator(seed: seed, purpose: purpose)
         }
@@ -96,7 +96,7 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
     }
 
     /// Whether a `ChoiceBook` records or overrides this stream's choices.
-    var isInBook: Bool { book != nil }
+    var hasBook: Bool { book != nil }
 
     /// Draws a number that the book neither records nor overrides.
     mutating func seeded(below bound: UInt64) -> UInt64 {

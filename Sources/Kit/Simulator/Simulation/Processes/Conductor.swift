@@ -28,7 +28,7 @@ extension Simulator {
     }
 
     /// The forbidden action, such as a real sleep, that the machine's code has performed; nil if there is none.
-    package var astray: SimulationFailure.Kind? {
+    package var forbiddenAction: SimulationFailure.Kind? {
         if RunThread.takeForeignWork() != nil { return .foreignThread }
         guard case .failure(let error as SimulationFailure) = ending else { return nil }
         return error.kind

@@ -50,7 +50,7 @@ extension Outcome.Failure {
     init(_ failure: LabFailure) {
         let place: [Int?] = failure.nodes.map { $0 } + [failure.term, failure.index]
         // Like the test's own expectations, a monitor's time bound is valid only if the whole test runs.
-        let isInvariant = failure.isOfRule && (failure.severity != .liveness || failure.isOfConduct)
+        let isInvariant = failure.isOfRule && (failure.severity != .liveness || failure.isMisbehaviour)
         self.init(rule: failure.kind.rawValue, place: place, message: failure.message, isOfRule: isInvariant)
         (isSlip, isUnsafe) = (failure.severity.isSlip, failure.severity == .safety)
     }

@@ -24,7 +24,7 @@ package protocol Cluster: AnyObject, Sendable {
     func recover() async throws
 
     /// A failure that says what was still pending when the run reached its time limit; nil if that is not known.
-    var whatWasWaitedFor: LabFailure? { get }
+    var timeLimitFailure: LabFailure? { get }
 
     /// A failure that can be detected only after the run, such as a history that is not linearizable.
     var verdict: LabFailure? { get }
@@ -35,7 +35,7 @@ package protocol Cluster: AnyObject, Sendable {
 extension Cluster {
     package static var rubric: Rubric { .kit }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { nil }
-    package var whatWasWaitedFor: LabFailure? { nil }
+    package var timeLimitFailure: LabFailure? { nil }
     package var verdict: LabFailure? { nil }
 }
 
@@ -51,7 +51,7 @@ package struct Figures: Sendable {
     /// The parts that the student has started, as shown by their effects in this run.
     let begun: Set<Beginning>
     /// Whether the test is part of the course, so that its report can recommend `labs`.
-    var isOfCourse: Bool = true
+    var isCourseTest: Bool = true
 
     package init(
         servers: Int, commits: Int, paper: String, parts: [Beginning] = [],

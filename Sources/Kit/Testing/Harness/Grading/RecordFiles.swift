@@ -90,7 +90,8 @@ extension RunResult {
         guard let record, let failure, ![.blocked, .crashed].contains(failure.kind) else { return nil }
         return Causes(
             in: record, of: .fields(fields(of: failure, nil)),
-            isAtStep: failure.since == nil && (failure.isOfRule || failure.severity == .safety || failure.isOfConduct),
+            isAtStep: failure.since == nil
+                && (failure.isOfRule || failure.severity == .safety || failure.isMisbehaviour),
             limit: LabEnvironment.current.events)
     }
 

@@ -154,9 +154,9 @@ enum Report {
     private static func commands(for first: RunResult, among results: [RunResult], test: String) -> [String] {
         var lines: [String] = []
         // If the part has not been started, the run has nothing to show.
-        if first.beginning == nil, first.isOfCourse {
+        if first.beginning == nil, first.isCourseTest {
             lines += ["", "  Show the whole run:", TestCommand.show(test, seed: first.seed).line]
-            if let failure = first.failure, !failure.isOfConduct, results.contains(where: { $0.failure != nil }),
+            if let failure = first.failure, !failure.isMisbehaviour, results.contains(where: { $0.failure != nil }),
                 LabEnvironment.current.replay == nil
             {
                 let options = "--seed \(LabEnvironment.name(ofSeed: first.seed))"

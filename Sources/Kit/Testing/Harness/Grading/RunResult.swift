@@ -35,7 +35,7 @@ package struct RunResult: Sendable {
     /// The path of the run's timeline.
     package var picture: String?
     /// Whether `labs` can show the run.
-    var isOfCourse: Bool = true
+    var isCourseTest: Bool = true
     /// The requirement that the failure breaks.
     var citation: Citation?
     /// The outcome of the rest of the test, if it continued after `failure`.
@@ -80,13 +80,13 @@ extension RunResult {
             names: world.names,
             hints: failure == nil ? [] : world.hints,
             paper: figures.paper,
-            beginning: failure?.isOfConduct == false
+            beginning: failure?.isMisbehaviour == false
                 ? figures.parts.first { world.unwritten.contains($0.part) && !figures.begun.contains($0) } : nil,
             events: isShown
                 ? TraceReport.lastEvents(
                     environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [])
                 : [],
-            record: world.recorder?.finish(), isOfCourse: figures.isOfCourse, marks: world.marks,
+            record: world.recorder?.finish(), isCourseTest: figures.isCourseTest, marks: world.marks,
             crashPoints: world.crashPoint == nil ? world.crashPoints ?? [] : [])
     }
 

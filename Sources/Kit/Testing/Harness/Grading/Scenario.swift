@@ -104,7 +104,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
         let hasRunOut = Flag()
         world.simulator.didRunOut = { [weak cluster] in
             hasRunOut.isSet = true
-            if let failure = cluster?.whatWasWaitedFor { world.simulator.stop(with: failure) }
+            if let failure = cluster?.timeLimitFailure { world.simulator.stop(with: failure) }
         }
         willStart?(cluster, world)
         // The wait varies, so that a scenario gets no credit for merely letting time pass.

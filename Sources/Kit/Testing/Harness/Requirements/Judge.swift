@@ -27,7 +27,7 @@ package struct Judge: Sendable {
     /// Decides the effect of a finding. A table in maintaining.md summarises this and `cost(ofPrecursor:)`.
     func ruling(on finding: LabFailure, in circumstances: Circumstances) -> Ruling {
         // MIT's tester checks progress less often, and its tests end before the recovery.
-        let isBeyondMIT = profile.name == .mit && isMITs && finding.severity == .liveness && !finding.isOfConduct
+        let isBeyondMIT = profile.name == .mit && isMITs && finding.severity == .liveness && !finding.isMisbehaviour
         if circumstances.contains(.hasEnded) {
             return isBeyondMIT && circumstances.contains(.inRecovery) ? .warning : .fatal
         }
@@ -75,7 +75,7 @@ package struct Judge: Sendable {
         if isAdded, failure.kind == .testError, failure.requirement == nil { return Finding(failure, breaking: nil) }
         let requirement =
             failure.requirement.flatMap { number in rubric.allRequirements.first { $0.number == number } }
-            ?? rubric.requirement(brokenBy: failure.kind.rawValue, in: test, isOfInvariant: failure.isOfRule)
+            ?? rubric.requirement(brokenBy: failure.kind.rawValue, in: test, isInvariantViolation: failure.isOfRule)
         return Finding(failure, breaking: requirement)
     }
 }

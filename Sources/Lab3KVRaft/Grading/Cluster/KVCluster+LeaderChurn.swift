@@ -12,9 +12,9 @@ extension KVCluster {
     public func runLeaderChurn(elections: Int) async throws {
         try world.require("elections", elections, atLeast: 0)
         let clients = (0..<6).map { _ in makeClient() }
-        let errands = Errands(for: clients, in: world)
+        let errands = BackgroundClients(for: clients, in: world)
         var number = 0
-        try await servers.succession(crashes: true).run(elections: elections) { _ in
+        try await servers.leaderChurn(crashes: true).run(elections: elections) { _ in
             number += 1
             let (key, value) = (["x", "x", "y", "z"][servers.random(below: 4)], " \(number)")
             let kind = servers.random(below: 10)

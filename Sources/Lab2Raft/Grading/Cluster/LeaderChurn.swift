@@ -11,7 +11,7 @@ import Simulation
 /// class only produces such schedules; the invariants do the checking.
 ///
 /// Choosing leaders and partitions round by round is from Bano et al., "Twins: BFT systems made robust" (OPODIS 2021).
-package final class Succession: @unchecked Sendable {
+package final class LeaderChurn: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     /// The links of a candidate or leader. All other links are cut.
@@ -245,7 +245,7 @@ extension RaftCluster {
         try world.require("elections", elections, atLeast: 0)
         var number = 0
         defer { for server in 0..<size { setServicePause(nil, of: server) } }
-        try await succession(crashes: crashes).run(elections: elections) { leader in
+        try await leaderChurn(crashes: crashes).run(elections: elections) { leader in
             // A slow service leaves entries unapplied when its server's role or log changes.
             setServicePause(chance(0.2) ? .milliseconds(random(below: 150)) : nil, of: random(below: size))
             for _ in 0...(chance(0.2) ? random(below: 6) : 0) {
@@ -262,5 +262,7 @@ extension RaftCluster {
     }
 
     /// Leader churn among these servers, for a caller with its own workload.
-    package func succession(crashes: Bool) -> Succession { Succession(of: group, watchedBy: rules, crashes: crashes) }
+    package func leaderChurn(crashes: Bool) -> LeaderChurn {
+        LeaderChurn(of: group, watchedBy: rules, crashes: crashes)
+    }
 }

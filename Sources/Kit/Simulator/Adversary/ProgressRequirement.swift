@@ -1,7 +1,7 @@
 import SimulatedWorld
 
 /// The progress that a lab's servers must make while only a bare quorum of them is connected.
-package struct Demand {
+package struct ProgressRequirement {
     let kind: LabFailure.Kind
     let requirement: String
     let lack: String

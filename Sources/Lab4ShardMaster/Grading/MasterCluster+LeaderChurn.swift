@@ -12,9 +12,9 @@ extension MasterCluster {
     /// - Throws: `unanswered` if an administrator is still waiting long after the last election.
     public func runLeaderChurn(elections: Int) async throws {
         guard let raftRules else { return }
-        let errands = Errands(for: (0..<4).map { _ in makeAdministrator() }, in: world)
+        let errands = BackgroundClients(for: (0..<4).map { _ in makeAdministrator() }, in: world)
         var newest = 0
-        try await Succession(of: servers, watchedBy: raftRules, crashes: true).run(elections: elections) { _ in
+        try await LeaderChurn(of: servers, watchedBy: raftRules, crashes: true).run(elections: elections) { _ in
             guard world.random(below: 5) < 2 else { return errands.give { try await $0.query() } }
             let present = configurations.log.latest.groups.keys.sorted()
             if present.count > 3 {

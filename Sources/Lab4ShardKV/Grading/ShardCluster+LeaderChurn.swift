@@ -10,16 +10,16 @@ extension ShardCluster {
     /// - Parameter turns: the number of turns. Each usually takes 4 s of the test's time, and at most 30 s.
     /// - Throws: `unanswered` if a migration gets stuck.
     public func runLeaderChurn(turns: Int) async throws {
-        let clients = Errands(for: (0..<4).map { _ in makeClient() }, in: world)
-        let administrators = Errands(for: [administrator], in: world)
+        let clients = BackgroundClients(for: (0..<4).map { _ in makeClient() }, in: world)
+        let administrators = BackgroundClients(for: [administrator], in: world)
         var number = 0
         for _ in 0..<turns {
             let group = groupNumbers[random(below: groupNumbers.count)]
             guard let rules = raftRules[group] else { return }
             let isUsed = world.random.chance(0.6)
             reconfigure(group, by: administrators)
-            let succession = Succession(of: self[group], watchedBy: rules, crashes: true)
-            try await succession.run(elections: 2 + random(below: 3), lingering: 0.5) { _ in
+            let leaderChurn = LeaderChurn(of: self[group], watchedBy: rules, crashes: true)
+            try await leaderChurn.run(elections: 2 + random(below: 3), lingering: 0.5) { _ in
                 if world.random.chance(0.08) { reconfigure(group, by: administrators) }
                 guard isUsed else { return }
                 number += 1
@@ -38,7 +38,7 @@ extension ShardCluster {
     public func runSuccessions(turns: Int) async throws { try await runLeaderChurn(turns: turns) }
 
     /// Requests a configuration in which a group gains or loses shards.
-    private func reconfigure(_ group: Int, by administrators: Errands<Administrator<MasterClerk>>) {
+    private func reconfigure(_ group: Int, by administrators: BackgroundClients<Administrator<MasterClerk>>) {
         let latest = master.configurations.log.latest
         let others = latest.groups.keys.filter { $0 != group }.sorted()
         if latest.groups[group] == nil {

@@ -1,7 +1,7 @@
 import Harness
 
 /// A pool of clients that run operations in the background while the scenario continues.
-package final class Errands<Client: Sendable>: @unchecked Sendable {
+package final class BackgroundClients<Client: Sendable>: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     private let world: World

@@ -54,7 +54,8 @@ final class WarmupMonitor: StepObserver, LifecycleObserver, MessageWatcher, @unc
     private func begin(_ operation: WarmupOperation) {
         operation.record("\(operation.client.name) calls \(operation.call).", at: world.now)
         for other in history.pending where other.client == operation.client {
-            (other.sharedItsClerk, operation.sharedItsClerk) = (true, true)
+            other.sharedItsClerk = true
+            operation.sharedItsClerk = true
             other.record("Another task calls \(operation.call) on the same clerk.", at: world.now)
             operation.record("The same clerk is still running \(other.call).", at: world.now)
         }
@@ -84,7 +85,8 @@ final class WarmupMonitor: StepObserver, LifecycleObserver, MessageWatcher, @unc
             guard executions != append.executions else { continue }
             let event = executions == 0 ? "no longer has it" : executions == 1 ? "executes it" : "executes it again"
             append.recordChange("S0 \(event): \(oneLine(key)) is \(oneLine(value)).", at: world.now)
-            (append.executions, append.wasExecuted) = (executions, true)
+            append.executions = executions
+            append.wasExecuted = true
             afterNextAppend?()
             afterNextAppend = nil
         }

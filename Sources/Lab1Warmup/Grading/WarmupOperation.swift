@@ -32,7 +32,10 @@ final class WarmupOperation: @unchecked Sendable {
     private var events: [(time: VirtualTime, event: String)] = []
 
     init(client: (name: String, machine: Int), key: String, letter: Character?, predecessors: [Character]) {
-        (self.client, self.key, self.letter, self.predecessors) = (client, key, letter, predecessors)
+        self.client = client
+        self.key = key
+        self.letter = letter
+        self.predecessors = predecessors
     }
 
     /// The call as it would be written in Swift.

@@ -19,7 +19,8 @@ extension WarmupCluster: Playable {
         let key = PlayOperation.Parameter("key", "x", choices: ["x", "y", "z"])
         var rules = PlayRules()
         for _ in 0..<2 {
-            let (client, machine) = (makeClient(), world.names.numbers.count - 1)
+            let client = makeClient()
+            let machine = world.names.numbers.count - 1
             rules.operations += [
                 PlayOperation("get", on: machine, key) { try await client.get($0[0]).debugDescription },
                 PlayOperation("append", on: machine, key) { arguments in

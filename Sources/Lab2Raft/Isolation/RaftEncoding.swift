@@ -66,7 +66,9 @@ extension ApplyMessage {
 
     package init(from values: inout ByteReader) throws {
         let isSnapshot = try values.flag()
-        let (index, term, bytes) = (try values.integer(), try values.integer(), try values.block())
+        let index = try values.integer()
+        let term = try values.integer()
+        let bytes = try values.block()
         self =
             isSnapshot
             ? .snapshot(index: index, term: term, bytes: bytes)

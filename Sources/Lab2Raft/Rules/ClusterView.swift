@@ -191,7 +191,8 @@ package final class ClusterView {
         if isRestart || !reliesOnLogMatching || state.logEnd != before.logEnd {
             (firstChangedIndex, removedTerms) = readLog(of: server, state, isRestart: isRestart, logTerm: logTerm)
         }
-        (servers[server].state, servers[server].isDown) = (state, false)
+        servers[server].state = state
+        servers[server].isDown = false
         if state.role == .candidate { servers[server].lastCandidacy = time }
         let change = Change(
             server: server, before: before, after: state, isRestart: isRestart, time: time,
@@ -261,7 +262,8 @@ package final class ClusterView {
 
     /// A server has passed through the terms from its last known one up to `last` without being inspected.
     func noteUnseenTerms(of server: Int, from before: RaftState, through last: Int) {
-        let (votes, ownVote) = (votes, releasesEarly ? server : nil)
+        let votes = votes
+        let ownVote = releasesEarly ? server : nil
         unseenVotes.didMiss(server) { term in
             term >= before.term && term <= last && (votes[term]?[server] == nil || votes[term]?[server] == ownVote)
         }
@@ -291,7 +293,8 @@ package final class ClusterView {
     /// the term. Once the term has a leader, it may release a vote for any other server, because a second leader would
     /// need one of that leader's voters.
     private func releaseVote(of server: Int, _ state: RaftState) {
-        let (term, leader) = (state.term, leaders[state.term])
+        let term = state.term
+        let leader = leaders[state.term]
         guard state.role == .follower, let candidate = votes[term]?[server], candidate != state.votedFor,
             candidate != leader, candidate == server || leader != nil, state.votedFor == nil || state.votedFor != leader
         else { return }
@@ -302,7 +305,8 @@ package final class ClusterView {
 
     /// Adds a change to the history of terms, votes and commits.
     private func remember(_ change: Change) {
-        let (server, state) = (change.server, change.after)
+        let server = change.server
+        let state = change.after
         if beginnings[state.term] == nil { beginnings[state.term] = (server, change.time) }
         if !change.isRestart, state.term > change.before.term {
             noteUnseenTerms(of: server, from: change.before, through: state.term - 1)

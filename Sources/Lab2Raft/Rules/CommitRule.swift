@@ -77,7 +77,8 @@ final class CommitRule: ChangeRule {
     /// - Returns: nil if the members are fixed.
     private func quorumMissed(_ change: Change, entryTerm: Int, in cluster: ClusterView) -> LabFailure? {
         guard let electorate = cluster.electorate else { return nil }
-        let (leader, index) = (change.server, change.after.commitIndex)
+        let leader = change.server
+        let index = change.after.commitIndex
         let holders = cluster.servers.indices.filter { cluster.term(at: index, on: $0) == entryTerm }
         let voters = holders.filter { electorate.hasVote($0, for: leader) }
         let others = holders.filter { !voters.contains($0) }

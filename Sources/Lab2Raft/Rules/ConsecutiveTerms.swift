@@ -11,7 +11,8 @@ final class ConsecutiveTerms: ChangeRule {
     private var restoredTerms: [Int: Int] = [:]
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (before, after) = (change.before, change.after)
+        let before = change.before
+        let after = change.after
         if change.isRestart {
             restoredTerms[change.server] = after.role == .follower ? after.term : nil
         } else if change.isElection, restoredTerms[change.server] == after.term {

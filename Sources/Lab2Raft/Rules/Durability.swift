@@ -66,7 +66,9 @@ struct Durability {
 
     /// A server has lost its disk.
     mutating func forget(_ server: Int) {
-        (revealed[server], lastTrials[server], pendingReplies[server]) = (Revealed(), nil, [:])
+        revealed[server] = Revealed()
+        lastTrials[server] = nil
+        pendingReplies[server] = [:]
     }
 
     /// A server will answer a request later.

@@ -20,7 +20,9 @@ struct DurableQuorum {
         in cluster: ClusterView, suspicion: LabFailure,
         restart: @escaping (_ server: Int, _ look: (RaftState, _ logTerm: @escaping (Int) -> Int?) -> Void) -> Void
     ) {
-        (self.cluster, self.suspicion, self.restart) = (cluster, suspicion, restart)
+        self.cluster = cluster
+        self.suspicion = suspicion
+        self.restart = restart
     }
 
     /// A server has sent a request. If it leads, it now relies on its election.

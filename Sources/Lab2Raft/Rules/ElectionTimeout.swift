@@ -75,10 +75,12 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
     }
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (server, term) = (change.server, change.after.term)
+        let server = change.server
+        let term = change.after.term
         let preVote = preVotes[server]
         if term != change.before.term || change.after.role == .follower && change.before.role != .follower {
-            (changes[server], preVotes[server]) = (change.time, nil)
+            changes[server] = change.time
+            preVotes[server] = nil
         }
         guard !change.isRestart else { return }
         if seesVotes, let vote = change.newVote, vote != server { resets[server] = (.vote, change.time) }

@@ -9,7 +9,8 @@ final class EntriesOfTheLeader: ChangeRule {
     static let sources = [Source(paper: "5.3", specification: "ClientRequest", finds: .foreignEntry)]
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (server, after) = (change.server, change.after)
+        let server = change.server
+        let after = change.after
         guard !change.isRestart, after.role != .leader, let firstChanged = change.firstChangedIndex else { return }
         let abandons = zip(firstChanged..., change.removedTerms).allSatisfy {
             cluster.isAbandoned(at: $0, term: $1, before: change)

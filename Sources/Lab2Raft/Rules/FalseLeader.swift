@@ -41,7 +41,8 @@ final class FalseLeader: RequestRule {
         _ request: Request, at receiver: Int, _ change: Change?, time: VirtualTime, in cluster: ClusterView
     ) throws(LabFailure) {
         guard let change, !change.isRestart, change.after.role == .follower else { return }
-        let (before, term) = (change.before, change.after.term)
+        let before = change.before
+        let term = change.after.term
         // A request from an older term should have no effect. If it has one, the receiver is at fault, not the sender.
         guard term > before.term || before.role != .follower, cluster.requestKinds.isLeaders(request.method),
             cluster.leaders[term] != request.sender, request.terms().contains(term)

@@ -44,7 +44,8 @@ final class FollowsLeader: RequestRule, WaitingRule {
             return
         }
         guard time - received.time > Self.patience else { return }
-        (self.received, isReported) = ([:], true)
+        self.received = [:]
+        isReported = true
         throw LabFailure(
             .leaderNotFollowed, nodes: [server, received.leader], term: state.term, section: "5.2",
             message: """

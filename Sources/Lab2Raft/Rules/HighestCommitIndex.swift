@@ -15,7 +15,8 @@ struct HighestCommitIndex {
     mutating func correct(
         _ state: inout RaftState, of server: Int, isRestart: Bool, in cluster: ClusterView
     ) -> LabFailure? {
-        let (highest, reported) = (cluster.servers[server].state.commitIndex, state.commitIndex)
+        let highest = cluster.servers[server].state.commitIndex
+        let reported = state.commitIndex
         guard !isRestart, reported < highest else { return nil }
         state.commitIndex = highest
         if isReported { return nil }

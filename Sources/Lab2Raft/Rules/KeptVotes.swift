@@ -33,7 +33,9 @@ struct KeptVotes {
             let mayBeGranted = !keepsVotes && (sender ?? candidate) == candidate
             guard isBehind, !mayBeGranted, isStillKept || cluster.leaders[state.term] != candidate else { return nil }
         }
-        (kept[server], keepsVotes, state.votedFor) = ((state.term, candidate), true, nil)
+        kept[server] = (state.term, candidate)
+        keepsVotes = true
+        state.votedFor = nil
         guard entersTerm else { return nil }
         return LabFailure(
             .voteNotAskedFor, nodes: [server], term: state.term, section: "5.2",

@@ -10,7 +10,8 @@ final class LeaderAppendOnly: ChangeRule {
     ]
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (before, after) = (change.before, change.after)
+        let before = change.before
+        let after = change.after
         let leads = !change.isRestart && before.role == .leader && after.role == .leader && before.term == after.term
         guard leads, let index = change.firstChangedIndex else { return }
         if !change.removedTerms.isEmpty {

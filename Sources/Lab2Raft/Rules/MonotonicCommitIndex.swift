@@ -8,7 +8,8 @@ final class MonotonicCommitIndex: ChangeRule {
     static let sources = [Source(paper: "5.3", specification: "MonotonicCommitIndexProp (CCF)", finds: .commitWentBack)]
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (before, after) = (change.before, change.after)
+        let before = change.before
+        let after = change.after
         if !change.isRestart, !change.removedTerms.isEmpty, let index = change.firstChangedIndex,
             index <= before.commitIndex
         {

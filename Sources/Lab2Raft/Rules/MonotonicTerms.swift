@@ -10,7 +10,8 @@ final class MonotonicTerms: ChangeRule {
     ]
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (before, after) = (change.before, change.after)
+        let before = change.before
+        let after = change.after
         if !change.isRestart, after.term < before.term {
             throw LabFailure(
                 .termWentBack, nodes: [change.server], term: after.term, section: "5.1",

@@ -9,7 +9,8 @@ final class OneVotePerTerm: ChangeRule {
     static let isAboutElections = true
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (server, term) = (change.server, change.after.term)
+        let server = change.server
+        let term = change.after.term
         // `MonotonicTerms` names the cause of a vote in an earlier term.
         if !change.isRestart, term < change.before.term { return }
         guard let first = cluster.votes[term]?[server], first != change.after.votedFor else { return }

@@ -30,7 +30,10 @@ final class RaftRecord {
     }
 
     func serverDidCrash(_ server: Int) {
-        (recorded[server], logs[server], nextIndexes[server], dueSaves[server]) = (nil, [], nil, 0)
+        recorded[server] = nil
+        logs[server] = []
+        nextIndexes[server] = nil
+        dueSaves[server] = 0
     }
 
     /// Records what a step has changed on a server.

@@ -60,7 +60,10 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         probe: @escaping (Replica, SimulatedPlatform) -> RaftProbe
     ) {
         trialShare = trials
-        (names, numbers, disks, world) = (group.names, group.numbers, group.disks, group.world)
+        names = group.names
+        numbers = group.numbers
+        disks = group.disks
+        world = group.world
         self.probe = { [unowned group] in group.running[$0].map { probe($0.replica, $0.platform) } }
         tryStart = { [unowned group] server, storage, look in
             group.tryStart(server, on: storage) { look(probe($0, $1)) }

@@ -52,7 +52,8 @@ final class RoleTransitions: ReplyRule, ChangeRule {
     }
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (before, after) = (change.before, change.after)
+        let before = change.before
+        let after = change.after
         if after.role == .leader { ledTerms.insert(after.term) }
         if change.isElection { elections[change.server] = change.time }
         if after.role == .candidate, change.isRestart || before.role != .candidate || before.term != after.term {
@@ -100,7 +101,8 @@ final class RoleTransitions: ReplyRule, ChangeRule {
 
     /// Whether the servers that may still vote for a candidate fall short of a quorum.
     private func hasLost(_ change: Change, _ cluster: ClusterView) -> Bool {
-        let (candidate, term) = (change.server, change.after.term)
+        let candidate = change.server
+        let term = change.after.term
         return !cluster.isQuorum(for: candidate) {
             cluster.votes[term]?[$0] == candidate || !cluster.unseenVotes.hasAsked($0, by: candidate, in: term)
         }

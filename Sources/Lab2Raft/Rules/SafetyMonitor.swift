@@ -281,7 +281,8 @@ extension LabFailure {
     ) -> LabFailure {
         var failure = self
         if let request {
-            let (receiver, sender) = (cluster.name(server), cluster.name(request.sender))
+            let receiver = cluster.name(server)
+            let sender = cluster.name(request.sender)
             failure.message += " \(receiver) was handling \(request.method.name) from \(sender)."
             failure.nodes = (nodes + [request.sender]).uniqued()
         }

@@ -9,7 +9,8 @@ final class SnapshotRule: ChangeRule {
     ]
 
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        let (before, after) = (change.before, change.after)
+        let before = change.before
+        let after = change.after
         let index = after.snapshotIndex
         func violation(_ kind: LabFailure.Kind, _ fact: String, _ question: String) -> LabFailure {
             LabFailure(

@@ -47,7 +47,9 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
     }
 
     func didChange(_ change: Change, in cluster: ClusterView) {
-        let (server, before, after) = (change.server, change.before, change.after)
+        let server = change.server
+        let before = change.before
+        let after = change.after
         guard before.term != after.term || before.role != after.role else { return }
         changes[server] = change.time
         if cluster.acceptsLibraryHabits, before.role == .leader, before.term == after.term { newer[server] = nil }

@@ -13,7 +13,9 @@ package final class BackgroundClients<Client: Sendable>: @unchecked Sendable {
     ///   - clients: the clients, all of them idle.
     ///   - world: the run that they belong to.
     package init(for clients: [Client], in world: World) {
-        (self.world, count, idle) = (world, clients.count, clients)
+        self.world = world
+        count = clients.count
+        idle = clients
     }
 
     /// Starts an operation on the client that has been idle longest, which may still remember an old leader. Does

@@ -21,7 +21,8 @@ extension ShardCluster {
     }
 
     private func expectSizes(of server: Int, in group: ReplicaGroup<Server>) throws {
-        let (number, bytes) = (group.numbers[server], group.raftStateSize(of: server))
+        let number = group.numbers[server]
+        let bytes = group.raftStateSize(of: server)
         if let maxRaftState, bytes > 8 * maxRaftState {
             try world.report(
                 LabFailure(
@@ -256,7 +257,8 @@ extension ShardCluster {
         guard master.configurations.areChecked else { return }
         let latest = master.configurations.log.latest
         var silent: (group: Int, shard: Int)?
-        let (polls, pause) = (100, Duration.milliseconds(50))
+        let polls = 100
+        let pause = Duration.milliseconds(50)
         world.enforces(pause * polls, .misuse, citing: "4B.24")
         for _ in 0..<polls {
             silent = latest.shards.enumerated().first { shard, group in !reports(group, of: shard) }

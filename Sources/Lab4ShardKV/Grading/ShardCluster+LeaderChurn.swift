@@ -23,7 +23,9 @@ extension ShardCluster {
                 if world.random.chance(0.08) { reconfigure(group, by: administrators) }
                 guard isUsed else { return }
                 number += 1
-                let (key, value, isRead) = (random(below: 2) == 0 ? "0" : "5", " \(number)", world.random.chance(0.6))
+                let key = random(below: 2) == 0 ? "0" : "5"
+                let value = " \(number)"
+                let isRead = world.random.chance(0.6)
                 clients.give { if isRead { try await $0.get(key) } else { try await $0.append(key, value) } }
             }
             _ = try await administrators.finish(within: .seconds(10))

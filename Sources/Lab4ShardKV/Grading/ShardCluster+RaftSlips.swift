@@ -17,7 +17,8 @@ extension ShardCluster {
         _ failure: LabFailure, exceeding bound: Int, since before: Traffic, over duration: Duration,
         appends: (count: Int, client: KVClient<Clerk>)? = nil
     ) throws {
-        let (traffic, idle) = (world.network.traffic, machines(of: groupNumbers.suffix(1)))
+        let traffic = world.network.traffic
+        let idle = machines(of: groupNumbers.suffix(1))
         let heartbeats = idle.reduce(0) { $0 + traffic.requestsReceived[$1] - before.requestsReceived[$1] }
         let allowed = Int(duration / .milliseconds(100) + 1) * (idle.count - 1)
         // Every group runs the same Raft, and so does the shard master.
@@ -44,7 +45,8 @@ extension ShardCluster {
     /// Uses a few appends to detect whether Raft delays new entries, for example until its next heartbeat.
     /// - Returns: the requirement of Lab 2 that such a delay violates, or nil if there is no delay.
     package func requirementOfSlowRaft(probing client: KVClient<Clerk>) async throws -> String? {
-        let (group, probes) = (master.configurations.log.latest.shards[shard(of: 0)], 5)
+        let group = master.configurations.log.latest.shards[shard(of: 0)]
+        let probes = 5
         guard let servers = groups[group], let leader = servers.leader else { return nil }
         var delay = Duration.zero
         for _ in 0..<probes {

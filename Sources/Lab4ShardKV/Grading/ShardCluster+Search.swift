@@ -38,7 +38,8 @@ extension ShardCluster {
         let keys = ["0", "5", "9"]
         let workload = StoreWorkload(for: adversary, keys: keys, make: makeClient, restart: restart)
         let administrators = ClientPool(of: 1, for: adversary, make: { self.administrator }, machine: \.machineNumber)
-        let (dice, mayBeEmpty) = (adversary.dice, adversary.dice.chance(0.3))
+        let dice = adversary.dice
+        let mayBeEmpty = adversary.dice.chance(0.3)
         administrators.start(at: nil) { [first = names(of: [groupNumbers[0]])] in try await $0.join(first) }
         let demand = answers(about: keys, after: administrators)
         try await adversary.run(demanding: demand, work: workload.work) { _ in

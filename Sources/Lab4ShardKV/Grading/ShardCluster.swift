@@ -291,7 +291,8 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     private func didSend(_ server: Int, of group: Int) {
         let servers = self[group]
         guard let state = servers.look(at: server, { $0.inspect() }) else { return }
-        let (number, name) = (servers.numbers[server], servers.names[server])
+        let number = servers.numbers[server]
+        let name = servers.names[server]
         world.recorder?.look(
             at: number,
             [

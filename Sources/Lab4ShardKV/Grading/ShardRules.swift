@@ -97,7 +97,8 @@ struct ShardRules: Sendable {
                         """))
         }
         if config.number > before {
-            (reached[group], released[group]) = (config.number, nil)
+            reached[group] = config.number
+            released[group] = nil
             progress += 1
         }
     }

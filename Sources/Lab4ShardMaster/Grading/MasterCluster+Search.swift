@@ -53,8 +53,10 @@ private final class AdministratorWorkload<Master: ShardMasterServer, Clerk: Shar
     private var joins: Int = 0
 
     init(_ cluster: MasterCluster<Master, Clerk>, for adversary: Adversary) {
-        (self.cluster, self.adversary) = (cluster, adversary)
-        (overlaps, restarts) = (adversary.dice.chance(0.5), adversary.dice.pick(0, 0.15))
+        self.cluster = cluster
+        self.adversary = adversary
+        overlaps = adversary.dice.chance(0.5)
+        restarts = adversary.dice.pick(0, 0.15)
         administrators = ClientPool(
             of: adversary.dice.pick(2, 4, 10), for: adversary, make: cluster.makeAdministrator, machine: \.machineNumber
         )
@@ -83,7 +85,8 @@ private final class AdministratorWorkload<Master: ShardMasterServer, Clerk: Shar
     }
 
     private func change(_ administrator: Administrator<Clerk>) async throws {
-        let (dice, latest) = (adversary.dice, cluster.configurations.log.latest)
+        let dice = adversary.dice
+        let latest = cluster.configurations.log.latest
         let groups = dice.sample(dice.pick(1, 1, 2, 3), of: (1...6).filter { !named.contains($0) })
         guard let first = groups.first else { return }
         named += groups

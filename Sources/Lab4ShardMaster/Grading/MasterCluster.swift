@@ -139,7 +139,8 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
     @discardableResult
     public func expectGroups(_ groups: [Int], by administrator: Administrator<Clerk>) async throws -> ShardConfig {
         let config = try await administrator.query()
-        let (wanted, found) = (groups.sorted(), config.groups.keys.sorted())
+        let wanted = groups.sorted()
+        let found = config.groups.keys.sorted()
         if wanted == found {
             try expectOwners(in: config)
             guard let different = wanted.first(where: { config.groups[$0] != names([$0])[$0] }) else { return config }

@@ -26,7 +26,8 @@ struct WriteTimes {
     /// Measures Raft with its leader at R0, and three masters with one or eight clients per site that all write one
     /// key.
     static func all() -> [WriteTimes] {
-        let (alone, busy) = (masters(clients: 1), masters(clients: 8))
+        let alone = masters(clients: 1)
+        let busy = masters(clients: 8)
         return [
             WriteTimes(name: "Raft's leader is R0, a write returns", values: RaftTimes.measure()),
             WriteTimes(name: "three masters, a write returns", values: alone.map { mean($0.map(\.returned)) }),

@@ -68,7 +68,9 @@ public struct Frontier: Codable, Hashable, Sendable, CustomStringConvertible {
 
     /// Adds all slots of another frontier.
     public mutating func formUnion(_ other: Frontier) {
-        (a, b, c) = (max(a, other.a), max(b, other.b), max(c, other.c))
+        a = max(a, other.a)
+        b = max(b, other.b)
+        c = max(c, other.c)
     }
 
     /// Returns the slots that are in either frontier.

@@ -63,7 +63,8 @@ private final class DuelTime: @unchecked Sendable {
     ) async throws {
         // The mean latency is 5 ms, so a round trip takes 10 ms on average.
         cluster.world.setLatency(.milliseconds(1) ... .milliseconds(9))
-        let (x, start) = (Instance(key: "x", version: 1), cluster.now)
+        let x = Instance(key: "x", version: 1)
+        let start = cluster.now
         seconds = Self.limit
         try await withThrowingTaskGroup(of: Void.self) { group in
             for number in 0..<count {

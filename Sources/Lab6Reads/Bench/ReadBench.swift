@@ -20,9 +20,8 @@ func readCosts() throws -> [Figure] {
         let gets = ReadMode.allCases.map { ($0, 1) } + [(.readIndex, 10), (.readIndex, 100)]
         return try gets.flatMap { mode, count in
             let name = mode.rawValue + (count == 1 ? "" : ", \(count) at once")
-            let (cost, least) = (
-                try measure(mode, servers, count).values, mode.cost(servers: servers, reads: count).values
-            )
+            let cost = try measure(mode, servers, count).values
+            let least = mode.cost(servers: servers, reads: count).values
             print(row(name, zip(cost, least).map { "\(brief($0)) of \(brief($1))" }))
             return zip(columns, zip(cost, least)).map { column, values in
                 Figure(name: "\(name), \(servers) servers", value: values.0, unit: column, least: values.1)

@@ -60,9 +60,8 @@ extension MemberCluster: Playable {
             return .most(groups.map(Voters.majority))
         }
         guard joint.count <= 2 else { throw Misfit("a joint configuration has two parts.") }
-        let (voters, learners) = (
-            joint.count == 1 ? joint[0] : .all(joint), words[1] == "none" ? [] : try list(words[1][...])
-        )
+        let voters = joint.count == 1 ? joint[0] : .all(joint)
+        let learners = words[1] == "none" ? [] : try list(words[1][...])
         guard !learners.contains(where: voters.contains) else { throw Misfit("a learner cannot be a voter.") }
         return Membership(voters: voters, learners: learners)
     }

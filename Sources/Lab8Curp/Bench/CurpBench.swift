@@ -14,7 +14,9 @@ package final class Lab8CurpBenchmark: Benchmark {
 /// Lab 3's store and with Lab 8's. All of it is virtual time, so the figures are the same on any machine.
 private func curpResult() throws -> BenchResult {
     let trips = try [3, 5].map { (servers: $0, times: try roundTrips(servers: $0)) }
-    let (workloads, busy, losses) = (WorkloadTimes.alone(), BusyTimes.all(), WorkloadTimes.withoutAFollower())
+    let workloads = WorkloadTimes.alone()
+    let busy = BusyTimes.all()
+    let losses = WorkloadTimes.withoutAFollower()
     let cases = trips.flatMap { servers, times in
         CurpCase.allCases.map { kind in
             Figure(

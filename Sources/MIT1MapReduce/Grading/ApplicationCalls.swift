@@ -16,8 +16,10 @@ final class ApplicationCalls {
         var hasReturned: Bool = false
 
         init(_ subject: String, values: [String] = [], on platform: SimulatedPlatform, after earlier: [Call]) {
-            (machine, time) = (platform.machine.number, platform.world.now)
-            (self.subject, self.values) = (subject, values)
+            machine = platform.machine.number
+            time = platform.world.now
+            self.subject = subject
+            self.values = values
             isParallel = earlier.contains { $0.isRunning && $0.machine != platform.machine.number }
         }
     }
@@ -38,7 +40,10 @@ final class ApplicationAccess: MapReduceFunctions, @unchecked Sendable {
     init(
         to application: JobApplication, calls: ApplicationCalls, from platform: SimulatedPlatform, faults: WorkerFaults
     ) {
-        (self.application, self.calls, self.platform, self.faults) = (application, calls, platform, faults)
+        self.application = application
+        self.calls = calls
+        self.platform = platform
+        self.faults = faults
     }
 
     func map(file: String, contents: String) async throws -> [KeyValue] {

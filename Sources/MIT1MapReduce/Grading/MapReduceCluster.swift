@@ -16,7 +16,9 @@ private actor WorkerProcess<Worker: MapReduceWorker>: LabActor {
     private let didExit: @Sendable ((any Error)?) -> Void
 
     init(_ worker: Worker, on node: Node, didExit: @escaping @Sendable ((any Error)?) -> Void) {
-        (self.worker, self.node, self.didExit) = (worker, node, didExit)
+        self.worker = worker
+        self.node = node
+        self.didExit = didExit
     }
 
     func run() async throws {
@@ -57,7 +59,8 @@ public final class MapReduceCluster<Coordinator: MapReduceCoordinator, Worker: M
         })
 
     package init(_ setup: MapReduceSetup, in world: World) {
-        (self.world, workerCount) = (world, setup.workers)
+        self.world = world
+        workerCount = setup.workers
         job = Job(setup.application, inputCount: setup.inputCount, reduceCount: setup.reduceCount, seed: world.seed)
         files = SimulatedFiles(job.inputs)
         faults = WorkerFaults(in: world)

@@ -21,7 +21,10 @@ final class OutputMonitor {
     private var declaration: String?
 
     init(of job: Job, files: SimulatedFiles, calls: ApplicationCalls, in world: World) {
-        (self.job, self.files, self.calls, self.world) = (job, files, calls, world)
+        self.job = job
+        self.files = files
+        self.calls = calls
+        self.world = world
         files.didChange = { [weak self] in self?.filesDidChange(by: $0) }
     }
 

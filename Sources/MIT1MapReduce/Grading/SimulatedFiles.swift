@@ -33,7 +33,9 @@ final class FileAccess: SharedFileOperations, @unchecked Sendable {
     private var delays: ChoiceStream
 
     init(to files: SimulatedFiles, from platform: SimulatedPlatform, faults: WorkerFaults) {
-        (self.files, self.platform, self.faults) = (files, platform, faults)
+        self.files = files
+        self.platform = platform
+        self.faults = faults
         delays = platform.world.stream(for: "files of \(platform.name)")
     }
 

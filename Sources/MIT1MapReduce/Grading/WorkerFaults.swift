@@ -38,7 +38,8 @@ final class WorkerFaults: ArrivalGate, @unchecked Sendable {
     func end() {
         guard plan != nil || crashMark != nil else { return }
         say("all faults end")
-        (plan, crashMark) = (nil, nil)
+        plan = nil
+        crashMark = nil
         for worker in stalled { world.resume(worker.machine) }
         stalled = []
     }

@@ -173,7 +173,8 @@ final class LockMonitor: @unchecked Sendable {
                 question: "After maybe, does acquire() find out whether it has the lock, or does it wait for itself?"
             ).showing(operations: [put.recordNumber])
         }
-        let (call, last) = (calls.first { $0.name == name }, latest[name])
+        let call = calls.first { $0.name == name }
+        let last = latest[name]
         let waiting = call.map { "\(world.names[$0.machine]) has been in \($0.method)() since \($0.time). " }
         let state = last.map {
             "\(world.names[$0.machine]) was the last to \($0.method) the lock '\(name)', at \($0.time)"
@@ -198,7 +199,10 @@ private actor ClerkOfLock<Clerk: VersionedOperations>: VersionedOperations {
     private let monitor: LockMonitor
 
     init(client: VersionedClient<Clerk>, name: String, monitor: LockMonitor) {
-        (node, self.client, self.name, self.monitor) = (client.node, client, name, monitor)
+        node = client.node
+        self.client = client
+        self.name = name
+        self.monitor = monitor
     }
 
     func get(_ key: String) async throws -> VersionedValue? {

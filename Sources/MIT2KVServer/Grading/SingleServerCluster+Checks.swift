@@ -76,7 +76,8 @@ extension SingleServerCluster {
     /// Checks how much the server's memory grows while some clients work.
     /// - Throws: `memoryGrows`.
     package func expectSteadyMemory(clients count: Int, during work: () async throws -> Void) async throws {
-        let (before, bytesPerClient) = (memory, 10)
+        let before = memory
+        let bytesPerClient = 10
         world.enforces(bytesPerClient, "bytes", .memoryGrows)
         try await work()
         let after = memory

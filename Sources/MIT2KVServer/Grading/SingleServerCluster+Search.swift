@@ -30,7 +30,8 @@ extension LabTestCase {
 extension SingleServerCluster {
     /// Clients take one or both of two locks, always in the same order, and hold them for a while.
     fileprivate func attack(_ type: any DistributedLock.Type, by adversary: Adversary) async throws {
-        let (dice, world) = (adversary.dice, world)
+        let dice = adversary.dice
+        let world = world
         let names = ["a", "b"].prefix(dice.pick(1, 1, 2))
         let pool = ClientPool(of: dice.pick(2, 3, 5), for: adversary) { [self] in
             let client = makeClient()

@@ -7,7 +7,8 @@ final class MIT4Play: PlayableLab {
     static let parts: [String] = ["MIT4B", "MIT4A", "MIT4C"]
 
     static func newCluster(for part: String, servers: Int?) -> NewCluster {
-        let (size, limit) = (servers ?? 3, part == "MIT4C" ? 400 : nil)
+        let size = servers ?? 3
+        let limit = part == "MIT4C" ? 400 : nil
         return part == "MIT4A"
             ? NewCluster(RSMCluster<RSM<ReplicatedCounter>>.self, .init(servers: size, maxRaftState: nil))
             : NewCluster(StoreCluster<KVServer, Clerk>.self, .init(servers: size, maxRaftState: limit, isTimed: true))

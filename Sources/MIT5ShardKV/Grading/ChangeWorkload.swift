@@ -35,7 +35,10 @@ final class ChangeWorkload<
         in cluster: ShardedStoreCluster<Store, Server, Controller, Clerk>, for adversary: Adversary,
         with level: ControllerFaults, keys: [String]
     ) {
-        (self.cluster, self.adversary, self.level, self.keys) = (cluster, adversary, level, keys)
+        self.cluster = cluster
+        self.adversary = adversary
+        self.level = level
+        self.keys = keys
         let failures: [Fault] = level == .messages ? [] : [.pause, .isolation, .crash, .crash]
         faults = adversary.dice.some(of: [.lostReplies] + failures, 0.6)
         lateness = adversary.dice.pick(0, 0.1, 0.4)
@@ -159,7 +162,8 @@ final class ChangeWorkload<
     private func deliverLateRequests(_ share: Double) {
         lateRequests.removeAll { request in
             guard !adversary.isOver, dice.chance(share) else { return false }
-            let (sender, receiver) = (world.names[request.sender], world.names[request.receiver])
+            let sender = world.names[request.sender]
+            let receiver = world.names[request.receiver]
             world.note("a late request from \(sender) to \(receiver) will arrive now", by: MachineNames.tester)
             request.repeatRequest()
             return true

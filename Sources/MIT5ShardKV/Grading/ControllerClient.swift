@@ -28,7 +28,10 @@ public final class ControllerClient<Controller: ShardMapController>: @unchecked 
     private unowned let world: World
 
     init(name: String, store: Int, history: ShardMapHistory, world: World, connect: (Node) -> ServerLookup) {
-        (self.name, self.store, self.history, self.world) = (name, store, history, world)
+        self.name = name
+        self.store = store
+        self.history = history
+        self.world = world
         machineNumber = world.addMachine(name, isServer: false)
         let platform: SimulatedPlatform = world.boot(machineNumber, disk: SimulatedDisk())
         self.platform = platform
@@ -79,7 +82,8 @@ public final class ControllerClient<Controller: ShardMapController>: @unchecked 
     /// Crashes the controller's machine for good. Its pending call throws `CancellationError`.
     public func crash() {
         if platform.machine.isRunning { world.crash(platform) }
-        (call, isReplaced) = (nil, true)
+        call = nil
+        isReplaced = true
     }
 
     private func perform(

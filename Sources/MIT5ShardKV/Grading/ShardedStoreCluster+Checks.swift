@@ -63,7 +63,8 @@ extension ShardedStoreCluster {
         guard !activeGroups.isEmpty else { return }
         world.endFaults(among: serverMachines)
         for group in activeGroups.sorted() { start(group) }
-        let (limit, client) = (Duration.seconds(15), makeClient())
+        let limit = Duration.seconds(15)
+        let client = makeClient()
         let keys: [String] = (0..<ShardMap.shardCount).compactMap { shard in
             (0...).lazy.map { "k\($0)" }.first { ShardMap.shard(of: $0) == shard }
         }
@@ -134,9 +135,8 @@ extension ShardedStoreCluster {
     var situation: String {
         let latest: ShardMap = history.latest
         let sentences: [String] = groups.indices.map { $0 + 1 }.compactMap { group in
-            let (owned, served) = (
-                Set(latest.shards.indices.filter { latest.shards[$0] == group }), owners.shards(of: group)
-            )
+            let owned = Set(latest.shards.indices.filter { latest.shards[$0] == group })
+            let served = owners.shards(of: group)
             guard !owned.isEmpty || !served.isEmpty else { return nil }
             let down: String = self[group].runningServers.isEmpty ? ", which is down," : ""
             let service: String = served == owned ? "and serves the same" : "but serves \(shardList(served))"

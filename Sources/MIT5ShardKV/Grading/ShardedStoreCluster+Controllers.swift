@@ -74,7 +74,8 @@ extension ShardedStoreCluster {
     /// Cuts off a controller whose change waits for a new group, and lets another complete that change. When the first
     /// is reconnected, its call must return.
     package func replaceControllerInJoin() async throws {
-        let (old, group) = (makeController(), makeGroup())
+        let old = makeController()
+        let group = makeGroup()
         try await old.initController()
         let join: Flag = inBackground { [self] in
             try await change(by: old) { $0.joining(group, servers: self[group].names) }
@@ -141,7 +142,8 @@ extension ShardedStoreCluster {
     }
 
     private func joinAndLeaveAmongRivals() async throws {
-        let (controller, group) = (makeController(), makeGroup())
+        let controller = makeController()
+        let group = makeGroup()
         try await controller.initController()
         start(group)
         let joined: ShardMap = try await change(by: controller, hasRivals: true) {

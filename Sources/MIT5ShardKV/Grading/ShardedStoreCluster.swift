@@ -42,9 +42,12 @@ public final class ShardedStoreCluster<
     private let directory: ServerDirectory
 
     package init(_ setup: Setup, in world: World) {
-        (self.setup, self.world) = (setup, world)
-        let (store, directory) = (world.addMachine("Store", isServer: true), ServerDirectory(world: world))
-        (storeMachine, self.directory) = (store, directory)
+        self.setup = setup
+        self.world = world
+        let store = world.addMachine("Store", isServer: true)
+        let directory = ServerDirectory(world: world)
+        storeMachine = store
+        self.directory = directory
         clients = VersionedClients(world: world) { node in
             Clerk(node: node, store: Peer(from: node, to: store, name: "Store"), connect: directory.connect(from: node))
         }
@@ -96,7 +99,8 @@ public final class ShardedStoreCluster<
     /// Creates a group without starting its servers.
     /// - Returns: its number, counting from 1.
     public func makeGroup() -> Int {
-        let (group, maxRaftState) = (groups.count + 1, setup.maxRaftState)
+        let group = groups.count + 1
+        let maxRaftState = setup.maxRaftState
         let names: [String] = (0..<setup.servers).map { "S\(group).\($0)" }
         let servers = ReplicaGroup(names: names, world: world) { node, peers, me, _ in
             Server(node: node, peers: peers, me: me, maxRaftState: maxRaftState, group: group)

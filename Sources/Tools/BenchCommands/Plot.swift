@@ -18,7 +18,9 @@ struct Plot {
     let limit: Double
 
     private static let colours = ["#c0392b", "#2471a3", "#1e8449"]
-    private static let (width, height, margin) = (640.0, 400.0, 60.0)
+    private static let width = 640.0
+    private static let height = 400.0
+    private static let margin = 60.0
 
     /// The maximum of the y axis: four times a round tick interval.
     private var top: Double {

@@ -23,7 +23,8 @@ struct SyntheticHistory {
     func compareAndSets(values: Int) -> [ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>] {
         var value: Int?
         return make { _, random in
-            let (old, new) = (Int(random.next(below: UInt64(values))), Int(random.next(below: UInt64(values))))
+            let old = Int(random.next(below: UInt64(values)))
+            let new = Int(random.next(below: UInt64(values)))
             switch random.next(below: 3) {
             case 0: return (.read, .value(value))
             case 1:

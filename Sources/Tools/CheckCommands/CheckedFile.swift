@@ -74,7 +74,8 @@ struct CheckedFile: Encodable {
             if hasOwnPeak { peakBytes = Memory.peak } else { processPeakBytes = Memory.peak }
         } catch let error as HistoryFileError {
             verdict = "malformed"
-            (line, reason) = (error.line, error.reason)
+            line = error.line
+            reason = error.reason
         } catch {
             verdict = "malformed"
             reason = (error as? CommandError)?.message ?? "\(error)"
@@ -117,7 +118,8 @@ struct CheckedFile: Encodable {
         transactions = history.transactions.count
         committed = history.transactions.count { $0.outcome == .committed }
         failed = history.transactions.count { $0.outcome == .aborted }
-        (skipped, warnings) = (history.skipped, history.warnings(at: level))
+        skipped = history.skipped
+        warnings = history.warnings(at: level)
         let start = ContinuousClock.now
         let result = try history.verdict(at: level, budget: options.budget)
         milliseconds = (ContinuousClock.now - start) / .milliseconds(1)
@@ -136,7 +138,8 @@ struct CheckedFile: Encodable {
         let parsed = try AnyHistory(try Self.content(of: file, options.reading.limits), options: options.reading)
         model = parsed.model?.rawValue
         timeScale = parsed.times.size == 1 ? nil : parsed.times.size
-        (skipped, warnings) = (parsed.skipped, parsed.warnings)
+        skipped = parsed.skipped
+        warnings = parsed.warnings
         switch parsed.content {
         case .empty:
             // Any model will do.

@@ -17,8 +17,12 @@ package struct SwiftBuild {
         subject: String, package: String, scratch: String, isRelease: Bool = false,
         options: [String] = ["--build-tests"], environment: [String: String] = [:]
     ) {
-        (self.subject, self.package, self.scratch) = (subject, package, scratch)
-        (self.isRelease, self.options, self.environment) = (isRelease, options, environment)
+        self.subject = subject
+        self.package = package
+        self.scratch = scratch
+        self.isRelease = isRelease
+        self.options = options
+        self.environment = environment
     }
 
     private var layout: BuildLayout { BuildLayout(.chosen, scratch: scratch) }

@@ -9,7 +9,8 @@ package struct MarkdownPage {
 
     /// - Parameter name: the file's name in messages.
     package init(_ path: String, name: String) {
-        (self.path, self.name) = (path, name)
+        self.path = path
+        self.name = name
         links = Self.prose(of: path).filter { $0.text.contains("](") }.flatMap { number, text in
             // Text between backticks is code, not a link.
             text.replacing(/`[^`]*`/, with: "").matches(of: /\]\(([^)\s]+)\)/).map { (number, String($0.output.1)) }
@@ -64,7 +65,8 @@ package struct MarkdownPage {
         for (_, line) in prose(of: path) where line.hasPrefix("#") {
             let title = line.drop { $0 == "#" }.drop { $0 == " " }.lowercased()
             let plain = title.filter { $0.isLetter || $0.isNumber || " -_".contains($0) }.replacing(" ", with: "-")
-            var (anchor, count) = (plain, 0)
+            var anchor = plain
+            var count = 0
             while !anchors.insert(anchor).inserted {
                 count += 1
                 anchor = "\(plain)-\(count)"

@@ -101,7 +101,8 @@ private struct Section {
 
     /// Reads as many old and new lines as the hunk's first line announces.
     private mutating func readHunk(from rest: inout ArraySlice<String>, old: Int, new: Int) {
-        var (old, new) = (old, new)
+        var old = old
+        var new = new
         var hunk: [String] = []
         while old > 0 || new > 0, let line = rest.first, " +-\\".unicodeScalars.contains(Self.mark(of: line)) {
             lines.append(rest.removeFirst())

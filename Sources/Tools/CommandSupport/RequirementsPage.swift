@@ -13,7 +13,8 @@ package struct RequirementsPage {
 
     /// - Parameter declared: the tests as their sources declare them. Hidden tests are never shown.
     package init(rubric: Rubric, survey: [SurveyLine], declared: [TestCatalogue.Test], course: Course) {
-        (self.rubric, self.course) = (rubric, course)
+        self.rubric = rubric
+        self.course = course
         descriptions = Dictionary(declared.map { ($0.key, $0.summary) }) { first, _ in first }
         tests = survey.compactMap { line in rubric.position(of: TestName(line.test)).map { ($0, line) } }
             .sorted { $0.0 < $1.0 }.map(\.1)

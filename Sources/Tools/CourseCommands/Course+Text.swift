@@ -61,7 +61,8 @@ extension Course {
         course.partPoints = partPoints.filter { parts.contains($0.key) }
         course.testPoints = testPoints.filter { visible.contains($0.key) }
         course.testsOff = testsOff.intersection(visible)
-        (course.extraFiles, course.absentTests) = ([], [])
+        course.extraFiles = []
+        course.absentTests = []
         course.latePolicies = latePolicies.filter { name, _ in
             parts.contains { LabName.part($0, isIn: name) } || name == Self.puzzlePart && !numbers.isEmpty
         }

@@ -34,7 +34,9 @@ func initialise(_ arguments: inout Arguments) throws {
         throw CommandError("this kit does not have those labs. Run labs init in a full clone of Quorum.", status: 2)
     }
     course.labs = labs.isEmpty ? Set(all).sorted() : labs
-    (course.profile, course.safetyCap, course.seeds) = (.chosen, Profile.defaultSafetyCap, 10)
+    course.profile = .chosen
+    course.safetyCap = Profile.defaultSafetyCap
+    course.seeds = 10
     let text = course.text(for: .instructor)
     do { _ = try CourseReader.read(Data(text.utf8), named: Course.fileName, against: catalogue) } catch {
         throw CommandError("the course file would be invalid: \(error)", status: 2)

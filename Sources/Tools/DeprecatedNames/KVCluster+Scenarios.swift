@@ -56,7 +56,8 @@
             try await reader.put("1", "13")
             let leader = try await servers.checkOneLeader()
             let others = (0..<size).filter { $0 != leader }
-            let (minority, majority) = ([leader, others[0]], Array(others[1...]))
+            let minority = [leader, others[0]]
+            let majority = Array(others[1...])
             servers.partition([minority, majority])
             let inMajority = makeClient()
             setReach(of: inMajority, to: majority)
@@ -64,7 +65,8 @@
             try await inMajority.expect("14", at: "1")
 
             let answered = Counter()
-            let (writer, asker) = (makeClient(), makeClient())
+            let writer = makeClient()
+            let asker = makeClient()
             setReach(of: writer, to: minority)
             setReach(of: asker, to: minority)
             async let write: Void = {
@@ -246,7 +248,8 @@
 
         /// The scenario of `testLostRepliesOverwriteNothing`.
         public func overwriteWithLostReplies() async throws {
-            let (writers, readers) = ((0..<4).map { _ in makeClient() }, (0..<2).map { _ in makeClient() })
+            let writers = (0..<4).map { _ in makeClient() }
+            let readers = (0..<2).map { _ in makeClient() }
             let end = world.now + .seconds(2)
             async let faults: Void = dropReplies(to: writers, until: end)
             async let writes: Void = each(writers, until: end, pause: .milliseconds(60)) { client, number in

@@ -9,7 +9,8 @@
             try await join(100, 101)
             try await appendAllTheTime {
                 try await sleep(for: .milliseconds(500))
-                let (masters, servers) = (master.servers.numbers, machines(of: groupNumbers))
+                let masters = master.servers.numbers
+                let servers = machines(of: groupNumbers)
                 setLinks(from: masters, to: servers, areUp: false)
                 setLinks(from: servers, to: masters, areUp: false)
                 try await join(102)
@@ -71,7 +72,8 @@
         /// The scenario of `testCrashBetweenHandOverAndAcknowledgement`.
         public func crashAtHandOvers() async throws {
             try await join(100)
-            let (isOneDown, crashes) = (Flag(), Counter())
+            let isOneDown = Flag()
+            let crashes = Counter()
             didArrive = { [weak self] _, _ in
                 guard let self, !isOneDown.isSet, crashes.count < 12, self.random(below: 2) == 0 else { return }
                 isOneDown.isSet = true
@@ -269,11 +271,15 @@
             try await join(100, 101)
             let client = makeClient()
             for key in 0..<10 { try await client.put("\(key)", "") }
-            let (start, calls, count) = (world.seconds, world.network.traffic.calls, 200)
+            let start = world.seconds
+            let calls = world.network.traffic.calls
+            let count = 200
             for number in 0..<count { try await client.append("\(number % 10)", " \(number)") }
-            let (seconds, rpcs) = (world.seconds - start, world.network.traffic.calls - calls)
+            let seconds = world.seconds - start
+            let rpcs = world.network.traffic.calls - calls
             try expectTime(seconds, atMost: Double(count) / 30, to: "append \(count) times, one after the other")
-            let (heartbeats, questions) = (4 * 2 * 10, 3 * 20 * 5)
+            let heartbeats = 4 * 2 * 10
+            let questions = 3 * 20 * 5
             let bound = count * 5 + Int(seconds * Double(heartbeats + questions)) + 60
             if rpcs > bound {
                 throw LabFailure(
@@ -285,7 +291,8 @@
         }
 
         private func expectFewQuestions() async throws {
-            let (calls, seconds) = (world.network.traffic.calls, 2)
+            let calls = world.network.traffic.calls
+            let seconds = 2
             try await sleep(for: .seconds(seconds))
             let rpcs = world.network.traffic.calls - calls
             let bound = seconds * (4 * 2 * 10 + 3 * 20 * 3)

@@ -9,7 +9,8 @@ package struct Grader {
     package var lab: String?
 
     package init(bundle: String, lab: String? = nil) {
-        (self.bundle, self.lab) = (bundle, lab)
+        self.bundle = bundle
+        self.lab = lab
     }
 
     /// Runs the lab's graders, all of which must pass.
@@ -118,7 +119,8 @@ package struct Grader {
 
         /// The results that it has written after `offset`, which then advances past them.
         package func results(from offset: inout Int) -> [ResultLine] {
-            let (newline, bytes) = (UInt8(ascii: "\n"), (try? Data(contentsOf: file))?.dropFirst(offset) ?? Data())
+            let newline = UInt8(ascii: "\n")
+            let bytes = (try? Data(contentsOf: file))?.dropFirst(offset) ?? Data()
             // A process that died, or still writes, may have left half a line.
             guard let end = bytes.lastIndex(of: newline) else { return [] }
             offset += bytes[...end].count

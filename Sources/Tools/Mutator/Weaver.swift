@@ -25,7 +25,8 @@ struct Weaver {
         let file = Parser.parse(source: source.text(0..<source.count))
         // The parser ignores operator precedence, so apply it now.
         let folded = OperatorTable.standardOperators.foldAll(file) { _ in }.as(SourceFileSyntax.self) ?? file
-        var (id, mutants): (Int, [Mutant]) = (first, [])
+        var id: Int = first
+        var mutants: [Mutant] = []
         regions = RegionFinder.regions(of: folded).map { region in
             let found =
                 MutationFinder.mutations(of: region).map { ($0, true) }
@@ -156,7 +157,9 @@ struct Weaver {
     /// The mutants in the async copies of these methods and of their callees.
     private func reached(from callees: [String], _ type: TypeInfo) -> Set<Int> {
         let suspensions = Suspensions(actor: type)
-        var (ids, seen, waiting): (Set<Int>, Set<String>, [String]) = ([], [], callees)
+        var ids: Set<Int> = []
+        var seen: Set<String> = []
+        var waiting: [String] = callees
         while let name = waiting.popLast() {
             guard seen.insert(name).inserted else { continue }
             for (region, numbered) in regions where suspensions.method(of: region)?.name.text == name {

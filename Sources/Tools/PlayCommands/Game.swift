@@ -44,9 +44,12 @@ final class Game {
     init(_ engine: PlayEngine, after revision: Int = 0) throws {
         let moves = engine.game.moves
         let reply = try engine.play(moves, wantsRecord: false)
-        (self.engine, target, state) = (engine, moves.count, State(moves: moves, steps: reply.steps, reply: reply))
+        self.engine = engine
+        target = moves.count
+        state = State(moves: moves, steps: reply.steps, reply: reply)
         ownPart = engine.game.start.lab
-        (state.outlook, state.revision) = (engine.outlook, revision)
+        state.outlook = engine.outlook
+        state.revision = revision
         show(reply)
     }
 
@@ -81,8 +84,11 @@ final class Game {
             let culprit = moves[min(reply.steps.count, moves.count - 1)]
             throw CommandError(added.count > 1 ? "no move was made, because of '\(culprit)': \(misfit)" : misfit)
         }
-        (state.moves, state.steps, target) = (moves, [], moves.count)
-        (state.comparison, state.firstDifference) = (nil, nil)
+        state.moves = moves
+        state.steps = []
+        target = moves.count
+        state.comparison = nil
+        state.firstDifference = nil
         show(reply)
     }
 
@@ -98,8 +104,10 @@ final class Game {
 
     /// Repeats all moves with the new code. After a failed build, the old code keeps running.
     func endBuild(_ outcome: Result<Void, any Error>) {
-        (state.isBuilding, state.buildErrors) = (false, nil)
-        (state.comparison, state.firstDifference) = (nil, nil)
+        state.isBuilding = false
+        state.buildErrors = nil
+        state.comparison = nil
+        state.firstDifference = nil
         state.revision += 1
         do {
             try outcome.get()

@@ -34,7 +34,9 @@ struct Request {
         guard let length = UInt(headers["content-length"] ?? "0") else { throw malformed }
         guard length <= Self.bodyLimit else { throw Response(413, "The request is too large.") }
         guard bytes.count - gap.upperBound >= length else { return nil }
-        (method, path, self.headers) = (words[0], String(words[1].prefix { $0 != "?" }), headers)
+        method = words[0]
+        path = String(words[1].prefix { $0 != "?" })
+        self.headers = headers
         body = bytes[gap.upperBound...].prefix(Int(length))
     }
 

@@ -26,7 +26,9 @@ final class LoopbackServer {
         #else
             let listener = socket(AF_INET, SOCK_STREAM, 0)
         #endif
-        var (address, length, yes) = (sockaddr_in(), socklen_t(MemoryLayout<sockaddr_in>.size), Int32(1))
+        var address = sockaddr_in()
+        var length = socklen_t(MemoryLayout<sockaddr_in>.size)
+        var yes = Int32(1)
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = UInt16(port).bigEndian
         address.sin_addr.s_addr = inet_addr("127.0.0.1")
@@ -40,7 +42,8 @@ final class LoopbackServer {
             let reason = String(cString: strerror(errno))
             throw CommandError("port \(port) cannot be used: \(reason). Name another with --port.", status: 2)
         }
-        (self.listener, self.port) = (listener, Int(UInt16(bigEndian: address.sin_port)))
+        self.listener = listener
+        self.port = Int(UInt16(bigEndian: address.sin_port))
         Self.configure(listener)
         signal(SIGPIPE, SIG_IGN)
     }

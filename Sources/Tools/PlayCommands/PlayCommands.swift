@@ -10,7 +10,9 @@ private func play(_ arguments: inout Arguments) throws {
     let options = try ServerOptions(&arguments)
     let engine = try PlayEngine(&arguments)
     defer { engine.end() }
-    let (page, server, builder) = (try PlayPage(), try LoopbackServer(port: options.port), try Rebuilder(engine))
+    let page = try PlayPage()
+    let server = try LoopbackServer(port: options.port)
+    let builder = try Rebuilder(engine)
     Interruption.watch()
     try engine.build(ProgressNote())
     let site = Site(subject: .solution(try Game(engine)), page: page)
@@ -47,7 +49,8 @@ private func puzzles(_ arguments: inout Arguments) throws -> Int32 {
         print(list(all, progress))
         return 0
     }
-    let (page, server) = (try PlayPage(), try LoopbackServer(port: options.port))
+    let page = try PlayPage()
+    let server = try LoopbackServer(port: options.port)
     Interruption.watch()
     let session = try PuzzleSession(all, opening: chosen, progressAt: path)
     defer { session.end() }

@@ -21,7 +21,8 @@ struct PlayPage {
             if let text = try? String(contentsOfFile: path, encoding: .utf8) { return text }
             throw CommandError("\(path) cannot be read. Restore it from the kit's repository.", status: 2)
         }
-        (style, body) = (try read("page.css"), try read("body.html"))
+        style = try read("page.css")
+        body = try read("body.html")
         script = try Self.scripts.map { try read("\($0).js") }.joined()
     }
 

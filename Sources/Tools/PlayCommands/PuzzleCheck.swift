@@ -12,7 +12,8 @@ struct PuzzleCheck {
         guard FileManager.default.fileExists(atPath: Kit.path(Puzzle.solutions)) else {
             throw CommandError("--check needs \(Puzzle.solutions), which only the course's clone has.", status: 2)
         }
-        (solutions, program) = (try PuzzleProgress(at: Kit.path(Puzzle.solutions)), try PuzzleProgram(all))
+        solutions = try PuzzleProgress(at: Kit.path(Puzzle.solutions))
+        program = try PuzzleProgram(all)
     }
 
     /// Prints a line for each puzzle.
@@ -31,7 +32,8 @@ struct PuzzleCheck {
 
     private func fault(of puzzle: Puzzle) throws -> String? {
         guard let moves = solutions.entries[puzzle.number]?.solution else { return "it has no stored solution." }
-        let (changed, correct) = (program.engine(for: puzzle), program.engine(for: puzzle, isCorrect: true))
+        let changed = program.engine(for: puzzle)
+        let correct = program.engine(for: puzzle, isCorrect: true)
         defer { for engine in [changed, correct] { engine.end() } }
         if let (moves, kind) = try failureWithoutFaults(in: changed) {
             return "it ends with \(kind) without any fault: \(moves.joined(separator: "; "))"

@@ -54,11 +54,17 @@ final class PuzzleSession {
     private(set) var game: Game
 
     init(_ puzzles: [Puzzle], opening puzzle: Puzzle, progressAt path: String) throws {
-        let (program, progress) = (try PuzzleProgram(puzzles), try PuzzleProgress(at: path))
-        (self.puzzles, self.program, self.path, self.progress) = (puzzles, program, path, progress)
+        let program = try PuzzleProgram(puzzles)
+        let progress = try PuzzleProgress(at: path)
+        self.puzzles = puzzles
+        self.program = program
+        self.path = path
+        self.progress = progress
         let entry = progress.entries[puzzle.number]
         let changed = program.engine(for: puzzle, moves: entry?.attempt ?? [])
-        (self.puzzle, hints, game) = (puzzle, entry?.hints ?? 0, try Game(changed))
+        self.puzzle = puzzle
+        hints = entry?.hints ?? 0
+        game = try Game(changed)
         engines = (changed, program.engine(for: puzzle, isCorrect: true))
     }
 
@@ -72,7 +78,9 @@ final class PuzzleSession {
         game = try Game(changed, after: game.state.revision)
         end()
         engines = (changed, program.engine(for: next, isCorrect: true))
-        (puzzle, hints, solved) = (next, entry?.hints ?? 0, nil)
+        puzzle = next
+        hints = entry?.hints ?? 0
+        solved = nil
     }
 
     func giveHint() { hints = min(hints + 1, puzzle.hints.count) }

@@ -12,7 +12,8 @@ final class Rebuilder: @unchecked Sendable {
     private var nextCheck: ContinuousClock.Instant = .now
 
     init(_ engine: PlayEngine) throws {
-        (self.engine, files) = (engine, try WatchedFiles())
+        self.engine = engine
+        files = try WatchedFiles()
         builtVersion = files.version
     }
 

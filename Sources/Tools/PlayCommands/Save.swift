@@ -42,7 +42,8 @@ struct Save: Decodable {
 
     /// - Returns: the absolute path.
     private func write(_ data: Data, to path: String) throws -> String {
-        let (file, files) = (URL(fileURLWithPath: absolute(path)), FileManager.default)
+        let file = URL(fileURLWithPath: absolute(path))
+        let files = FileManager.default
         if !replaces, files.fileExists(atPath: path) {
             throw Response(409, "\(file.path) exists already. Choose another name, or replace it.")
         }
@@ -66,7 +67,9 @@ private struct Recording: Encodable {
 
     init(_ name: String, _ game: Game, notes: [String]) throws {
         self.notes = notes
-        (self.name, moves, reply) = (name, game.file.moves, try game.recording(withEveryView: true))
+        self.name = name
+        moves = game.file.moves
+        reply = try game.recording(withEveryView: true)
         timeline = String(decoding: reply.timeline, as: UTF8.self)
         reply.record = nil
     }

@@ -67,7 +67,8 @@ package struct PuzzleProgram {
         guard outcome.isBuilt else {
             throw CommandError("the puzzles do not build:\n\(outcome.errors.joined(separator: "\n"))", status: 3)
         }
-        let (files, folder) = (FileManager.default, URL(fileURLWithPath: path).deletingLastPathComponent())
+        let files = FileManager.default
+        let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
         try? files.removeItem(at: folder)
         try files.createDirectory(at: folder, withIntermediateDirectories: true)
         // An interrupted copy must not be mistaken for the program.

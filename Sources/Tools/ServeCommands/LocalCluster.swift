@@ -17,7 +17,9 @@ final class LocalCluster {
     ///   - port: the first server's port; 0 for any free ports.
     ///   - isQuiet: whether the servers' standard output is discarded.
     init(program: String, settings: ServerSettings, servers count: Int, port: Int, isQuiet: Bool) throws {
-        (self.program, self.settings, self.isQuiet) = (program, settings, isQuiet)
+        self.program = program
+        self.settings = settings
+        self.isQuiet = isQuiet
         reservations = try (0..<count).map { try Socket.reserving(.loopback(port: port == 0 ? 0 : UInt16(port + $0))) }
         self.settings.addresses = reservations.map(\.localAddress)
         directory = try ClusterDirectory(settings.dataDirectory, servers: count)
@@ -60,7 +62,9 @@ final class LocalCluster {
         let reservation = try Socket.reserving(.loopback(port: 0))
         let address = reservation.localAddress
         var settings = settings
-        (settings.id, settings.gateway, settings.timeout) = (servers.count, address, timeout)
+        settings.id = servers.count
+        settings.gateway = address
+        settings.timeout = timeout
         settings.dataDirectory += "/gateway"
         let process = try spawn(with: settings)
         try withExtendedLifetime(reservation) { try Self.wait(for: process, toListenOn: address) }
@@ -87,7 +91,8 @@ final class LocalCluster {
 
     private func spawn(_ id: Int) throws -> ServerChild {
         var settings = settings
-        (settings.id, settings.needsExistingDirectory) = (id, true)
+        settings.id = id
+        settings.needsExistingDirectory = true
         settings.dataDirectory += "/S\(id)"
         return try spawn(with: settings)
     }

@@ -25,7 +25,8 @@ struct ServedLab {
         guard let data = FileManager.default.contents(atPath: path),
             let options = try? JSONDecoder().decode([String: Option].self, from: data)
         else { throw CommandError(#"\#(path) is not of the form { "--name": { "default": "1" } }."#, status: 2) }
-        (self.lab, self.options) = (lab, options)
+        self.lab = lab
+        self.options = options
         needed = CourseLab.closure(of: [lab], in: all).sorted { $0.name < $1.name }
     }
 

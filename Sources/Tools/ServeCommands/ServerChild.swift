@@ -60,7 +60,8 @@ final class ServerChild {
     }
 
     private func collect(_ options: Int32) {
-        var (status, result): (Int32, pid_t) = (0, 0)
+        var status: Int32 = 0
+        var result: pid_t = 0
         repeat { result = waitpid(pid, &status, options) } while result < 0 && errno == EINTR
         guard result == pid else { return }
         knownEnd = status & 0x7F == 0 ? .status(status >> 8 & 0xFF) : .signal(status & 0x7F)

@@ -7,14 +7,16 @@ struct Supervisor {
     private let restart: Duration?
 
     init(of cluster: LocalCluster, restart: Duration?) {
-        (self.cluster, self.restart) = (cluster, restart)
+        self.cluster = cluster
+        self.restart = restart
     }
 
     /// - Returns: the status to exit with.
     func run() throws -> Int32 {
         defer { cluster.stop() }
         try introduce()
-        let (ids, data) = (cluster.servers.indices, cluster.settings.dataDirectory)
+        let ids = cluster.servers.indices
+        let data = cluster.settings.dataDirectory
         // When each server that is down will be restarted.
         var restarts: [Int: UInt64] = [:]
         while !Interruption.isAsked {
@@ -38,7 +40,8 @@ struct Supervisor {
     }
 
     private func introduce() throws {
-        let (settings, ids) = (cluster.settings, cluster.servers.indices)
+        let settings = cluster.settings
+        let ids = cluster.servers.indices
         let running = ids.filter { cluster.servers[$0].end == nil }
         guard 2 * running.count > ids.count else {
             throw CommandError(

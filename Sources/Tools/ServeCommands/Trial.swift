@@ -11,7 +11,8 @@ struct Trial {
     private let program: String
 
     init(of lab: ServedLab, program: String) {
-        (self.lab, self.program) = (lab, program)
+        self.lab = lab
+        self.program = program
     }
 
     func run() throws {

@@ -55,9 +55,8 @@ package struct SourceTree {
         // An empty folder would count as a solution of its lab.
         for lab in (try? manager.contentsOfDirectory(atPath: directory)) ?? [] { _ = rmdir("\(directory)/\(lab)") }
         for (name, file) in files {
-            let (url, data) = (
-                URL(fileURLWithPath: "\(directory)/\(name)"), Data(file.lines.joined(separator: "\n").utf8)
-            )
+            let url = URL(fileURLWithPath: "\(directory)/\(name)")
+            let data = Data(file.lines.joined(separator: "\n").utf8)
             guard manager.contents(atPath: url.path) != data else { continue }
             try manager.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
             try data.write(to: url)

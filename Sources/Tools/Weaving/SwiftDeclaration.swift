@@ -27,7 +27,8 @@ struct SwiftDeclaration {
 
     /// - Returns: nil if the tokens contain anything other than declarations, such as `#if`.
     static func all(in tokens: ArraySlice<SwiftToken>) -> [SwiftDeclaration]? {
-        var (rest, all): (ArraySlice<SwiftToken>, [SwiftDeclaration]) = (tokens, [])
+        var rest: ArraySlice<SwiftToken> = tokens
+        var all: [SwiftDeclaration] = []
         while let first = rest.first {
             guard first.text != "#", firstWords.contains(first.text),
                 let keyword = rest.firstIndex(where: { $0.depth == first.depth && keywords.contains($0.text) })
@@ -47,7 +48,9 @@ struct SwiftDeclaration {
     private init?(_ tokens: ArraySlice<SwiftToken>, keyword index: Int) {
         let depth = tokens[index].depth
         guard !tokens.contains(where: { $0.depth == depth && $0.text == ";" }) else { return nil }
-        (self.tokens, modifiers, keyword) = (tokens, tokens[..<index], tokens[index].text)
+        self.tokens = tokens
+        modifiers = tokens[..<index]
+        keyword = tokens[index].text
         let ends = keyword == "var" || keyword == "let" ? ["{", "="] : ["{"]
         let end = tokens.firstIndex { $0.depth == depth && ends.contains($0.text) }
         body = end.flatMap { tokens[$0].text == "{" ? tokens[($0 + 1)...].dropLast() : nil }
@@ -139,7 +142,8 @@ struct SwiftOutline {
     /// - Returns: nil if the file cannot be parsed.
     init?(_ tokens: [SwiftToken]?) {
         guard let tokens, let declarations = SwiftDeclaration.all(in: tokens[...]) else { return nil }
-        (self.tokens, self.declarations) = (tokens, declarations)
+        self.tokens = tokens
+        self.declarations = declarations
     }
 
     var flattened: [SwiftDeclaration] { declarations.flatMap(\.flattened) }

@@ -61,7 +61,8 @@ private struct Lexer {
             return true
         }
         let quotes = Array((rest.dropFirst(hashes.count).starts(with: "\"\"\"".utf8) ? "\"\"\"" : "\"").utf8)
-        let (end, escape) = (quotes + hashes, [UInt8(ascii: "\\")] + hashes)
+        let end = quotes + hashes
+        let escape = [UInt8(ascii: "\\")] + hashes
         var length = end.count
         while length < rest.count {
             let ahead = rest.dropFirst(length)
@@ -97,7 +98,8 @@ private struct Lexer {
                 space: String(decoding: space, as: UTF8.self),
                 text: String(decoding: rest.prefix(count), as: UTF8.self),
                 isWord: isWord, startsLine: space.contains(UInt8(ascii: "\n")), depth: depth))
-        (rest, space) = (rest.dropFirst(count), [])
+        rest = rest.dropFirst(count)
+        space = []
     }
 
     private static func isInWord(_ byte: UInt8) -> Bool {

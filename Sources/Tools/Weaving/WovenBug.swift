@@ -41,7 +41,8 @@ package struct WovenBug {
 
     /// - Parameter texts: the whole solution with the bug.
     package init(number: Int, texts: [String: String], base: WeavingBase) throws(Obstacle) {
-        (self.number, self.base) = (number, base)
+        self.number = number
+        self.base = base
         guard Set(texts.keys) == Set(base.texts.keys) else { throw Obstacle(reason: "it adds or removes a file") }
         for (path, text) in texts where text != base.texts[path] {
             edited[path] = try Self.understood(SwiftOutline(SwiftToken.all(in: text)), path)
@@ -50,7 +51,8 @@ package struct WovenBug {
         // changes.
         var count: Int
         repeat {
-            (count, changes) = (renamed.count, [:])
+            count = renamed.count
+            changes = [:]
             let names = renamed
             for path in texts.keys.sorted() { try compare(path, renaming: names) }
         } while renamed.count > count
@@ -83,7 +85,8 @@ package struct WovenBug {
     private mutating func compare(
         _ old: [SwiftDeclaration], _ new: [SwiftDeclaration], in owner: SwiftDeclaration?, _ path: String, end: Int
     ) throws(Obstacle) -> [Change] {
-        var (removed, changes): ([SwiftDeclaration], [Change]) = (old, [])
+        var removed: [SwiftDeclaration] = old
+        var changes: [Change] = []
         for declaration in new {
             let isOpen = declaration.hasStatements || declaration.isType || declaration.keyword == "extension"
             let match = removed.firstIndex { isOpen ? $0.head == declaration.head : $0.tokens == declaration.tokens }
@@ -102,7 +105,8 @@ package struct WovenBug {
             }
         }
         // The order of stored properties and of cases shows in encodings and in comparisons.
-        let (before, after) = (Self.layout(of: old, within: new), Self.layout(of: new, within: old))
+        let before = Self.layout(of: old, within: new)
+        let after = Self.layout(of: new, within: old)
         guard before == after else { throw Obstacle(reason: "it reorders stored properties or cases") }
         for declaration in removed where declaration.keyword != "import" {
             guard !declaration.isType, declaration.keyword != "typealias" else {

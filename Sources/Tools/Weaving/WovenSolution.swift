@@ -31,7 +31,8 @@ package struct WovenSolution {
         """
 
     package init(_ bugs: [WovenBug], in base: WeavingBase) {
-        (texts, self.bugs) = (base.texts, bugs)
+        texts = base.texts
+        self.bugs = bugs
         for (path, outline) in base.outlines {
             let changes = bugs.flatMap { bug in (bug.changes[path] ?? []).map { (bug.number, $0) } }
             guard !changes.isEmpty else { continue }
@@ -51,7 +52,8 @@ package struct WovenSolution {
                 branches[original.tokens.startIndex, default: (original, hops, [])].bodies.append((bug, statements))
             }
         }
-        var (text, position) = ("", 0)
+        var text = ""
+        var position = 0
         while position < tokens.count {
             text += additions[position, default: ""] + tokens[position].space
             guard let (original, hops, bodies) = branches[position] else {

@@ -36,7 +36,8 @@ final class ClassListTests: FolderTestCase {
     }
 
     func testBlackboardFilesAreGroupedByAttemptWithoutReceipts() throws {
-        let (first, second) = ("Lab_2_j_doe_attempt_2026-01-02-03-04-05", "Lab_2_al_attempt_2026-01-02-03-04-05")
+        let first = "Lab_2_j_doe_attempt_2026-01-02-03-04-05"
+        let second = "Lab_2_al_attempt_2026-01-02-03-04-05"
         for name in [first + ".txt", first + "_Raft.swift", first + "_Log.swift", second + ".txt"] { try put(name) }
         let entries = try entries()
         XCTAssertEqual(try files(of: entries[first]), ["Lab2Raft/Log.swift"] + raft)

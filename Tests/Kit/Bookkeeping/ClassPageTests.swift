@@ -38,8 +38,10 @@ final class ClassPageTests: ClassTestCase {
     private func page(_ summary: ClassSummary) -> String { ClassPage.html(title: "Class", assignments: [summary]) }
 
     func testStatisticsCountEachGradedSubmissionOnce() {
-        var (refused, interrupted) = (sheet("eve", []), sheet("fay", ["2A.9"]))
-        (refused.obstacle, interrupted.isComplete) = (.refused(["No."]), false)
+        var refused = sheet("eve", [])
+        var interrupted = sheet("fay", ["2A.9"])
+        refused.obstacle = .refused(["No."])
+        interrupted.isComplete = false
         let summary = summary([
             sheet("ann", [nil, nil, nil]), sheet("bob", ["2A.1", "2A.1", "2A.1"]), sheet("cy", [nil, "2A.2", nil]),
             sheet("dee", [nil, "2A.2", "2A.3"]), refused, interrupted,
@@ -98,7 +100,8 @@ final class ClassPageTests: ClassTestCase {
     func testStudentTextIsHTMLEscaped() {
         let text = "</pre><x-tag a=\"b\">&amp;<\u{338}x-tag \u{202e}"
         var broken = sheet(text + "2", [])
-        (broken.obstacle, broken.intakeNotes) = (.doesNotBuild(text, errors: [text, text]), [text])
+        broken.obstacle = .doesNotBuild(text, errors: [text, text])
+        broken.intakeNotes = [text]
         let summary = summary([sheet(text, [text, nil, nil], text: text), broken])
         let html = ClassPage.html(title: text, assignments: [summary], warnings: [text])
         for raw in ["<x-tag", "<\u{338}", "a=\"b", "\u{202e}"] {

@@ -12,7 +12,9 @@ class ClassTestCase: FolderTestCase {
     var part = "Lab2A"
     /// The points of the two tests. The second test is hidden.
     var points = [22, 8]
-    var (isForced, showsReplay, format) = (false, false, SheetFormat.text)
+    var isForced = false
+    var showsReplay = false
+    var format = SheetFormat.text
     /// The submissions whose tests ran in the last call of `grade`.
     private(set) var ran: [String] = []
     /// The output of the last command.
@@ -40,7 +42,8 @@ class ClassTestCase: FolderTestCase {
 
     func grade(_ files: [String: String]? = nil, to out: String? = nil) throws {
         if let files { try download(files) }
-        let (assignment, records) = (Assignment(parts: [part]), try GradesFolder(out ?? grades))
+        let assignment = Assignment(parts: [part])
+        let records = try GradesFolder(out ?? grades)
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         var options = options
         options.testOptions = [:]
@@ -65,7 +68,8 @@ class ClassTestCase: FolderTestCase {
     /// Simulates `--dry-run`.
     func preview(_ files: [String: String]? = nil) throws {
         if let files { try download(files) }
-        let (assignment, records) = (Assignment(parts: [part]), try GradesFolder(grades))
+        let assignment = Assignment(parts: [part])
+        let records = try GradesFolder(grades)
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         let all = try list.entries.map { Submitted($0, source: try source(of: $0)) }
         try records.adopt(options, for: [assignment])

@@ -15,7 +15,8 @@ final class ClassTests: ClassTestCase {
     func testScoreTableShowsRefusedAndIncompleteSubmissions() {
         let exam = Exam(tests: [Exam.Test(name: "Lab2ATests.T/test", points: 5)])
         var evil = ScoreSheet("=cmd|'/c calc'!A1", exam: exam, seeds: 1, notes: [])
-        (evil.obstacle, evil.isComplete) = (.refused(["\"a\", b"]), true)
+        evil.obstacle = .refused(["\"a\", b"])
+        evil.isComplete = true
         let table = ClassTable(
             [evil, ScoreSheet("bob", exam: exam, seeds: 1, notes: [])].map { GradeRecord(sheet: $0) })
         XCTAssertEqual(

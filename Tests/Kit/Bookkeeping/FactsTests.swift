@@ -16,7 +16,8 @@ final class FactsTests: ClassTestCase {
         options.sharesWithTeams = true
         try useRoster("Username,Team,submission_timestamp\nal,red,2027-02-09 10:00\ned,red,\njo,blue,2027-02-01 10:00")
         try grade(two)
-        let (facts, record) = (try text("Grades/facts/Lab2A.json"), try text("Grades/records/al.json"))
+        let facts = try text("Grades/facts/Lab2A.json")
+        let record = try text("Grades/records/al.json")
         try useRoster("Username,Team,submission_timestamp\nal,red,2027-03-01 10:00\ned,blue,\njo,blue,2027-03-01 10:00")
         part = "Lab2B"
         try grade()
@@ -133,7 +134,8 @@ final class FactsTests: ClassTestCase {
 
     func testMoodleDeadlineExtensionsApply() throws {
         try useCourse(course)
-        let (usual, late) = ("\"Monday, 8 February 2027, 11:59 PM\"", "\"Wednesday, 10 February 2027, 9:00 AM\"")
+        let usual = "\"Monday, 8 February 2027, 11:59 PM\""
+        let late = "\"Wednesday, 10 February 2027, 9:00 AM\""
         let extended = "Submitted - Extension granted until: Tuesday, 9 February 2027, 11:59 PM"
         try useRoster(
             """

@@ -32,7 +32,8 @@ final class FeedbackTests: ClassTestCase {
     }
 
     func testCanvasFeedbackUsesDownloadedFileNames() throws {
-        (options.writesFeedbackArchive, format) = (true, .json)
+        options.writesFeedbackArchive = true
+        format = .json
         try grade(["müllerzoë_LATE_12_1_a.zip": "22", "roeal_13_2_Raft.swift": "0"])
         let files = try archive()
         XCTAssertEqual(files.keys.sorted(), ["müllerzoë_LATE_12_1_a.zip", "roeal_13_2_Raft.swift.txt"])

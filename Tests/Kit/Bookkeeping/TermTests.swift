@@ -51,7 +51,8 @@ final class TermTests: ClassTestCase {
         grades = "\(folder)/\(seed)/Grades"
         term = deadlines.mapValues { _ in Lab(handedIn: ["ann": 30, "dee": 22]) }
         roster = Dictionary(uniqueKeysWithValues: students.map { ($0, Row(team: pick(["red", "blue"]), lastPush: 1)) })
-        var (before, listed): ([String: [String: String]], Int) = ([:], 0)
+        var before: [String: [String: String]] = [:]
+        var listed: Int = 0
         for day in 2...12 {
             for _ in 1...2 { try happen(on: day) }
             try runACommand(isFirst: day == 2)
@@ -76,7 +77,8 @@ final class TermTests: ClassTestCase {
     }
 
     private func happen(on day: Int) throws {
-        let (student, lab) = (pick(students), pick(["Lab2A", "Lab2B"]))
+        let student = pick(students)
+        let lab = pick(["Lab2A", "Lab2B"])
         let event = pick(["hand in", "hand in", "hand in", "withdraw", "team", "drop", "extend", "points", "move"])
         events.append("\(event) \(student) \(lab)")
         // The first three students stay enrolled, so that their deadline extensions remain valid.

@@ -11,7 +11,8 @@ final class GradersProgramTests: XCTestCase {
     override func tearDown() { try? FileManager.default.removeItem(atPath: root) }
 
     private func program(_ system: BuildLayout.System, bundles: [String]) throws -> GradersProgram {
-        let (files, layout) = (FileManager.default, BuildLayout(system, scratch: root))
+        let files = FileManager.default
+        let layout = BuildLayout(system, scratch: root)
         for name in bundles {
             try files.createDirectory(
                 atPath: "\(layout.products())/\(name).xctest/Contents", withIntermediateDirectories: true)

@@ -18,7 +18,8 @@ final class VariableProcessTests: ProcessTestCase {
     }
 
     func testAProfileSelectsTestsAndPoints() throws {
-        let (mit, strict) = (["LAB_PROFILE": "mit", "LAB_SEEDS": "1"], ["LAB_PROFILE": "strict", "LAB_SEEDS": "1"])
+        let mit = ["LAB_PROFILE": "mit", "LAB_SEEDS": "1"]
+        let strict = ["LAB_PROFILE": "strict", "LAB_SEEDS": "1"]
         let part = try selection("Lab2ATests")
         try expect([graders, part], 0, "Lab2A: 94 of 94 points, 22 of 22 tests", environment: strict)
         try expect([graders, part], 0, "Lab2A: 25 of 25 points, 3 of 3 tests", environment: mit)

@@ -240,7 +240,8 @@ final class CourseFileTests: XCTestCase {
 
 extension CourseFileTests {
     func testCourseFileOverridesExamTestsAndPoints() throws {
-        let (election, speed) = ("Lab2ATests.Election/testElection", "Lab3ATests.Plain/testSpeed")
+        let election = "Lab2ATests.Election/testElection"
+        let speed = "Lab3ATests.Plain/testSpeed"
         let exam = Exam(tests: [.init(name: election, points: 4), .init(name: "Exam.Lab2AExam/testSecret", points: 9)])
         let others = exam.tests + [.init(name: speed, points: 1), .init(name: "Lab3ATests.Plain/testOther", points: 1)]
         XCTAssertEqual(exam.following(Course(), others: others), exam)

@@ -12,7 +12,8 @@ final class ElectiveTests: XCTestCase {
     }
 
     private func hasLab9(_ course: Course) throws -> [Bool] {
-        let (catalogue, labs) = (TestCatalogue(kit: repository), try CourseLab.all(in: repository))
+        let catalogue = TestCatalogue(kit: repository)
+        let labs = try CourseLab.all(in: repository)
         let scope = try ReleaseScope(course: course, through: nil, catalogue: catalogue, labs: labs)
         return [
             course.parts(of: catalogue.parts).contains("Lab9A"),

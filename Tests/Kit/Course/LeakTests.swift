@@ -12,9 +12,11 @@ final class LeakTests: XCTestCase {
     private let idiom = "let leader = try await cluster.checkOneLeader(among: everyone, within: .seconds(5))\n"
     private let exam =
         "for follower in 0..<5 where follower != leader { cluster.crash(follower); cluster.start(follower) }\n"
-    private let (skeleton, reference) = ("Labs/Lab2Raft/Core.swift", "Sources/Lab2Raft/Reference/Core.swift")
+    private let skeleton = "Labs/Lab2Raft/Core.swift"
+    private let reference = "Sources/Lab2Raft/Reference/Core.swift"
     private let script = "Tests/Project/published.sh"
-    private var (kit, students) = ("", "")
+    private var kit = ""
+    private var students = ""
 
     override func setUpWithError() throws {
         kit = try folder(with: [
@@ -185,7 +187,8 @@ final class LeakTests: XCTestCase {
     func testALeakStaysInTheHistoryUntilItsCommitIsDropped() throws {
         try releaseUnchecked()
         let clean = try Git(folder: students).run("rev-parse", "--short", "HEAD")
-        let (copy, sketch) = ("Tests/Lab2Raft/2A/Exam.private.swift", "Sources/Lab2Raft/sketch.png")
+        let copy = "Tests/Lab2Raft/2A/Exam.private.swift"
+        let sketch = "Sources/Lab2Raft/sketch.png"
         for (text, file) in [(given + answer, skeleton), (idiom + exam, copy), ("\0PNG", sketch)] {
             try put(text, at: file)
         }
@@ -222,7 +225,8 @@ final class LeakTests: XCTestCase {
     }
 
     func testEachReleaseRewritesLabIndexPage() throws {
-        let (page, file): (String, String) = ("[Raft](../Sources/Lab2Raft/HANDOUT.md)\n", AllowList.pageOfLabs)
+        let page: String = "[Raft](../Sources/Lab2Raft/HANDOUT.md)\n"
+        let file: String = AllowList.pageOfLabs
         try put(page, at: file)
         try publish()
         let release: ReleaseFolder = try ReleaseFolder(students)
@@ -255,7 +259,8 @@ final class LeakTests: XCTestCase {
         XCTAssertEqual(result.status, 0, "\n" + result.output)
         guard result.status == 0 else { return }
         kit = repository
-        let (source, published) = (try source(), try PublishedFiles(in: Git(folder: kit)))
+        let source = try source()
+        let published = try PublishedFiles(in: Git(folder: kit))
         XCTAssertEqual(source.files.filter { source.blobs[$0] != published.current[$0] }, [], "\(script) omits these")
     }
 }

@@ -127,7 +127,8 @@ final class PuzzleTests: XCTestCase {
             "Package.swift", "Labs/puzzles.json", "Labs/Lab2Raft/Raft.swift", "Sources/Puzzles/01.edit",
             "Tests/Hidden/NewFolders.swift", Puzzle.solutions,
         ]
-        let (kit, home) = (try folder(with: files.reduce(into: [:]) { $0[$1] = "" }), try folder(with: [:]))
+        let kit = try folder(with: files.reduce(into: [:]) { $0[$1] = "" })
+        let home = try folder(with: [:])
         _ = try Mirror.copy(kit: kit, labs: [], hidden: [], to: "\(home)/kit", staging: "\(home)/hidden")
         let copied = try FileManager.default.subpathsOfDirectory(atPath: "\(home)/kit")
         XCTAssert(copied.contains("Labs/Lab2Raft/Raft.swift"))

@@ -26,7 +26,8 @@ struct Document {
     let text: String
 
     init(_ path: String, _ text: String) {
-        (self.path, self.text) = (path, text)
+        self.path = path
+        self.text = text
     }
 
     init(reading path: String) throws {

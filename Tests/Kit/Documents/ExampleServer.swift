@@ -22,7 +22,8 @@ actor ExampleServer: NodeActor {
             }
             // A group waits for all its tasks. A cancelled call returns nil at once.
             defer { group.cancelAll() }
-            var (yes, no) = (0, 0)
+            var yes = 0
+            var no = 0
             for await reply in group {
                 if reply?.agrees == true { yes += 1 } else { no += 1 }
                 if yes >= majority || no > peers.count - majority { break }

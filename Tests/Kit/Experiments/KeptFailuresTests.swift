@@ -5,7 +5,8 @@ import XCTest
 
 final class KeptFailuresTests: XCTestCase {
     private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID())").path
-    private let (first, second) = ("Lab2ATests.A/testB", "Lab2ATests.A/testC")
+    private let first = "Lab2ATests.A/testB"
+    private let second = "Lab2ATests.A/testC"
 
     override func tearDown() { try? FileManager.default.removeItem(atPath: folder) }
 

@@ -19,7 +19,8 @@ final class ProportionTests: XCTestCase {
 
     /// If the true proportion is 2 %, about 95 % of all samples have an interval that contains it.
     func testIntervalHas95PercentCoverage() {
-        let (runs, share) = (500, 0.02)
+        let runs = 500
+        let share = 0.02
         var probability = pow(1 - share, Double(runs))
         var held = 0.0
         for hits in 0...runs {

@@ -13,7 +13,8 @@ final class ReductionTests: XCTestCase {
             let clients = (0..<3).map { _ in store.clients.make() }
             for round in 0..<100 {
                 for (number, client) in clients.enumerated() {
-                    let (key, value) = ("key \(number)", "\(number).\(round)")
+                    let key = "key \(number)"
+                    let value = "\(number).\(round)"
                     try await client.put(key, value)
                     if checksValues { try await client.expect(value, at: key) } else { try await client.get(key) }
                 }
@@ -62,7 +63,10 @@ private actor Clerk: KeyValueOperations {
     private let lost: String
     private var value = ""
 
-    init(node: Node, lost: String) { (self.node, self.lost) = (node, lost) }
+    init(node: Node, lost: String) {
+        self.node = node
+        self.lost = lost
+    }
 
     func get(_ key: String) async throws -> String {
         try await work()

@@ -15,7 +15,8 @@ final class SeverityTests: XCTestCase {
     /// One test passed with a warning. The other violated a convention with one seed, and safety with the next.
     private func sheet(profile: Profile = .standard, hiddenTests: HiddenTests? = nil) throws -> ScoreSheet {
         let votes = Exam.Test(name: "Lab2BTests.T/testVotes", points: 5, isHidden: hiddenTests != nil)
-        let (names, seeds) = ([plain.name, votes.name], [UInt64(7), 8])
+        let names = [plain.name, votes.name]
+        let seeds = [UInt64(7), 8]
         var ledger = Ledger(tests: names, seeds: seeds)
         let order = try JSONSerialization.jsonObject(with: ledger.order(tests: names, seeds: seeds)) as? [String: Any]
         let proofs = try XCTUnwrap((order?["proofs"] as? [String: [String]])?[plain.name])

@@ -45,7 +45,8 @@ final class SheetTests: XCTestCase {
 
     private func refused() -> ScoreSheet {
         var sheet = ScoreSheet("bob", exam: Exam(tests: [election, agree]), seeds: 1, notes: [])
-        (sheet.obstacle, sheet.isComplete) = (.refused(["\"Lab2Raft/a.c\" is no Swift."]), true)
+        sheet.obstacle = .refused(["\"Lab2Raft/a.c\" is no Swift."])
+        sheet.isComplete = true
         return sheet
     }
 

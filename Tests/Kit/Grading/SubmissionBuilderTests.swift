@@ -23,7 +23,8 @@ final class SubmissionBuilderTests: XCTestCase {
     }
 
     func testErrorsThatNameAFileArePreferred() {
-        let (step, located) = ("error: emit-module command failed", "/a/Raft copy.swift:3:7: error: redeclaration")
+        let step = "error: emit-module command failed"
+        let located = "/a/Raft copy.swift:3:7: error: redeclaration"
         XCTAssertEqual(
             SubmissionBuilder.errors("\(step)\n\(located)\n  | `- error: redeclaration\n\(located)"), [located])
         XCTAssertEqual(SubmissionBuilder.errors(step), [step])

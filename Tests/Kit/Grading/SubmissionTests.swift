@@ -82,7 +82,10 @@ final class SubmissionTests: FolderTestCase {
     }
 
     func testRefusalNamesExceededLimit() throws {
-        (limits.bytesOfFile, limits.bytes, limits.files, limits.depth) = (100, 150, 3, 2)
+        limits.bytesOfFile = 100
+        limits.bytes = 150
+        limits.files = 3
+        limits.depth = 2
         try put("a/Lab2Raft/A.swift", String(repeating: "a", count: 101))
         assertRefused("a", #""Lab2Raft/A.swift" has 101 bytes, and the limit is 100"#)
         try put("a/Lab2Raft/A.swift", String(repeating: "a", count: 100))

@@ -61,7 +61,10 @@ final class JudgeTests: XCTestCase {
         XCTAssertEqual(verdict("testPlain", in: .mit) { _ in throw Self.stuck }, "9A.1; ")
         XCTAssertEqual(verdict("testPlain", in: .mit) { $0.failureOfRecovery = Self.unsafe }, "9A.10; ")
         XCTAssertEqual(
-            verdict("testPlain", in: .mit) { ($0.failureOfRecovery, $0.verdict) = (Self.stuck, Self.unsafe) },
+            verdict("testPlain", in: .mit) {
+                $0.failureOfRecovery = Self.stuck
+                $0.verdict = Self.unsafe
+            },
             "9A.10; 9A.1")
     }
 
@@ -157,7 +160,10 @@ private actor Refuser: LabActor {
 private actor Asker: NodeActor {
     nonisolated let node: Node
     private let peer: Peer
-    init(node: Node, peer: Peer) { (self.node, self.peer) = (node, peer) }
+    init(node: Node, peer: Peer) {
+        self.node = node
+        self.peer = peer
+    }
 
     func ask() async throws {
         while await peer.call(Ask(id: 7))?.isDone != true { try await node.clock.sleep(for: .seconds(1)) }

@@ -183,9 +183,13 @@ final class ReportTests: XCTestCase {
         let runner = replay([:], executable: "/tmp/b/out/Products/Debug-linux/Lab2ATests-test-runner")
         let bundle = replay([:], executable: "/tmp/b/x86_64-linux/debug/Tests.xctest")
         #if compiler(>=6.4)
-            let (usual, other, name) = (runner, bundle, "native")
+            let usual = runner
+            let other = bundle
+            let name = "native"
         #else
-            let (usual, other, name) = (bundle, runner, "swiftbuild")
+            let usual = bundle
+            let other = runner
+            let name = "swiftbuild"
         #endif
         XCTAssert(other.contains(" --build-system \(name) --scratch-path /tmp/b --filter"), other)
         XCTAssertEqual(other.replacingOccurrences(of: " --build-system \(name)", with: ""), usual)

@@ -5,7 +5,8 @@ import XCTest
 
 final class RunResultTests: XCTestCase {
     func testComparingEqualDigestsKeepsFirstResult() {
-        let (first, second) = (sampleResult(failure: sampleFailure), sampleResult())
+        let first = sampleResult(failure: sampleFailure)
+        let second = sampleResult()
         XCTAssertEqual(first.compared(with: second).failure, sampleFailure)
         XCTAssertNil(second.compared(with: second).failure)
     }

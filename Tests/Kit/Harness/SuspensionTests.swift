@@ -85,7 +85,8 @@ final class SuspensionTests: XCTestCase {
 
     func testPollingWithExecutorHopsDoesNotStarveOtherTasks() {
         let world = World(seed: 1, timeLimit: .seconds(60), revision: .third)
-        let (isDone, gaveUp) = (Flag(), Flag())
+        let isDone = Flag()
+        let gaveUp = Flag()
         let failure = world.run {
             await Self.host(in: world).hop { hops in
                 if hops == 1 { Task { isDone.isSet = true } }

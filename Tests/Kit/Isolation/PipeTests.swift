@@ -40,7 +40,8 @@ final class PipeTests: XCTestCase {
 
     func testFragmentedFramesAreReassembled() {
         let (host, guest) = pipe()
-        let (first, second) = ([UInt8](repeating: 7, count: 10_000), [UInt8]([2, 0, 0, 0, 5, 9]))
+        let first = [UInt8](repeating: 7, count: 10_000)
+        let second = [UInt8]([2, 0, 0, 0, 5, 9])
         let length = first.count + 1
         let bytes = [UInt8(length & 0xff), UInt8(length >> 8), 0, 0, 4] + first + second
         let writer = Thread {

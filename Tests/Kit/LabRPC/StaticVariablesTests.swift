@@ -11,7 +11,8 @@ final class StaticVariablesTests: XCTestCase {
 
     func testEachServerHasItsOwnStaticVariables() throws {
         let variables = try makeVariables()
-        let (one, other) = (variables.makeValues(), variables.makeValues())
+        let one = variables.makeValues()
+        let other = variables.makeValues()
         variables.load(one)
         SampleStatics.number += 5
         SampleStatics.words.withLock { $0["a"] = "of one" }

@@ -35,9 +35,8 @@ final class ByteComparisonTests: XCTestCase {
     /// Repeated values force the checker to search, and a get without a response forces it to use the model's own
     /// states.
     func testSearchDistinguishesUnicodeEquivalentStates() throws {
-        let (a, b) = (
-            KeyValueModel.Input.put(key: "x", value: composed), KeyValueModel.Input.put(key: "x", value: decomposed)
-        )
+        let a = KeyValueModel.Input.put(key: "x", value: composed)
+        let b = KeyValueModel.Input.put(key: "x", value: decomposed)
         for last: KeyValueModel.Output? in [.value(decomposed), nil] {
             for (value, expected) in [(decomposed, true), (composed, false)] {
                 let history = sequence((a, .done), (a, .done), (b, .done), (get, .value(value)), (get, last))

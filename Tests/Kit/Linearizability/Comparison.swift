@@ -12,7 +12,8 @@ extension XCTestCase {
         seeds: UInt64, _ model: Object, budget: Int = 10_000_000, line: UInt = #line,
         _ make: (UInt64) -> [ClientOperation<Object.Input, Object.Output>]
     ) throws {
-        var (good, bad) = (0, 0)
+        var good = 0
+        var bad = 0
         for seed in 1...seeds {
             let history = make(seed)
             let isLinearizable = Set(history.map { model.partition(of: $0.input) }).allSatisfy { name in
@@ -51,7 +52,8 @@ extension XCTestCase {
                 guard model.partition(of: operation.input) == partition else { return nil }
                 if kept.contains(place) { return operation }
                 if model.isReadOnly(operation.input, operation.output) { return nil }
-                (operation.output, operation.end) = (nil, nil)
+                operation.output = nil
+                operation.end = nil
                 return operation
             }
             return BruteForce(operations: part, model: model).isLinearizable

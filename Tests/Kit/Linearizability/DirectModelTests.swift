@@ -35,7 +35,8 @@ final class DirectModelTests: XCTestCase {
             "1 operation has an order that explains every answer. "
                 + "1 with an unknown outcome is left out, which is allowed."
         )
-        (seen.call, seen.end) = (1, 2)
+        seen.call = 1
+        seen.end = 2
         XCTAssertTrue(try words([maybe, seen], VersionedRegisterModel()).contains("before it is called"))
     }
 
@@ -105,13 +106,19 @@ final class DirectModelTests: XCTestCase {
     /// Operation `n` takes effect at time `n`, though a `.maybe` can return earlier. One response in `lies` is random.
     private func versionedHistory(_ dice: inout Dice, count: Int, clients: Int, liesOneIn lies: Int) -> [Versioned] {
         func random(_ range: ClosedRange<Int>) -> Int { Int.random(in: range, using: &dice) }
-        var (value, version) = ("", 0)
+        var value = ""
+        var version = 0
         return (0..<count).map { time in
-            let (written, expected) = (["a", "b"][random(0...1)], max(0, version + [0, 0, -1, 1][random(0...3)]))
+            let written = ["a", "b"][random(0...1)]
+            let expected = max(0, version + [0, 0, -1, 1][random(0...3)])
             let isGet = random(0...2) == 0
             var output: VersionedRegisterModel.Output =
                 version == 0 ? .noKey : isGet ? .value(value, version: version) : .wrongVersion
-            if !isGet, expected == version { (output, value, version) = (.done, written, version + 1) }
+            if !isGet, expected == version {
+                output = .done
+                value = written
+                version = version + 1
+            }
             if random(1...lies) == 1 {
                 output = [.noKey, isGet ? .value(written, version: expected) : .done, .wrongVersion][random(0...2)]
             }

@@ -81,8 +81,10 @@ final class JepsenFormatTests: XCTestCase {
         let values = ["nil", "0", "-7", "\"a\"", "2.5"]
         func tuple(_ key: Int, _ value: String) -> String { seed.isMultiple(of: 2) ? value : "[\(key) \(value)]" }
         for time in 0..<30 {
-            let (process, key) = (Int(dice.next() % 4), Int(dice.next() % 3))
-            let (a, b) = (values.randomElement(using: &dice)!, values.randomElement(using: &dice)!)
+            let process = Int(dice.next() % 4)
+            let key = Int(dice.next() % 3)
+            let a = values.randomElement(using: &dice)!
+            let b = values.randomElement(using: &dice)!
             if process == 3 {
                 events.append(Event(process: ":nemesis", type: "info", function: "start", value: "[1 2]"))
             } else if let (operation, invocation, key) = open.removeValue(forKey: process) {

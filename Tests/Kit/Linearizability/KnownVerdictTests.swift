@@ -89,7 +89,8 @@ final class KnownVerdictTests: XCTestCase {
             }
             // A client can have only one open operation, so each operation gets its own client.
             let relaxed = places.enumerated().map { client, place in
-                let (entry, isKept) = (history[place], kept.contains(place))
+                let entry = history[place]
+                let isKept = kept.contains(place)
                 return ClientOperation(
                     client: client, input: entry.input, output: isKept ? entry.output : nil, call: entry.call,
                     end: isKept ? entry.end : nil)

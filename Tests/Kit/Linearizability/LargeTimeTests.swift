@@ -6,7 +6,8 @@ final class LargeTimeTests: XCTestCase {
     private let epoch: Int = 1_797_768_000_000_000_000
 
     func testTheTimelineSeparatesNeighbouringNanoseconds() throws {
-        let (near, far) = (try staleRead(at: 0).timeline(), try staleRead(at: epoch).timeline())
+        let near = try staleRead(at: 0).timeline()
+        let far = try staleRead(at: epoch).timeline()
         XCTAssertEqual(far.split(separator: "\n").prefix(3), near.split(separator: "\n").prefix(3))
         XCTAssertTrue(far.contains("1797768000000000003 to 1797768000000000004"))
     }

@@ -35,7 +35,8 @@ final class LockAndVersionFormatTests: XCTestCase {
             }
             return Explanation(of: try check(history, VersionedRegisterModel()), history, VersionedRegisterModel())
         }
-        let (refused, put) = (try explain(.wrongVersion), #"client 2's put(x, "c", version 1) → wrong version"#)
+        let refused = try explain(.wrongVersion)
+        let put = #"client 2's put(x, "c", version 1) → wrong version"#
         XCTAssert(refused.words.contains("client 3 read match \(put), which returned at 5."), refused.words)
         XCTAssert(refused.timeline().contains(put), refused.timeline())
         XCTAssertNil(try explain(.wrongVersion, .maybe).refusedPut)

@@ -9,7 +9,8 @@ final class OracleTests: XCTestCase {
             return history.make(
                 CompareAndSetRegister(),
                 input: { dice in
-                    let (a, b) = (Int.random(in: 0...2, using: &dice), Int.random(in: 0...2, using: &dice))
+                    let a = Int.random(in: 0...2, using: &dice)
+                    let b = Int.random(in: 0...2, using: &dice)
                     return [.read, .read, .write(a), .compareAndSet(old: a, new: b)].randomElement(using: &dice)!
                 },
                 answer: { state, input in

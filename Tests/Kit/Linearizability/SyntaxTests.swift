@@ -80,7 +80,8 @@ final class SyntaxTests: XCTestCase {
             return (try XCTUnwrap(DecimalNumber(Array(text.utf8)[...])), try XCTUnwrap(Double(text)))
         }
         for _ in 0..<5_000 {
-            let (a, b) = (try random(), try random())
+            let a = try random()
+            let b = try random()
             XCTAssertEqual(a.exact < b.exact, a.approximate < b.approximate)
             XCTAssertEqual(a.exact == b.exact, a.approximate == b.approximate)
             XCTAssertEqual(Double(a.exact.text), a.approximate)

@@ -7,7 +7,9 @@ import XCTest
 final class HandshakeTests: XCTestCase {
     private func settings(id: Int, cluster: String = "one", secret: String = "secret") -> ServerSettings {
         var settings = ServerSettings(lab: "Lab9", options: [:])
-        (settings.id, settings.cluster, settings.secret) = (id, cluster, Array(secret.utf8))
+        settings.id = id
+        settings.cluster = cluster
+        settings.secret = Array(secret.utf8)
         settings.addresses = (1...3).map(Address.loopback)
         return settings
     }

@@ -41,7 +41,8 @@ final class JournalTests: XCTestCase {
     }
 
     func testAPowerFailureAtEveryPointKeepsTheLastCommit() throws {
-        var (outcomes, tornTails) = (0, 0)
+        var outcomes = 0
+        var tornTails = 0
         for slack in [0, 300, 10_000] {
             for operations in 0... {
                 let files = LossyFiles()
@@ -120,7 +121,8 @@ final class JournalTests: XCTestCase {
     func testOnlyChangesAreWrittenAndTheFileStaysSmall() throws {
         let files = LossyFiles()
         let journal = try open(files, slack: 1000)
-        var (state, sizes) = ([[UInt8](repeating: 1, count: 2000), [], []], [Int]())
+        var state = [[UInt8](repeating: 1, count: 2000), [], []]
+        var sizes = [Int]()
         for step in 0..<300 {
             state[0][step * 6] = 2
             try journal.commit(state)

@@ -48,7 +48,8 @@ final class LargeStateTests: XCTestCase {
     }
 
     func testTheLargestBuffersAreDroppedAtTheTotalLimit() throws {
-        let (loop, budget) = (EventLoop(), BufferBudget(limit: 1000))
+        let loop = EventLoop()
+        let budget = BufferBudget(limit: 1000)
         let connections = try (0..<3).map { _ in
             Connection(try Socket.reserving(.loopback(port: 0)), on: loop, budget: budget)
         }

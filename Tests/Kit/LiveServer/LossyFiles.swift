@@ -22,7 +22,8 @@ final class LossyFiles: FileLayer {
     init(_ files: [String: [UInt8]] = [:]) {
         for (name, bytes) in files {
             names[name] = File()
-            (names[name]!.bytes, names[name]!.syncedCount) = (bytes, bytes.count)
+            names[name]!.bytes = bytes
+            names[name]!.syncedCount = bytes.count
         }
         unsyncedNames = [names]
     }
@@ -77,7 +78,8 @@ final class LossyFiles: FileLayer {
         unsyncedNames.flatMap { names -> [LossyFiles] in
             let others = names.mapValues { Array($0.bytes.prefix($0.syncedCount)) }
             guard let journal = names["journal"] else { return [LossyFiles(others)] }
-            let (bytes, synced) = (journal.bytes, journal.syncedCount)
+            let bytes = journal.bytes
+            let synced = journal.syncedCount
             let cut = (synced...bytes.count).map { Array(bytes.prefix($0)) }
             let holed = (0..<1 << (bytes.count / 512 - synced / 512 + 1)).map { mask in
                 bytes.indices.map { $0 >= synced && mask >> ($0 / 512 - synced / 512) & 1 == 1 ? 0 : bytes[$0] }

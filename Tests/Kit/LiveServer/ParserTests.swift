@@ -21,7 +21,8 @@ final class ParserTests: XCTestCase {
     /// Feeds the bytes to a parser in pieces.
     private func parse<Item>(_ bytes: [UInt8], piece: Int, with parser: Parser<Item>) -> (items: [Item], error: String?)
     {
-        var (input, items) = (ByteQueue(), [Item]())
+        var input = ByteQueue()
+        var items = [Item]()
         for start in stride(from: 0, to: bytes.count, by: piece) {
             input.append(Array(bytes[start...].prefix(piece)))
             do {

@@ -23,7 +23,10 @@ final class ToyCluster {
         nonisolated(unsafe) var maxRaftState: Int?
         nonisolated(unsafe) var requests = 0
 
-        init(_ node: Node, next: Peer) { (self.node, self.next) = (node, next) }
+        init(_ node: Node, next: Peer) {
+            self.node = node
+            self.next = next
+        }
 
         func setMaxRaftState(_ bytes: Int) { maxRaftState = bytes }
 
@@ -46,7 +49,8 @@ final class ToyCluster {
     /// A raw connection to a server.
     final class Client {
         private let socket: Socket
-        private var (input, output): (ByteQueue, OutputQueue) = (ByteQueue(), OutputQueue())
+        private var input: ByteQueue = ByteQueue()
+        private var output: OutputQueue = OutputQueue()
         var isReading: Bool = true
         private(set) var isClosed: Bool = false
 
@@ -79,10 +83,13 @@ final class ToyCluster {
 
     init(size: Int, change: (inout ServerSettings) -> Void = { _ in }) throws {
         reservations = try (0..<size).map { _ in try Socket.reserving(.loopback(port: 0)) }
-        (disks, processes) = ((0..<size).map { _ in LossyFiles() }, Array(repeating: nil, count: size))
+        disks = (0..<size).map { _ in LossyFiles() }
+        processes = Array(repeating: nil, count: size)
         for id in 0..<size {
             var settings = ServerSettings(lab: "Lab9", options: [:])
-            (settings.id, settings.addresses, settings.timeout) = (id, reservations.map(\.localAddress), .seconds(60))
+            settings.id = id
+            settings.addresses = reservations.map(\.localAddress)
+            settings.timeout = .seconds(60)
             change(&settings)
             self.settings.append(settings)
         }
@@ -98,7 +105,9 @@ final class ToyCluster {
             servers[id] = server
             return Service.Server(server) { [role] in (role, 2, 3) }
         } client: { setup in
-            let (node, server, hops) = (setup.node, setup.peers[setup.me], setup.peers.count - 1)
+            let node = setup.node
+            let server = setup.peers[setup.me]
+            let hops = setup.peers.count - 1
             let ask: @Sendable (String, String?) async throws -> String = { key, value in
                 while true {
                     if let reply = await server.call(Command(key: key, value: value, hops: hops)) { return reply }
@@ -124,7 +133,8 @@ final class ToyCluster {
 
     /// Starts a task on a server.
     func spawn<Value: Sendable>(on id: Int, _ body: @escaping @Sendable (Server) async -> Value) -> TaskResult<Value> {
-        let (outcome, server) = (TaskResult<Value>(), servers[id]!)
+        let outcome = TaskResult<Value>()
+        let server = servers[id]!
         processes[id]?.loop.executor.start { _ in outcome.value = .some(await body(server)) }
         return outcome
     }

@@ -34,11 +34,13 @@ final class RandomMovesTests: XCTestCase {
     private func playAtRandom(_ part: String, seed: UInt64) throws -> (MovesFile, PlayReply) {
         var random = SeededGenerator(seed: seed, purpose: "moves")
         let game = try game(PlayStart(lab: part, seed: seed, profile: .standard))
-        var (last, count) = (PlayReply(start: game.start), 0)
+        var last = PlayReply(start: game.start)
+        var count = 0
         var next: PlayRequest? = PlayRequest(MovesFile(start: game.start))
         while let request = next {
             next = game.play(request) { reply in
-                (last, count) = (reply, count + 1)
+                last = reply
+                count = count + 1
                 guard reply.failure == nil, count <= 80 else { return nil }
                 let move = Self.pick(from: reply.offers, using: &random)
                 return PlayRequest(MovesFile(start: game.start, moves: reply.steps.map(\.move) + [move]))

@@ -24,7 +24,10 @@ private actor Caller: NodeActor {
     nonisolated let node: Node
     let server: Peer
 
-    init(node: Node, server: Peer) { (self.node, self.server) = (node, server) }
+    init(node: Node, server: Peer) {
+        self.node = node
+        self.server = server
+    }
     func add() async { _ = await server.call(Add()) }
 }
 
@@ -36,7 +39,8 @@ final class TakeoverTests: XCTestCase {
     /// Takes over a test that sends requests after one and two seconds. The first request takes 20 ms.
     private func takeOver(at time: UInt64? = nil, _ moves: [String]) throws -> PlayReply {
         var start = PlayStart(lab: "Lab1A", seed: 1, profile: .standard)
-        (start.test, start.at) = ("Lab1ATests.Counter/testTwice", time)
+        start.test = "Lab1ATests.Counter/testTwice"
+        start.at = time
         let series = { (judge: Judge) in
             Series(retries: false) { _ in
                 Scenario(CustomCluster.self, (), timeLimit: .seconds(10), judge: judge) { cluster in

@@ -104,7 +104,8 @@ final class FirstViewTests: PageTestCase {
         }
         let voter = servers - 1
         for round in 1...100 {
-            let (time, follower) = (round * 100_000, 2 + round % (servers - 2))
+            let time = round * 100_000
+            let follower = 2 + round % (servers - 2)
             add(time, "note", on: 1, #""text":"sends a heartbeat""#)
             add(time, "send", on: 1, #""id":\#(round),"to":"S\#(follower)","rpc":"AppendEntries","body":{"term":1}"#)
             add(time + 900, "receive", on: follower, #""id":\#(round)"#)

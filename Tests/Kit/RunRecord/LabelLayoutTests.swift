@@ -87,7 +87,9 @@ final class LabelLayoutTests: PageTestCase {
             add(0, "start", on: server, #""id":0"#)
         }
         for term in 1...30 {
-            let (time, leader, follower) = (term * 2000, term % 3, (term + 1) % 3)
+            let time = term * 2000
+            let leader = term % 3
+            let follower = (term + 1) % 3
             let log = #""log":{"from":\#(term),"terms":[\#(term)]}"#
             add(time, "state", on: leader, #""state":{"role":"leader","term":\#(term),\#(log)}"#)
             add(time, "note", on: leader, #""text":"sends heartbeats for term \#(term)""#)

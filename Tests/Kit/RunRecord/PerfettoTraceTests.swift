@@ -29,7 +29,8 @@ final class PerfettoTraceTests: XCTestCase {
             events.filter { $0.ph == "X" && $0.tid == flow.tid && ($0.start..<$0.end).contains(flow.start) }
                 .sorted { ($0.start, $1.end) < ($1.start, $0.end) }.last?.name
         }
-        let (starts, ends) = (events.filter { $0.ph == "s" }, events.filter { $0.ph == "f" })
+        let starts = events.filter { $0.ph == "s" }
+        let ends = events.filter { $0.ph == "f" }
         XCTAssertEqual(starts.map(\.id), ends.map(\.id))
         XCTAssertEqual(starts.map(slice), ["->S1 First", "->S1 Second", "->S1 Second", "->S0 Third"])
         for (start, end) in zip(starts, ends) {

@@ -5,7 +5,8 @@ import XCTest
 final class SideBySideTests: XCTestCase {
     func testMergedRecordHasBothRunsInTimeOrder() throws {
         let record = try SideBySide.record(of: sampleRecord(), and: sampleRecord(), marked: "ref ")
-        let (both, one) = (try RecordedRun(reading: record), try RecordedRun(reading: sampleRecord()))
+        let both = try RecordedRun(reading: record)
+        let one = try RecordedRun(reading: sampleRecord())
         XCTAssertEqual(both.servers.map(\.name), ["S0", "S1", "ref S0", "ref S1"])
         XCTAssertEqual(both.servers.map(\.group), ["S", "S", "ref S", "ref S"])
         XCTAssertEqual(both.messages.count, 2 * one.messages.count)

@@ -67,7 +67,8 @@ final class ClockTests: XCTestCase {
     func testClockRateChangeReschedulesSleep() throws {
         for (rate, expected) in [(0.5, 150), (2, 75), (1, 100)] {
             try simulate { simulator, machine in
-                let (server, notes) = (simulator.boot(number: 1, name: "S1"), Notes())
+                let server = simulator.boot(number: 1, name: "S1")
+                let notes = Notes()
                 server.spawn {
                     try? await server.sleep(for: .milliseconds(100))
                     notes.add("\(simulator.now), \(server.localTime)")

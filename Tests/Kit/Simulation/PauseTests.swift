@@ -6,7 +6,8 @@ final class PauseTests: XCTestCase {
     /// The machine's clock keeps running, and timers that expire during the pause fire when it ends.
     func testNothingRunsDuringAPause() throws {
         try simulate { simulator, machine in
-            let (server, notes) = (simulator.boot(number: 1, name: "S1"), Notes())
+            let server = simulator.boot(number: 1, name: "S1")
+            let notes = Notes()
             server.spawn {
                 for _ in 0..<4 {
                     try? await server.sleep(for: .milliseconds(10))
@@ -24,7 +25,8 @@ final class PauseTests: XCTestCase {
 
     func testPauseCanBeEndedEarly() throws {
         try simulate { simulator, machine in
-            let (server, notes) = (simulator.boot(number: 1, name: "S1"), Notes())
+            let server = simulator.boot(number: 1, name: "S1")
+            let notes = Notes()
             server.pause(for: .seconds(100))
             server.spawn { notes.add("\(server.localTime)") }
             try await machine.sleep(for: .milliseconds(7))
@@ -38,7 +40,8 @@ final class PauseTests: XCTestCase {
     /// A crash also ends paused tasks, so that their memory is freed.
     func testCrashFreesPausedTasks() throws {
         try simulate { simulator, machine in
-            let (server, objects) = (simulator.boot(number: 1, name: "S1"), LiveObjectCounter())
+            let server = simulator.boot(number: 1, name: "S1")
+            let objects = LiveObjectCounter()
             server.spawn {
                 let subject = objects.subject()
                 try? await server.sleep(for: .milliseconds(10))

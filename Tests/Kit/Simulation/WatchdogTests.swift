@@ -90,7 +90,8 @@ final class WatchdogTests: XCTestCase {
         staller.arguments = ["-c", "for n in 1 2 3 4 5 6 7 8; do \(stall); done"]
         try staller.run()
         try simulate { _, _ in
-            let (start, used) = (ContinuousClock.now, clock())
+            let start = ContinuousClock.now
+            let used = clock()
             while ContinuousClock.now - start < .seconds(3), clock() - used < CLOCKS_PER_SEC / 5 {}
         }
         print("<went on>")

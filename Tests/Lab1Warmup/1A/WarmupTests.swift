@@ -31,7 +31,8 @@ final class WarmupTests: LabTestCase {
     /// lost or repeated.
     func testConcurrentAppends() {
         warmup(Server.self, Clerk.self, isUnreliable: true) { cluster in
-            let (shared, other) = (cluster.makeClient(), cluster.makeClient())
+            let shared = cluster.makeClient()
+            let other = cluster.makeClient()
             try await withThrowingDiscardingTaskGroup { tasks in
                 tasks.addTask { try await shared.append(eachOf: "abcdef", to: "x") }
                 tasks.addTask { try await shared.append(eachOf: "ABCDEF", to: "x") }

@@ -77,7 +77,8 @@ final class AdverseElectionTests: LabTestCase {
             // No task of an earlier term may still be sending. Count each server's RPCs for two idle seconds.
             try await cluster.sleep(for: cluster.electionTimeout)
             let leader = try await cluster.checkOneLeader()
-            let (before, traffic) = ((0..<5).map { cluster.callsMade(by: $0) }, cluster.traffic)
+            let before = (0..<5).map { cluster.callsMade(by: $0) }
+            let traffic = cluster.traffic
             try await cluster.sleep(for: .seconds(2))
             for server in 0..<5 {
                 // A follower may reply to each heartbeat with an RPC of its own.
@@ -92,7 +93,8 @@ final class AdverseElectionTests: LabTestCase {
             cluster.disconnect(leader)
             cluster.pause(leader, for: .seconds(10))
             try await cluster.sleep(for: .milliseconds(9990))
-            let (calls, laterTraffic) = (cluster.callsMade(by: leader), cluster.traffic)
+            let calls = cluster.callsMade(by: leader)
+            let laterTraffic = cluster.traffic
             try await cluster.sleep(for: .milliseconds(110))
             try cluster.expectRPCs(
                 cluster.callsMade(by: leader) - calls, within: 0...40,
@@ -158,7 +160,8 @@ final class AdverseElectionTests: LabTestCase {
 
             // All messages from one follower to the leader are lost. The leader must not send more because of that.
             cluster.setLink(from: (leader + 1) % 5, to: leader, isUp: false)
-            let (calls, traffic) = (cluster.callsMade(by: leader), cluster.traffic)
+            let calls = cluster.callsMade(by: leader)
+            let traffic = cluster.traffic
             try await cluster.sleep(for: .seconds(15))
             try cluster.expectRPCs(
                 cluster.callsMade(by: leader) - calls, within: 0...750,
@@ -285,7 +288,8 @@ extension RaftCluster {
     fileprivate func expectHeartbeatsAfterReelection() async throws {
         let reelection = world.mark("a deposed leader wins the next election")
         let leader = try await checkOneLeader()
-        let (ahead, old) = ((leader + 1) % 5, status(of: leader)?.term ?? 0)
+        let ahead = (leader + 1) % 5
+        let old = status(of: leader)?.term ?? 0
 
         // A disconnected follower gets ahead in terms.
         disconnect(ahead)
@@ -307,7 +311,8 @@ extension RaftCluster {
         reelection.reach()
 
         // For a second, the leader must send enough heartbeats to keep its term, but no more than usual.
-        let (calls, before) = (callsMade(by: leader), traffic)
+        let calls = callsMade(by: leader)
+        let before = traffic
         try await sleep(for: .seconds(1))
         try expectSameTerm(
             status.term, as: try settledTerm(),
@@ -329,7 +334,8 @@ extension RaftCluster {
     /// Times the first election of ten disconnected followers, and compares these timeouts with the last follower's
     /// later timeouts.
     fileprivate func expectTimeoutsNotToGrow() async throws {
-        var (alone, first) = (0, [Duration]())
+        var alone = 0
+        var first = [Duration]()
         for _ in 0..<10 {
             connect(alone)
             let leader = try await checkOneLeader()

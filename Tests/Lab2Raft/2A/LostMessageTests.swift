@@ -51,8 +51,10 @@ final class LostMessageTests: LabTestCase {
     func testAVoteComesLate() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
             let lateVote = cluster.world.mark("a vote arrives after its election has ended")
-            let (messages, old) = (cluster.world.messages, try await cluster.checkOneLeader())
-            let (candidate, voter) = ((old + 1) % 3, (old + 2) % 3)
+            let messages = cluster.world.messages
+            let old = try await cluster.checkOneLeader()
+            let candidate = (old + 1) % 3
+            let voter = (old + 2) % 3
             let first = cluster.status(of: old)?.term ?? 0
 
             // The leader is disconnected. The voter's clock is slow, so the other follower becomes the candidate.
@@ -93,7 +95,8 @@ final class LostMessageTests: LabTestCase {
             for rejectsVoteRequest in [true, false] {
                 // A disconnected follower gets several terms ahead.
                 let old = try await cluster.checkOneLeader()
-                let (ahead, next) = ((old + 1) % 3, (old + 2) % 3)
+                let ahead = (old + 1) % 3
+                let next = (old + 2) % 3
                 cluster.disconnect(ahead)
                 try await cluster.sleep(for: .seconds(3))
 
@@ -142,7 +145,8 @@ final class LostMessageTests: LabTestCase {
             for _ in 0..<6 {
                 // A disconnected follower gets several terms ahead.
                 let old = try await cluster.checkOneLeader()
-                let (ahead, next) = ((old + 1) % 3, (old + 2) % 3)
+                let ahead = (old + 1) % 3
+                let next = (old + 2) % 3
                 cluster.disconnect(ahead)
                 try await cluster.sleep(for: .seconds(2))
 
@@ -219,7 +223,8 @@ final class LostMessageTests: LabTestCase {
             let leader = try await cluster.checkOneLeader()
 
             // The winner may send only its regular heartbeats for the next two seconds.
-            let (calls, traffic) = (cluster.callsMade(by: leader), cluster.traffic)
+            let calls = cluster.callsMade(by: leader)
+            let traffic = cluster.traffic
             try await cluster.sleep(for: .seconds(2))
             try cluster.expectRPCs(
                 cluster.callsMade(by: leader) - calls, within: 0...100,

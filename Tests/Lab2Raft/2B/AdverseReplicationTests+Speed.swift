@@ -62,7 +62,8 @@ extension AdverseReplicationTests {
         raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
             let leader = try await cluster.checkOneLeader()
             try await cluster.agree(on: "the first", servers: 3, retry: true)
-            let (first, second) = ((leader + 1) % 3, (leader + 2) % 3)
+            let first = (leader + 1) % 3
+            let second = (leader + 2) % 3
 
             // The first follower's replies become slow. The leader must commit promptly with the second.
             cluster.setLatency(.seconds(3), from: first, to: leader)

@@ -124,7 +124,8 @@ final class AdverseReplicationTests: LabTestCase {
                 try await cluster.agree(on: "round \(round), all", servers: 9, retry: true)
                 let leader = try await cluster.checkOneLeader()
                 let others = (0..<9).filter { $0 != leader }
-                let (outdated, upToDate) = (others[0..<4], others[4..<8])
+                let outdated = others[0..<4]
+                let upToDate = others[4..<8]
 
                 // Four of nine servers miss a command.
                 for server in outdated { cluster.disconnect(server) }
@@ -208,7 +209,8 @@ final class AdverseReplicationTests: LabTestCase {
             try await cluster.agree(on: "with all", servers: 5, retry: true)
             let leader = try await cluster.checkOneLeader()
             let others = (0..<5).filter { $0 != leader }
-            let (follower, rest) = (others[0], Array(others[1...]))
+            let follower = others[0]
+            let rest = Array(others[1...])
 
             // In a minority, one follower stores twenty entries. Its reply will take 15 s.
             cluster.partition([[leader, follower], rest])

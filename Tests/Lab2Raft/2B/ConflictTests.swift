@@ -48,7 +48,8 @@ final class ConflictTests: LabTestCase {
             for (round, isLeader) in [true, false].enumerated() {
                 try await cluster.agree(on: "round \(round), all", servers: 5, retry: true)
                 let older = try await cluster.checkOneLeader()
-                let (follower, others) = ((older + 1) % 5, (2...4).map { (older + $0) % 5 })
+                let follower = (older + 1) % 5
+                let others = (2...4).map { (older + $0) % 5 }
 
                 // The leader and a follower append an entry in a minority, while the others move to a newer term.
                 cluster.partition([[older, follower], others])
@@ -56,7 +57,8 @@ final class ConflictTests: LabTestCase {
                 let newer = try await cluster.checkOneLeader(among: others)
 
                 // One of the two joins two servers of the newer term. Only it can win, because its log is longer.
-                let (longest, voters) = (isLeader ? older : follower, others.filter { $0 != newer })
+                let longest = isLeader ? older : follower
+                let voters = others.filter { $0 != newer }
                 cluster.partition([[longest] + voters])
                 try await cluster.expectElection(
                     of: longest, by: voters,
@@ -77,7 +79,8 @@ final class ConflictTests: LabTestCase {
             for round in 0..<8 {
                 try await cluster.agree(on: "round \(round), all", servers: 3, retry: true)
                 let voter = try await cluster.checkOneLeader()
-                let (outdated, upToDate) = ((voter + 1) % 3, (voter + 2) % 3)
+                let outdated = (voter + 1) % 3
+                let upToDate = (voter + 2) % 3
 
                 // One follower receives nothing, so it misses a command. Its requests reach only the leader.
                 for server in [voter, upToDate] { cluster.setLink(from: server, to: outdated, isUp: false) }
@@ -154,7 +157,8 @@ extension RaftCluster {
     fileprivate func reconnectCandidateWithConflictingEntry() async throws {
         let sameTerm = world.mark("a candidate with a wrong entry reaches the leader's term on its own")
         let old = try await checkOneLeader()
-        let (follower, rest) = ((old + 1) % 5, (2...4).map { (old + $0) % 5 })
+        let follower = (old + 1) % 5
+        let rest = (2...4).map { (old + $0) % 5 }
 
         // The follower stores an entry in a minority, and the majority commits another at that index.
         partition([[old, follower], rest])
@@ -164,7 +168,8 @@ extension RaftCluster {
         try await sleep(for: .milliseconds(500))
 
         // Force another election, so that the leader's first request to the follower begins after that index.
-        let (voters, secondTerm) = (rest.filter { $0 != second }, status(of: second)?.term ?? 0)
+        let voters = rest.filter { $0 != second }
+        let secondTerm = status(of: second)?.term ?? 0
         partition([[old, follower], voters])
         try await world.wait(within: .seconds(2)) { voters.contains { status(of: $0)?.term ?? 0 > secondTerm } }
         partition([[old, follower], rest])
@@ -226,8 +231,10 @@ extension RaftCluster {
         startAll()
         try await agree(on: "with all, at \(world.now)", servers: size, retry: true)
         let leader = try await checkOneLeader()
-        let (candidate, third) = ((leader + 1) % size, (leader + 2) % size)
-        let (messages, term) = (world.messages, status(of: leader)?.term ?? 0)
+        let candidate = (leader + 1) % size
+        let third = (leader + 2) % size
+        let messages = world.messages
+        let term = status(of: leader)?.term ?? 0
         defer { messages.endAll() }
         messages.drop(.requests(from: [leader], to: [candidate]))
         messages.drop(.requests(from: [candidate], to: [third]))

@@ -164,7 +164,9 @@ final class AdversePersistenceTests: LabTestCase {
             // Three commands are committed, and the cluster becomes idle.
             for number in 1...3 { try await cluster.agree(on: "number \(number)", servers: 3, retry: true) }
             let leader = try await cluster.checkOneLeader()
-            let (follower, last, term) = ((leader + 1) % 3, cluster.lastApplied, cluster.status(of: leader)?.term)
+            let follower = (leader + 1) % 3
+            let last = cluster.lastApplied
+            let term = cluster.status(of: leader)?.term
             try await cluster.sleep(for: .milliseconds(500))
 
             // A follower restarts, and must apply the commands again within 3 s.

@@ -23,9 +23,9 @@ final class AdversaryTests: XCTestCase {
 
     /// A solution to 2A or 2B saves nothing, and one to 2A has no log.
     func testEachStageGetsOnlyItsOwnFaults() {
-        let (first, second, third) = (
-            events(stage: .election), events(stage: .replication), events(stage: .persistence)
-        )
+        let first = events(stage: .election)
+        let second = events(stage: .replication)
+        let third = events(stage: .persistence)
         XCTAssertEqual([first, second, third].map { $0.contains("applies") }, [false, true, true])
         XCTAssertEqual([first, second, third].map { $0.contains("crashes") }, [false, false, true])
     }

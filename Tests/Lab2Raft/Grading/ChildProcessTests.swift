@@ -171,7 +171,8 @@ struct Child {
             !["LAB_SEED", "LAB_SEEDS", "LAB_RESULTS", "LAB_WATCHDOG", "LAB_EVENTS", "LAB_AUDIT"].contains(name)
         }
         process.environment = inherited.merging(variables) { $1 }.merging([ChildFixtures.key: "1"]) { $1 }
-        let (output, errors) = (temporaryPath(), temporaryPath())
+        let output = temporaryPath()
+        let errors = temporaryPath()
         defer { for path in [output, errors] { try? FileManager.default.removeItem(atPath: path) } }
         for path in [output, errors] { try "".write(toFile: path, atomically: false, encoding: .utf8) }
         process.standardOutput = FileHandle(forWritingAtPath: output)

@@ -155,7 +155,8 @@ extension RaftCluster<Caller> {
     /// Has one server call another.
     func call(from: Int, to: Int) async throws -> Outcome {
         conditions.setLongDelays(false)
-        let (heard, answered) = (inspect(to)!.term, inspect(from)!.commitIndex)
+        let heard = inspect(to)!.term
+        let answered = inspect(from)!.commitIndex
         _ = submit("\(to)", to: from)
         try await sleep(for: .milliseconds(300))
         return Outcome(isHeard: inspect(to)!.term > heard, isAnswered: inspect(from)!.commitIndex > answered)

@@ -34,7 +34,8 @@ final class RecordTests: XCTestCase {
 
     func testRecordingDoesNotChangeRun() {
         for seed in 1...10 as ClosedRange<UInt64> {
-            let (recorded, plain) = (run(seed: seed, isRecorded: true), run(seed: seed, isRecorded: false))
+            let recorded = run(seed: seed, isRecorded: true)
+            let plain = run(seed: seed, isRecorded: false)
             XCTAssertEqual(recorded.digest, plain.digest, "seed \(seed)")
             XCTAssertEqual(recorded.steps, plain.steps, "seed \(seed)")
             XCTAssertNotNil(recorded.record)

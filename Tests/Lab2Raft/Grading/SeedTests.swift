@@ -61,7 +61,8 @@ final class SeedTests: XCTestCase {
                     times.values.append(cluster.world.now - start)
                 }
             }
-            let (low, high) = (latency.lowerBound, latency.upperBound)
+            let low = latency.lowerBound
+            let high = latency.upperBound
             // Each time is a round trip, measured by polling every 50 µs.
             XCTAssert(
                 times.values.allSatisfy { (low * 2...high * 2 + .microseconds(100)).contains($0) }, "seed \(seed)")

@@ -13,7 +13,10 @@ final class Site: @unchecked Sendable {
     var isApplying = false
 
     init(node: Node, peers: [Peer], me: Int, apply: @escaping Apply) {
-        (self.node, self.peers, self.me, self.apply) = (node, peers, me, apply)
+        self.node = node
+        self.peers = peers
+        self.me = me
+        self.apply = apply
     }
 }
 

@@ -29,7 +29,8 @@ final class WorkersTests: XCTestCase {
 
     /// - Returns: the outcome with workers.
     private func compareWithOneProcess(_ fixture: String, line: UInt = #line) throws -> Outcome {
-        let (alone, shared) = (try outcome(of: fixture, jobs: 1), try outcome(of: fixture, jobs: 3))
+        let alone = try outcome(of: fixture, jobs: 1)
+        let shared = try outcome(of: fixture, jobs: 3)
         XCTAssertEqual(shared.child.status, alone.child.status, line: line)
         XCTAssertEqual(shared.results, alone.results, line: line)
         return shared
@@ -74,9 +75,8 @@ final class WorkersTests: XCTestCase {
     func testWorkerResultsMatchAfterTestStopsEarly() throws {
         let fixtures = "testLongRunFails,GradingRaftTests.ChildFixtures/testLongRunThenFailingRun"
         let variables = ["LAB_FAILURES": "1"]
-        let (alone, shared) = (
-            try outcome(of: fixtures, jobs: 1, variables), try outcome(of: fixtures, jobs: 3, variables)
-        )
+        let alone = try outcome(of: fixtures, jobs: 1, variables)
+        let shared = try outcome(of: fixtures, jobs: 3, variables)
         XCTAssertEqual(shared.results, alone.results)
     }
 

@@ -261,7 +261,8 @@ extension RaftScenarios {
             try await cluster.checkOneLeader()
             let toElect = cluster.requestsReceived
             // The count includes the first heartbeats, and the commit of a new leader's empty entry.
-            let (entries, time) = (cluster.commitCount, cluster.world.now - .zero)
+            let entries = cluster.commitCount
+            let time = cluster.world.now - .zero
             if try entries == 0 || !cluster.excusesRPCs(toElect, above: 30, forCommands: entries, in: time) {
                 try cluster.expectRPCs(toElect, within: 1...30, to: "elect the first leader")
             }
@@ -281,7 +282,9 @@ extension RaftCluster {
     /// - Returns: false if the term changed, so that the counts mean nothing.
     fileprivate func countRPCs(attempt: Int) async throws -> Bool {
         let leader = try await checkOneLeader()
-        let (before, traffic, start) = (requestsReceived, self.traffic, world.now)
+        let before = requestsReceived
+        let traffic = self.traffic
+        let start = world.now
 
         // Twelve commands are submitted at once, and must get consecutive indexes.
         let extra = 10
@@ -301,13 +304,15 @@ extension RaftCluster {
             try expect(command, at: index, got: index)
         }
         if hasTermOther(than: first.term) { return false }
-        let (count, bound) = (requestsReceived - before, (extra + 1 + 3) * 3)
+        let count = requestsReceived - before
+        let bound = (extra + 1 + 3) * 3
         if try !excusesRPCs(count, above: bound, forCommands: extra + 2, in: world.now - start) {
             try expectRPCs(count, within: 0...bound, to: "commit a dozen commands", since: traffic)
         }
 
         // An idle second may take at most 60 RPCs.
-        let (idleStart, idleTraffic) = (requestsReceived, self.traffic)
+        let idleStart = requestsReceived
+        let idleTraffic = self.traffic
         try await sleep(for: electionTimeout)
         if hasTermOther(than: first.term) { return false }
         try expectRPCs(

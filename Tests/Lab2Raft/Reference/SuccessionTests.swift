@@ -10,7 +10,8 @@ final class SuccessionTests: XCTestCase {
             RaftCluster<Raft>.self, .init(servers: 5, stage: .persistence), timeLimit: .seconds(300)
         ) {
             cluster in
-            var (leaders, taken) = ([Int: Int](), 0)
+            var leaders = [Int: Int]()
+            var taken = 0
             try await cluster.leaderChurn(crashes: true).run(elections: 60) { leader in
                 guard let submission = cluster.submit("command \(taken)", to: leader), submission.isLeader else {
                     return

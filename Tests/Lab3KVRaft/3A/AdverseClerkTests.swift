@@ -32,7 +32,9 @@ final class AdverseClerkTests: LabTestCase {
             try await cluster.makeClient().put("k", "begin")
 
             // Ten new clerks search for the leader, one after another. Together they may take 3.5 s.
-            let (start, count, limit) = (cluster.world.now, 10, Duration.milliseconds(3500))
+            let start = cluster.world.now
+            let count = 10
+            let limit = Duration.milliseconds(3500)
             cluster.world.enforces(limit, .tooSlow)
             for _ in 0..<count { try await cluster.makeClient().append("k", " x") }
             let duration = cluster.world.now - start
@@ -65,7 +67,8 @@ final class AdverseClerkTests: LabTestCase {
             cluster.servers.partition([minority, (0..<cluster.size).filter { !minority.contains($0) }])
 
             // Every client must complete another operation within 10 s.
-            let (answered, limit) = (Counter(), Duration.seconds(10))
+            let answered = Counter()
+            let limit = Duration.seconds(10)
             try await cluster.expectAnswers(within: limit) {
                 try await cluster.each(clients) { client in
                     switch client.number % 3 {
@@ -99,7 +102,9 @@ final class AdverseClerkTests: LabTestCase {
 
             // All servers crash, and the client begins an append.
             for server in 0..<cluster.size { cluster.servers.crash(server) }
-            let (answered, outage, limit) = (Flag(), Duration.seconds(45), Duration.seconds(10))
+            let answered = Flag()
+            let outage = Duration.seconds(45)
+            let limit = Duration.seconds(10)
             let work = Task {
                 try await client.append("k", " and more")
                 answered.isSet = true
@@ -140,7 +145,8 @@ final class AdverseClerkTests: LabTestCase {
             defer { write.cancel() }
 
             // For 15 s, its clerk must never go 4 s without sending a request.
-            let (end, limit) = (cluster.world.now + .seconds(15), Duration.seconds(4))
+            let end = cluster.world.now + .seconds(15)
+            let limit = Duration.seconds(4)
             cluster.world.enforces(limit, .tooSlow)
             while cluster.world.now < end {
                 let before = requests.count
@@ -169,7 +175,8 @@ final class AdverseClerkTests: LabTestCase {
 
             // All servers are down for 10 s, so many of the clerks' calls time out.
             for server in 0..<cluster.size { cluster.servers.crash(server) }
-            let (outage, limit) = (Duration.seconds(10), Duration.seconds(10))
+            let outage = Duration.seconds(10)
+            let limit = Duration.seconds(10)
             async let waiting: Void = cluster.each(clients) { try await $0.append("k", " in vain \($0.number)") }
             try await cluster.sleep(for: outage)
             for server in 0..<cluster.size { cluster.servers.start(server) }
@@ -203,10 +210,14 @@ extension KVCluster {
     /// Checks that a client's appends are fast once the leader has answered it.
     fileprivate func expectToRemember(_ leader: Int, _ client: KVClient<Clerk>) async throws {
         try await client.put("k", "first of \(client.number)")
-        let (start, operations, limit, before) = (world.now, 20, Duration.seconds(1), requests(by: [client]))
+        let start = world.now
+        let operations = 20
+        let limit = Duration.seconds(1)
+        let before = requests(by: [client])
         world.enforces(limit, .tooSlow)
         for number in 0..<operations { try await client.append("k", " \(number)") }
-        let (duration, count) = (world.now - start, requests(by: [client]) - before)
+        let duration = world.now - start
+        let count = requests(by: [client]) - before
         guard duration > limit, servers.status(of: leader)?.isLeader == true else { return }
         // If the clerk went straight to the leader, then the commits are slow.
         let isClerksFault = count > operations

@@ -48,7 +48,9 @@ final class AdverseKeyValueTests: LabTestCase {
     func testAGetIsNotAnsweredWithAnEarlierOne() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
             // Two readers can reach only the leader, and a writer only the followers.
-            let (writer, early, late) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let early = cluster.makeClient()
+            let late = cluster.makeClient()
             try await writer.put("k", "old")
             let leader = try await cluster.servers.checkOneLeader()
             let others = (0..<cluster.size).filter { $0 != leader }
@@ -104,9 +106,8 @@ final class AdverseKeyValueTests: LabTestCase {
     /// value.
     func testLostRepliesOverwriteNothing() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
-            let (writers, readers) = (
-                (0..<4).map { _ in cluster.makeClient() }, (0..<2).map { _ in cluster.makeClient() }
-            )
+            let writers = (0..<4).map { _ in cluster.makeClient() }
+            let readers = (0..<2).map { _ in cluster.makeClient() }
             let end = cluster.world.now + .seconds(2)
 
             // Four writers put distinct values at one key, while one at a time loses its replies.
@@ -128,7 +129,8 @@ final class AdverseKeyValueTests: LabTestCase {
     /// for each writer.
     func testManyClientsComeAndGo() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
-            let (count, together) = (1000, 20)
+            let count = 1000
+            let together = 20
             for round in 0..<(count / together) {
                 // Twenty new clients write and leave. If two share an ID, one's write is mistaken for a duplicate.
                 try await cluster.each((0..<together).map { _ in cluster.makeClient() }) { client in
@@ -356,7 +358,8 @@ final class AdverseKeyValueTests: LabTestCase {
     /// they were first executed. Finally, duplicates of two consecutive appends arrive late.
     func testACopyComesAfterManyOthers() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
-            let (slow, quiet) = (cluster.makeClient(), (0..<6).map { _ in cluster.makeClient() })
+            let slow = cluster.makeClient()
+            let quiet = (0..<6).map { _ in cluster.makeClient() }
             try await slow.put("k", "begin")
             try await cluster.each(quiet) { try await $0.put("\($0.number)", "begin") }
 
@@ -380,7 +383,8 @@ final class AdverseKeyValueTests: LabTestCase {
             try await cluster.each((0..<100).map { _ in cluster.makeClient() }) { try await $0.put("elsewhere", "") }
 
             // The keys get new values. The old copies then arrive, and must not overwrite them.
-            let (last, keys) = (cluster.makeClient(), ["k"] + quiet.map { "\($0.number)" })
+            let last = cluster.makeClient()
+            let keys = ["k"] + quiet.map { "\($0.number)" }
             for key in keys { try await last.put(key, "new") }
             try await cluster.sleep(for: .seconds(3))
             for key in keys { try await last.expect("new", at: key) }
@@ -400,7 +404,8 @@ final class AdverseKeyValueTests: LabTestCase {
     /// A client misses the reply to an append and is cut off for over a minute. Its retry must not be executed again.
     func testAClientIsAwayForLong() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 2) { cluster in
-            let (away, other) = (cluster.makeClient(), cluster.makeClient())
+            let away = cluster.makeClient()
+            let other = cluster.makeClient()
             try await away.put("k", "begin")
 
             // An append is executed, but its reply is lost.
@@ -439,7 +444,8 @@ final class AdverseKeyValueTests: LabTestCase {
     func testALongLogIsExecutedAgain() {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             // Fifty clients make 25 appends each.
-            let (clients, count) = ((0..<50).map { _ in cluster.makeClient() }, 25)
+            let clients = (0..<50).map { _ in cluster.makeClient() }
+            let count = 25
             try await cluster.each(clients) { client in
                 for number in 0..<count { try await client.append("\(client.number)", " \(number)") }
             }
@@ -459,7 +465,9 @@ final class AdverseKeyValueTests: LabTestCase {
             try await cluster.makeClient().put("k", "begin")
 
             // Three clients must complete sixty operations each within 3 s. Every missed result costs a timeout.
-            let (start, rounds, limit) = (cluster.world.now, 30, Duration.seconds(3))
+            let start = cluster.world.now
+            let rounds = 30
+            let limit = Duration.seconds(3)
             cluster.world.enforces(limit, .tooSlow)
             let clients = (0..<3).map { _ in cluster.makeClient() }
             try await cluster.each(clients) { client in
@@ -509,7 +517,8 @@ extension KVCluster {
     /// Figure 8 with three servers. A leader that is cut off appends entries, and commits them when it is elected
     /// again. The leader in between has meanwhile given one of these indexes to a client's append.
     fileprivate func expectRetryWhenOlderEntryCommits(reaching mark: Mark) async throws {
-        let (writer, client) = (makeClient(), makeClient())
+        let writer = makeClient()
+        let client = makeClient()
         try await writer.put("x", "begin")
         let first = try await servers.checkOneLeader()
         let others = (0..<size).filter { $0 != first }

@@ -11,7 +11,8 @@ final class AdverseReadTests: LabTestCase {
     func testAGetThatIsGivenUpHasNoAnswer() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
             for round in 0..<4 {
-                let (reader, writer) = (cluster.makeClient(), cluster.makeClient())
+                let reader = cluster.makeClient()
+                let writer = cluster.makeClient()
                 try await writer.put("k", "old \(round)")
                 let leader = try await cluster.servers.checkOneLeader()
                 let others = (0..<cluster.size).filter { $0 != leader }
@@ -46,7 +47,9 @@ final class AdverseReadTests: LabTestCase {
         keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             let lateReplies = cluster.world.mark("late replies reach a deposed leader while a get is in progress")
             for round in 0..<2 {
-                let (early, reader, writer) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+                let early = cluster.makeClient()
+                let reader = cluster.makeClient()
+                let writer = cluster.makeClient()
                 try await writer.put("k", "old \(round)")
                 let leader = try await cluster.servers.checkOneLeader()
                 let others = (0..<cluster.size).filter { $0 != leader }
@@ -94,7 +97,8 @@ final class AdverseReadTests: LabTestCase {
                 let reader = cluster.makeClient()
                 try await reader.put("k", "old \(round)")
                 let leader = try await cluster.servers.checkOneLeader()
-                let (rival, others) = ((leader + 1) % cluster.size, (0..<cluster.size).filter { $0 != leader })
+                let rival = (leader + 1) % cluster.size
+                let others = (0..<cluster.size).filter { $0 != leader }
                 cluster.setReach(of: reader, to: [leader])
                 // After this, the clerk tries the leader first.
                 try await reader.get("k")

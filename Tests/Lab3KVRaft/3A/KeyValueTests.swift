@@ -85,7 +85,8 @@ final class KeyValueTests: LabTestCase {
             // The leader and one follower are cut off. The majority must keep serving clients.
             let leader = try await cluster.servers.checkOneLeader()
             let others = (0..<cluster.size).filter { $0 != leader }
-            let (minority, majority) = ([leader, others[0]], Array(others[1...]))
+            let minority = [leader, others[0]]
+            let majority = Array(others[1...])
             cluster.servers.partition([minority, majority])
             let inMajority = cluster.makeClient()
             cluster.setReach(of: inMajority, to: majority)
@@ -93,8 +94,10 @@ final class KeyValueTests: LabTestCase {
             try await inMajority.expect("14", at: "1")
 
             // A put and a get go to the minority. Neither may complete in the next second.
-            let (isWritten, isRead) = (Flag(), Flag())
-            let (writer, minorityReader) = (cluster.makeClient(), cluster.makeClient())
+            let isWritten = Flag()
+            let isRead = Flag()
+            let writer = cluster.makeClient()
+            let minorityReader = cluster.makeClient()
             cluster.setReach(of: writer, to: minority)
             cluster.setReach(of: minorityReader, to: minority)
             async let write: Void = {

@@ -34,7 +34,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             try await cluster.runWithSnapshots(victims: .disconnected, rounds: 12)
 
             // On a normal network, a late rejection must not be mistaken for a success.
-            (cluster.conditions.duplication, cluster.conditions.requestDelay) = (0, nil)
+            cluster.conditions.duplication = 0
+            cluster.conditions.requestDelay = nil
             try await cluster.expectCatchUpAfterLateRejection()
         }
     }
@@ -151,7 +152,9 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     func testASnapshotAnswersNobody() {
         keyValue(KVServer.self, Clerk.self, maxRaftState: 200, isTimed: true, points: 4) { cluster in
             for round in 0..<8 {
-                let (client, reader, other) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+                let client = cluster.makeClient()
+                let reader = cluster.makeClient()
+                let other = cluster.makeClient()
                 try await client.put("k", "begin \(round)")
                 try await reader.get("k")
 
@@ -233,7 +236,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     /// The store grows to thirty times `maxRaftState`, and then gets long keys. The log must stay short.
     func testALargeStoreHasAShortLog() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 500, isTimed: true, points: 2) { cluster in
-            let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 150))
+            let client = cluster.makeClient()
+            let value = String(repeating: "v", count: 150)
 
             // After each put, Raft's state must be within eight times `maxRaftState`, however large the snapshot is.
             for number in 0..<100 {
@@ -277,7 +281,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             let lateReply = cluster.world.mark("a follower's old replies arrive after it has caught up")
 
             // All servers build a snapshot of 80,000 bytes.
-            let (client, value) = (cluster.makeClient(), String(repeating: "v", count: 2000))
+            let client = cluster.makeClient()
+            let value = String(repeating: "v", count: 2000)
             for number in 0..<40 {
                 try await client.put("\(number)", value)
                 try await cluster.sleep(for: .milliseconds(50))
@@ -318,7 +323,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
     func testALargeSnapshotReplacesAll() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 20_000, isTimed: true, points: 3) { cluster in
             // All servers store two values.
-            let (client, part) = (cluster.makeClient(), cluster.world.randomWord(length: 7000))
+            let client = cluster.makeClient()
+            let part = cluster.world.randomWord(length: 7000)
             for key in ["emptied", "replaced"] { try await client.put(key, "old") }
             for key in ["emptied", "replaced"] { try await client.get(key) }
             try await cluster.sleep(for: .milliseconds(200))
@@ -415,7 +421,8 @@ extension KVCluster {
     fileprivate func expectNoResendAfterLateReply(by client: KVClient<Clerk>, reaching mark: Mark) async throws {
         setReach(of: client, to: Array(0..<size))
         let leader = try await servers.checkOneLeader()
-        let (behind, value) = ((leader + 1) % size, String(repeating: "w", count: 2000))
+        let behind = (leader + 1) % size
+        let value = String(repeating: "w", count: 2000)
 
         // A follower misses three puts. It restarts and receives a snapshot, but the network holds its replies.
         servers.crash(behind)
@@ -550,9 +557,11 @@ extension RaftCluster {
     fileprivate func expectCatchUpAfterLateRejection() async throws {
         let lateRejection = world.mark("a rejection arrives after the leader has been elected again")
         let leader = try await checkOneLeader()
-        let (behind, third) = ((leader + 1) % size, (leader + 2) % size)
+        let behind = (leader + 1) % size
+        let third = (leader + 2) % size
         let term = status(of: leader)?.term ?? 0
-        let (messages, toBehind) = (world.messages, MessageMatch.requests(from: [leader, third], to: [behind]))
+        let messages = world.messages
+        let toBehind = MessageMatch.requests(from: [leader, third], to: [behind])
 
         // An isolated follower misses entries that the leader compacts, and moves to a newer term.
         messages.drop(.requests(from: [behind], to: [leader, third]))

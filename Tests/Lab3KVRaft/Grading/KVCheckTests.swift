@@ -59,7 +59,8 @@ final class KVCheckTests: XCTestCase {
 
     func testLostPutIsNotLinearizable() {
         let failure = run(KVServer.self, PutsNothing.self) { cluster in
-            let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let reader = cluster.makeClient()
             try await writer.put("k", "a")
             try await reader.get("k")
             // The check at the end of the scenario would also find the violation.

@@ -19,7 +19,10 @@ extension Liar {
 actor Exaggerates: Liar {
     nonisolated let node: Node
     let clerk: Clerk
-    init(node: Node, servers: [Peer]) { (self.node, clerk) = (node, Clerk(node: node, servers: servers)) }
+    init(node: Node, servers: [Peer]) {
+        self.node = node
+        clerk = Clerk(node: node, servers: servers)
+    }
     func get(_ key: String) async throws -> String { try await clerk.get(key) + "!" }
 }
 
@@ -27,7 +30,10 @@ actor Exaggerates: Liar {
 actor PutsNothing: Liar {
     nonisolated let node: Node
     let clerk: Clerk
-    init(node: Node, servers: [Peer]) { (self.node, clerk) = (node, Clerk(node: node, servers: servers)) }
+    init(node: Node, servers: [Peer]) {
+        self.node = node
+        clerk = Clerk(node: node, servers: servers)
+    }
     func put(_ key: String, _ value: String) async throws {}
 }
 
@@ -35,7 +41,10 @@ actor PutsNothing: Liar {
 actor WaitsForEver: Liar {
     nonisolated let node: Node
     let clerk: Clerk
-    init(node: Node, servers: [Peer]) { (self.node, clerk) = (node, Clerk(node: node, servers: servers)) }
+    init(node: Node, servers: [Peer]) {
+        self.node = node
+        clerk = Clerk(node: node, servers: servers)
+    }
     func put(_ key: String, _ value: String) async throws {
         guard key == "k" || key == "recovered" else { return try await clerk.put(key, value) }
         try await node.clock.sleep(for: .seconds(1000))

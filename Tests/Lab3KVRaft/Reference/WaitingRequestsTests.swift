@@ -43,7 +43,8 @@ final class WaitingRequestsTests: XCTestCase {
         let deposed = waiting.add(index: 3, term: 1)
         let present = waiting.add(index: 3, term: 2)
         waiting.resolve(index: 3, term: 2, with: "b")
-        let (none, answer) = (await first(deposed), await first(present))
+        let none = await first(deposed)
+        let answer = await first(present)
         XCTAssertNil(none)
         XCTAssertEqual(answer, "b")
     }

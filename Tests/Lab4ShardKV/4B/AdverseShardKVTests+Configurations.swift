@@ -13,7 +13,8 @@ extension AdverseShardKVTests {
                 try await cluster.sleep(for: .milliseconds(500))
 
                 // While clients append, all groups lose contact with the shard master.
-                let (masters, servers) = (cluster.master.servers.numbers, cluster.machines(of: cluster.groupNumbers))
+                let masters = cluster.master.servers.numbers
+                let servers = cluster.machines(of: cluster.groupNumbers)
                 cluster.setLinks(from: masters, to: servers, areUp: false)
                 cluster.setLinks(from: servers, to: masters, areUp: false)
 
@@ -100,7 +101,9 @@ extension AdverseShardKVTests {
                 }
 
                 // A client asks the last owner, which must not return the value.
-                let (reader, known, isAnswered) = (cluster.makeClient(), values, Flag())
+                let reader = cluster.makeClient()
+                let known = values
+                let isAnswered = Flag()
                 async let other: Void = {
                     try await client.expect(known[1], at: "1")
                     isAnswered.isSet = true

@@ -13,12 +13,14 @@ extension AdverseShardKVTests {
         shardKV(Lab4.self, isTimed: true, points: 4) { cluster in
             for (key, isLast) in [(0, nil), (1, false), (2, true)] as [(Int, Bool?)] {
                 try await cluster.join(100, 101)
-                let (slow, shard) = (cluster.makeClient(), cluster.shard(of: key))
+                let slow = cluster.makeClient()
+                let shard = cluster.shard(of: key)
                 try await slow.put("\(key)", "begin")
 
                 // For a second, requests take 4 s to arrive. A retry completes the put, while earlier copies are in
                 // flight.
-                let (machine, servers) = (slow.machineNumber, cluster.machines(of: cluster.groupNumbers))
+                let machine = slow.machineNumber
+                let servers = cluster.machines(of: cluster.groupNumbers)
                 cluster.setLatency(.seconds(4), from: [machine], to: servers)
                 async let first: Void = slow.put("\(key)", "old")
                 try await cluster.sleep(for: .seconds(1))
@@ -51,7 +53,8 @@ extension AdverseShardKVTests {
             // The third group is not needed.
             cluster[102].crashAll()
             try await cluster.join(100, 101)
-            let (away, other) = (cluster.makeClient(), cluster.makeClient())
+            let away = cluster.makeClient()
+            let other = cluster.makeClient()
             try await away.put("0", "begin")
 
             // An append is executed, but its reply is lost.
@@ -86,7 +89,8 @@ extension AdverseShardKVTests {
             let reader = cluster.makeClient()
             var values = try await cluster.fill(by: reader)
             for (first, second) in [(100, 101), (101, 100)] {
-                let (slow, shard) = (cluster.makeClient(), try await cluster.shards(of: first)[0])
+                let slow = cluster.makeClient()
+                let shard = try await cluster.shards(of: first)[0]
                 let others = try await cluster.shards(of: second)
                 guard let key = values.indices.first(where: { cluster.shard(of: $0) == shard }) else { continue }
                 try await slow.expect(values[key], at: "\(key)")

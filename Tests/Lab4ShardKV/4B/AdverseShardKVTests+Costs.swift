@@ -37,13 +37,17 @@ extension AdverseShardKVTests {
             for key in 0..<10 { try await client.put("\(key)", "") }
 
             // Measure the time and the RPCs of 200 sequential appends.
-            let (start, before, count) = (cluster.world.now, cluster.world.network.traffic, 200)
+            let start = cluster.world.now
+            let before = cluster.world.network.traffic
+            let count = 200
             for number in 0..<count { try await client.append("\(number % 10)", " \(number)") }
-            let (duration, rpcs) = (cluster.world.now - start, cluster.world.network.traffic.calls - before.calls)
+            let duration = cluster.world.now - start
+            let rpcs = cluster.world.network.traffic.calls - before.calls
 
             // Each append needs its request and at most two messages to each follower. In addition, each second allows
             // ten heartbeats and twenty polls by each group, which may go through the shard master's log.
-            let (heartbeats, polls) = (4 * 2 * 10, 3 * 20 * 5)
+            let heartbeats = 4 * 2 * 10
+            let polls = 3 * 20 * 5
             let bound = count * 5 + Int(duration / .seconds(1) * Double(heartbeats + polls)) + 60
             cluster.world.enforces(2, "RPCs", .tooFewRPCs)
             for figure in [5, heartbeats + polls, 60] { cluster.world.enforces(figure, "RPCs", .tooManyRPCs) }
@@ -150,7 +154,8 @@ extension AdverseShardKVTests {
                 guard let key = (0..<10).first(where: { cluster.shard(of: $0) == shard }) else { continue }
 
                 // Group 101 cannot learn that it gains a shard or, in the second round, that it loses one.
-                let (behind, masters) = (cluster.machines(of: [101]), cluster.master.servers.numbers)
+                let behind = cluster.machines(of: [101])
+                let masters = cluster.master.servers.numbers
                 cluster.setLinksBetween(behind, masters, areUp: false)
                 try await cluster.administrator.move(shard: shard, to: newOwner)
                 try await cluster.sleep(for: .milliseconds(500))
@@ -173,7 +178,8 @@ extension AdverseShardKVTests {
 extension ShardCluster {
     /// Checks that an idle service sends only heartbeats and polls for the next configuration.
     fileprivate func expectLowIdleTraffic() async throws {
-        let (before, seconds) = (world.network.traffic, 2)
+        let before = world.network.traffic
+        let seconds = 2
         try await expectQuietFollowers(for: seconds, in: groupNumbers, while: "no client made a request")
         let rpcs = world.network.traffic.calls - before.calls
         // Each second allows ten heartbeats and twenty polls by each group. A poll takes one request, and at most two
@@ -252,7 +258,9 @@ extension ShardCluster {
     ///   - groups: the groups whose followers are observed.
     ///   - situation: describes that period for the message, such as "no client made a request".
     fileprivate func expectQuietFollowers(for seconds: Int, in groups: [Int], while situation: String) async throws {
-        let (before, leaders, bound) = (world.network.traffic, groups.map { self[$0].leader }, 10)
+        let before = world.network.traffic
+        let leaders = groups.map { self[$0].leader }
+        let bound = 10
         world.enforces(bound, "RPCs", .tooManyRPCs)
         // A follower may answer each request of its leader with a message of its own.
         let answers = countRequestsWithinGroups(groups)

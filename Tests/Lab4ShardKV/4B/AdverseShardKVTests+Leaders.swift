@@ -155,7 +155,9 @@ extension AdverseShardKVTests {
                 "a write and a get are sent to a deposed leader just before it rejoins")
             try await cluster.join(100)
             for round in 0..<4 {
-                let (client, reader, other) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+                let client = cluster.makeClient()
+                let reader = cluster.makeClient()
+                let other = cluster.makeClient()
                 // After this, the clerks try the leader first.
                 try await client.put("k", "begin \(round)")
                 try await reader.get("k")
@@ -240,7 +242,8 @@ extension AdverseShardKVTests {
             // The shard arrives. The followers store its installation, but the network holds their replies.
             guard let leader = cluster[101].leader else { return }
             let old = cluster[101].numbers[leader]
-            let (others, messages) = (Set(cluster[101].numbers).subtracting([old]), cluster.world.messages)
+            let others = Set(cluster[101].numbers).subtracting([old])
+            let messages = cluster.world.messages
             let answers = messages.hold(.replies(from: others, to: [old]))
             let end = cluster.lastIndex(of: leader, in: 101)
             let isAppended = try await cluster.world.wait(within: .seconds(8)) {
@@ -277,7 +280,8 @@ extension AdverseShardKVTests {
             cluster in
             // Two shards get large values.
             try await cluster.join(100, 101)
-            let (client, value) = (cluster.makeClient(), cluster.word(1000))
+            let client = cluster.makeClient()
+            let value = cluster.word(1000)
             let keys = [0, 5].flatMap { key in
                 (10..<100).filter { cluster.shard(of: $0) == cluster.shard(of: key) }.prefix(2).map(String.init)
             }

@@ -71,7 +71,8 @@ final class AdverseShardKVTests: LabTestCase {
             try await cluster.join(100)
 
             // When a shard arrives, a random group may crash for up to 450 ms.
-            let (isOneDown, crashes) = (Flag(), Counter())
+            let isOneDown = Flag()
+            let crashes = Counter()
             cluster.didArrive = { [weak cluster] _, _ in
                 // Limit the crashes, so that no client has to wait until all of them have ended.
                 guard let cluster, !isOneDown.isSet, crashes.count < 12, cluster.random(below: 2) == 0 else { return }
@@ -302,7 +303,8 @@ final class AdverseShardKVTests: LabTestCase {
                 // Both groups join. The reachable one must serve its shards within 3 s.
                 try await cluster.join(101, 102)
                 let shards = try await cluster.shards(of: reached)
-                let (start, limit) = (cluster.world.now, Duration.seconds(3))
+                let start = cluster.world.now
+                let limit = Duration.seconds(3)
                 let heal = {
                     cluster.setLatency(nil, from: cluster.machines(of: [100]), to: cluster.machines(of: [101, 102]))
                     cluster.setLatency(nil, from: cluster.machines(of: [101, 102]), to: cluster.machines(of: [100]))
@@ -345,8 +347,10 @@ final class AdverseShardKVTests: LabTestCase {
             let values = try await cluster.fill(10, by: client, length: 3000)
             defer { cluster.didArrive = nil }
             for (oldOwner, newOwner) in [(100, 101), (101, 102)] {
-                let (oldServers, newServers) = (cluster.machines(of: [oldOwner]), cluster.machines(of: [newOwner]))
-                let (messages, isInterrupted) = (cluster.world.messages, oldOwner == 101)
+                let oldServers = cluster.machines(of: [oldOwner])
+                let newServers = cluster.machines(of: [newOwner])
+                let messages = cluster.world.messages
+                let isInterrupted = oldOwner == 101
 
                 // In the second round, the new owner's requests to the old one are lost once a shard has arrived.
                 cluster.didArrive = { _, group in
@@ -469,7 +473,8 @@ extension ShardCluster {
     fileprivate func loseDeletionEntries() async throws {
         let reelection = world.mark("a leader that was cut off during a hand-over is elected again")
         guard let leader = self[100].leader else { return }
-        let (oldServers, newServers) = (machines(of: [100]), machines(of: [101, 102]))
+        let oldServers = machines(of: [100])
+        let newServers = machines(of: [101, 102])
         didArrive = { [unowned self] _, group in
             guard group != 100 else { return }
             setLinksInGroup(100, of: leader, areUp: false)
@@ -503,7 +508,8 @@ extension ShardCluster {
     /// Delays one group's messages to another by up to 150 ms, and the receiving leader's commits by 200 ms.
     /// - Returns: a function that restores the usual latency.
     fileprivate func slowDown(from oldOwner: Int, to newOwner: Int) -> () -> Void {
-        let (oldServers, newServers) = (machines(of: [oldOwner]), machines(of: [newOwner]))
+        let oldServers = machines(of: [oldOwner])
+        let newServers = machines(of: [newOwner])
         let leader = self[newOwner].leader.map { newServers[$0] }
         let followers = newServers.filter { $0 != leader }
         for sender in oldServers {

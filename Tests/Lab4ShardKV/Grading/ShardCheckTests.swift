@@ -157,7 +157,8 @@ private actor WaitsForEver: ShardKVClerk {
     nonisolated let node: Node
     private let clerk: Lab4ShardKV.Clerk
     init(node: Node, masters: [Peer], connect: @escaping Connect) {
-        (self.node, clerk) = (node, Lab4ShardKV.Clerk(node: node, masters: masters, connect: connect))
+        self.node = node
+        clerk = Lab4ShardKV.Clerk(node: node, masters: masters, connect: connect)
     }
     func get(_ key: String) async throws -> String { try await clerk.get(key) }
     func put(_ key: String, _ value: String) async throws { try await clerk.put(key, value) }

@@ -39,7 +39,8 @@ final class ShardRulesTests: XCTestCase {
     }
 
     func testServingUnownedShardIsToleratedInHarmOnlyMode() {
-        (rules.checks, rules.demandsService) = (.harmOnly, true)
+        rules.checks = .harmOnly
+        rules.demandsService = true
         XCTAssertNil(see(100, in: 1, serving: [0, 1, 2, 3, 9]))
         XCTAssertNil(see(100, in: 2, serving: [0, 1, 2]))
     }

@@ -27,7 +27,8 @@ final class ShardStoreTests: XCTestCase {
     }
 
     func testMigrationMovesShardAndIgnoresDuplicates() throws {
-        var (giver, taker) = (ShardStore(group: 100), ShardStore(group: 101))
+        var giver = ShardStore(group: 100)
+        var taker = ShardStore(group: 101)
         XCTAssertNil(read(&giver))
         for number in [1, 2] {
             _ = giver.apply(.configure(config(number, owner: number == 1 ? 100 : 101)))

@@ -29,11 +29,13 @@ extension AdverseShardMasterTests {
     /// An administrator misses the reply to a move and is cut off for a minute. Its retry must not undo later moves.
     func testAnAdministratorIsAwayForLong() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
-            let (away, other) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+            let away = cluster.makeAdministrator()
+            let other = cluster.makeAdministrator()
             try await away.join(cluster.names([1, 2, 3]))
 
             // A move is executed, but its reply is lost.
-            let (messages, servers) = (cluster.world.messages, Set(cluster.servers.numbers))
+            let messages = cluster.world.messages
+            let servers = Set(cluster.servers.numbers)
             messages.drop(.replies(from: servers, to: [away.machineNumber]))
             async let move: Void = away.move(shard: 0, to: 3)
             try await cluster.sleep(for: .milliseconds(100))

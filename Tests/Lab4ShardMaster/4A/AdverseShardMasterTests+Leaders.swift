@@ -16,7 +16,8 @@ extension AdverseShardMasterTests {
             for round in 0..<4 {
                 try await writer.join(cluster.names([10 + round]))
                 guard let leader = cluster.servers.leader else { continue }
-                let (reader, joiner) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+                let reader = cluster.makeAdministrator()
+                let joiner = cluster.makeAdministrator()
                 // This gives the clerk a configuration, which it must not return later.
                 try await reader.query()
 
@@ -52,7 +53,8 @@ extension AdverseShardMasterTests {
             let staleLeader = cluster.world.mark("a join is sent to a deposed leader just before it rejoins")
             try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<4 {
-                let (joiner, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+                let joiner = cluster.makeAdministrator()
+                let writer = cluster.makeAdministrator()
                 // After this, the clerk tries the leader first.
                 try await joiner.query()
                 guard let leader = cluster.servers.leader else { continue }
@@ -83,13 +85,16 @@ extension AdverseShardMasterTests {
             let lateReplies = cluster.world.mark("late replies reach a deposed leader while a query is in progress")
             try await cluster.makeAdministrator().join(cluster.names([999]))
             for round in 0..<2 {
-                let (readers, writer) = ((0..<3).map { _ in cluster.makeAdministrator() }, cluster.makeAdministrator())
+                let readers = (0..<3).map { _ in cluster.makeAdministrator() }
+                let writer = cluster.makeAdministrator()
                 // After this, the clerks try the leader first.
                 for reader in readers { try await reader.query() }
                 try await cluster.sleep(for: .milliseconds(300))
                 guard let leader = cluster.servers.leader else { continue }
-                let (all, numbers) = (Array(0..<cluster.servers.size), cluster.servers.numbers)
-                let (old, others) = (Set([numbers[leader]]), Set(numbers).subtracting([numbers[leader]]))
+                let all = Array(0..<cluster.servers.size)
+                let numbers = cluster.servers.numbers
+                let old = Set([numbers[leader]])
+                let others = Set(numbers).subtracting([numbers[leader]])
                 cluster.setReach(of: writer, to: all.filter { $0 != leader })
 
                 // The followers store a query, but the network holds their replies.
@@ -141,7 +146,8 @@ extension AdverseShardMasterTests {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
             let isolation = cluster.world.mark("the leader that the clerks know is cut off")
             try await cluster.makeAdministrator().join(cluster.names([999]))
-            let (reader, writer) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+            let reader = cluster.makeAdministrator()
+            let writer = cluster.makeAdministrator()
             // After this, the clerks try the leader first.
             for administrator in [reader, writer] { try await administrator.query() }
             guard let leader = cluster.servers.leader else { return }
@@ -174,7 +180,8 @@ extension AdverseShardMasterTests {
     /// restart.
     func testAllServersAreDown() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 2) { cluster in
-            let (administrator, answered) = (cluster.makeAdministrator(), Flag())
+            let administrator = cluster.makeAdministrator()
+            let answered = Flag()
             try await administrator.join(cluster.names([1]))
 
             // All servers crash, and the administrator begins a join.
@@ -208,7 +215,8 @@ extension AdverseShardMasterTests {
     func testALeaderLeadsAgain() {
         shardMaster(ShardMaster.self, Clerk.self, servers: 3, isTimed: true, points: 3) { cluster in
             let reelection = cluster.world.mark("a leader that lost a join's entry is elected again")
-            let (administrator, other) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+            let administrator = cluster.makeAdministrator()
+            let other = cluster.makeAdministrator()
             try await other.join(cluster.names([1]))
             guard let leader = cluster.servers.leader else { return }
 

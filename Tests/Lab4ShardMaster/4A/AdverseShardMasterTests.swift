@@ -238,7 +238,8 @@ final class AdverseShardMasterTests: LabTestCase {
     func testWhatIsThereIsDecidedAtExecution() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 3) { cluster in
             let overlap = cluster.world.mark("a move names a group whose leave is in progress")
-            let (administrator, mover) = (cluster.makeAdministrator(), cluster.makeAdministrator())
+            let administrator = cluster.makeAdministrator()
+            let mover = cluster.makeAdministrator()
             try await administrator.join(cluster.names([1, 2, 3, 4, 5]))
             for group in [5, 4] {
                 // After this, the clerks know the leader.

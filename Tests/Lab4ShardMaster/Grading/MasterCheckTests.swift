@@ -153,7 +153,10 @@ extension WrappedClerk {
 private actor Invents: WrappedClerk {
     nonisolated let node: Node
     let clerk: Clerk
-    init(node: Node, servers: [Peer]) { (self.node, clerk) = (node, Clerk(node: node, servers: servers)) }
+    init(node: Node, servers: [Peer]) {
+        self.node = node
+        clerk = Clerk(node: node, servers: servers)
+    }
     func query(_ number: Int) async throws -> ShardConfig {
         ShardConfig(number: 3, shards: ShardConfig().shards, groups: [:])
     }
@@ -162,7 +165,10 @@ private actor Invents: WrappedClerk {
 private actor NeverAnswers: WrappedClerk {
     nonisolated let node: Node
     let clerk: Clerk
-    init(node: Node, servers: [Peer]) { (self.node, clerk) = (node, Clerk(node: node, servers: servers)) }
+    init(node: Node, servers: [Peer]) {
+        self.node = node
+        clerk = Clerk(node: node, servers: servers)
+    }
     func query(_ number: Int) async throws -> ShardConfig {
         try await node.clock.sleep(for: .seconds(1000))
         return ShardConfig()

@@ -12,7 +12,8 @@ extension MultiMasterTests {
     func testReadsElsewhere() {
         masters(Master.self, points: 7) { cluster in
             for round in 0..<6 {
-                let (writer, isCut) = (round % cluster.size, round >= cluster.size)
+                let writer = round % cluster.size
+                let isCut = round >= cluster.size
                 let commits = round % 2 == 0 ? nil : cluster.messages.hold(.requests(CommitSlot.self))
                 try await cluster.end(of: cluster.append("\(round) ", by: writer))
                 let readers = (0..<cluster.size).filter { !isCut || $0 != writer }
@@ -163,7 +164,8 @@ extension MultiMasterTests {
         masters(Master.self, points: 6) { cluster in
             let size = cluster.size
             for round in 0..<6 {
-                let (first, second) = (round % size, (round + 1) % size)
+                let first = round % size
+                let second = (round + 1) % size
                 let answers = cluster.messages.drop(.replies(to: AcceptSlot.self, to: [first]))
                 let call = cluster.append("\(round) ", by: first)
                 try await cluster.until("R\(first)'s write is accepted") { answers.count > 0 }

@@ -104,7 +104,8 @@ extension MultiMasterTests {
                 let first = cluster.append("a\(round) ", by: 0)
                 try await cluster.until("R0 sends AcceptSlot for its write") { held.heldCount > 0 }
                 let slot = cluster.ownSlot(of: first)
-                let (isSpared, isLost) = (2..<4 ~= round, round >= 4)
+                let isSpared = 2..<4 ~= round
+                let isLost = round >= 4
                 let blockedRequests = cluster.messages.hold(
                     .requests(AcceptSlot.self, from: [1, 2], to: isLost ? [0] : [0, 1, 2]) {
                         (isSpared || isLost) && $0.slot == slot
@@ -282,7 +283,8 @@ extension MultiMasterCluster {
     /// leave it empty and announce that. For the second slot, R1 accepts the empty value but its reply to R2 is held,
     /// so R0 must discover the loss itself.
     fileprivate func loseTwoSlots() async throws {
-        let (held, blockedRequests) = (hold("twice "), messages.drop(.requests(AcceptSlot.self, to: [0])))
+        let held = hold("twice ")
+        let blockedRequests = messages.drop(.requests(AcceptSlot.self, to: [0]))
         let call = append("twice ", by: 0)
         for count in 1...2 {
             try await until("R0 sends AcceptSlot for its write in \(count) different slots") {

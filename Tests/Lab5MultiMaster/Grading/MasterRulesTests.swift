@@ -42,7 +42,8 @@ final class MasterRulesTests: XCTestCase {
     private func decide(
         _ request: AcceptSlot, by replica: Int, _ rules: inout MasterRules
     ) throws(LabFailure) {
-        let (proposer, value) = (request.ballot.proposer - 1, request.value)
+        let proposer = request.ballot.proposer - 1
+        let value = request.value
         try rules.replica(proposer, didAsk: replica, request)
         try rules.replica(replica, didAnswer: request, .accepted(value))
         rules.answer(.accepted(value), to: request, didArriveFrom: replica)
@@ -150,8 +151,11 @@ final class MasterRulesTests: XCTestCase {
     func testPromisedAndAcceptedBallotsMustNotDecrease() {
         var before = SlotState()
         before.value = value(1, 1, 0)
-        (before.promised, before.voted) = (Ballot(number: 3, proposer: 1), Ballot(number: 2, proposer: 2))
-        var (forgot, revoted, unpromised) = (before, before, before)
+        before.promised = Ballot(number: 3, proposer: 1)
+        before.voted = Ballot(number: 2, proposer: 2)
+        var forgot = before
+        var revoted = before
+        var unpromised = before
         forgot.promised = Ballot(number: 2, proposer: 2)
         revoted.voted = .zero
         unpromised.voted = Ballot(number: 4, proposer: 1)
@@ -201,7 +205,8 @@ final class MasterRulesTests: XCTestCase {
         for (voted, written) in [
             (Ballot.zero, first.value), (first.ballot, first.value), (first.ballot, value(1, 1, 1)),
         ] {
-            (known.voted, known.value) = (voted, written)
+            known.voted = voted
+            known.value = written
             let isOnDisk = voted == first.ballot && written == first.value
             expect(isOnDisk ? nil : .notDurable) { (rules) throws(LabFailure) in
                 try decide(first, by: 1, &rules)
@@ -216,7 +221,8 @@ final class MasterRulesTests: XCTestCase {
     func testACrashMayUndoALearnedDecision() {
         expect(nil) { (rules) throws(LabFailure) in
             var learned = SlotState()
-            (learned.value, learned.isCommitted) = (value(1, 1, 0), true)
+            learned.value = value(1, 1, 0)
+            learned.isCommitted = true
             try decide(request(a1, value(1, 1, 0)), by: 1, &rules)
             try rules.look(at: 2, a1, learned)
             rules.replicaDidStart(2)
@@ -246,7 +252,8 @@ final class MasterRulesTests: XCTestCase {
                 try ask(SlotState(), value(1, 1, 0), accepts: value(1, 1, 0), &rules)
                 rules.request(request(a1, value(1, 1, 0), 4, by: 2), didReach: 1)
                 var state = SlotState()
-                (state.voted, state.value) = (Ballot(number: number, proposer: 3), held)
+                state.voted = Ballot(number: number, proposer: 3)
+                state.value = held
                 try rules.checkOrigin(of: state, of: 1, at: a1, seen: "now")
             }
         }
@@ -263,10 +270,12 @@ final class MasterRulesTests: XCTestCase {
     }
 
     func testReplicaMustAdoptVoteWithLargestBallot() {
-        let (own, brought) = (value(1, 1, 0), value(1, 1, 1))
+        let own = value(1, 1, 0)
+        let brought = value(1, 1, 1)
         var known = SlotState()
         known.value = own
-        (known.promised, known.voted) = (Ballot(number: 2, proposer: 1), Ballot(number: 2, proposer: 1))
+        known.promised = Ballot(number: 2, proposer: 1)
+        known.voted = Ballot(number: 2, proposer: 1)
         for (voted, right) in [(0, own), (1, own), (3, brought)] {
             for answer in [own, brought, value(1, 1, 2), value(nil, 1, 1)] {
                 expect(answer == right ? nil : .wrongVote) { (rules) throws(LabFailure) in

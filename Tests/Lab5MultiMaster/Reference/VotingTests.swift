@@ -25,7 +25,8 @@ final class VotingTests: XCTestCase {
     }
 
     func testTwoReplicasSufficeToDecideSlot() throws {
-        var (first, second) = (Voting(me: 0), Voting(me: 1))
+        var first = Voting(me: 0)
+        var second = Voting(me: 1)
         XCTAssertEqual(second.propose(write("b")), b1)
         XCTAssertEqual(first.propose(write("a")), a1)
         let request = try XCTUnwrap(first.begin(a1))
@@ -40,7 +41,9 @@ final class VotingTests: XCTestCase {
     }
 
     func testValueWithLargerBallotIsPreserved() throws {
-        var (first, second, third) = (Voting(me: 0), Voting(me: 1), Voting(me: 2))
+        var first = Voting(me: 0)
+        var second = Voting(me: 1)
+        var third = Voting(me: 2)
         _ = first.propose(write("a"))
         _ = third.propose(write("c"))
         let earlier = try accepted(second.accept(try XCTUnwrap(first.begin(a1))))
@@ -49,13 +52,16 @@ final class VotingTests: XCTestCase {
         XCTAssertNotEqual(earlier, later)
         XCTAssertTrue(first.finish(request, later))
         // The later value survives, whichever of the other two replicas finishes the slot.
-        var (asking, asked) = (second, third)
+        var asking = second
+        var asked = third
         XCTAssertEqual(try accepted(asked.accept(try XCTUnwrap(asking.begin(a1)))), later)
         XCTAssertEqual(try accepted(second.accept(try XCTUnwrap(third.begin(a1)))), later)
     }
 
     func testReplyIsIgnoredAfterPromisingLargerBallot() throws {
-        var (first, second, third) = (Voting(me: 0), Voting(me: 1), Voting(me: 2))
+        var first = Voting(me: 0)
+        var second = Voting(me: 1)
+        var third = Voting(me: 2)
         _ = first.propose(write("a"))
         let request = try XCTUnwrap(first.begin(a1))
         let value = try accepted(second.accept(request))

@@ -11,7 +11,9 @@ final class PaxosKVTests: LabTestCase {
     /// The empty string is a value too. A restarted client is a new client, even if it crashed during a write.
     func testVersions() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let (writer, reader, idle) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let reader = cluster.makeClient()
+            let idle = cluster.makeClient()
             try await reader.expect("", at: "x")
             try await reader.expect(nil, at: "x", version: 1)
             try await writer.put("x", "1")
@@ -48,13 +50,15 @@ final class PaxosKVTests: LabTestCase {
     /// One client writes 20 times without contention, and must stay within the limits on calls and round trips.
     func testWritesAreCheap() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
-            let (client, writes) = (cluster.makeClient(), 20)
+            let client = cluster.makeClient()
+            let writes = 20
             try await client.put("x", "")
             let prepares = cluster.messages.count(.requests(Prepare.self))
             let accepts = cluster.messages.count(.requests(Accept.self))
             let start = cluster.now
             for number in 0..<writes { try await client.append("x", "\(number) ") }
-            let (calls, limit) = (prepares.count + accepts.count, writes * 2 * cluster.size)
+            let calls = prepares.count + accepts.count
+            let limit = writes * 2 * cluster.size
             let roundTrips = (cluster.now - start) / cluster.roundTrip / Double(writes)
             let longest = 6.1
             cluster.world.enforces(limit / writes, "calls", .tooManyRPCs)
@@ -95,11 +99,13 @@ final class PaxosKVTests: LabTestCase {
     /// key at the same time.
     func testEqualWrites() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let (first, second) = (cluster.makeClient(), cluster.makeClient())
+            let first = cluster.makeClient()
+            let second = cluster.makeClient()
             for (client, text) in [(first, "on"), (second, "off"), (first, "on")] { try await client.put("x", text) }
             try await second.expect("on", at: "x")
             for round in 0..<5 {
-                let (key, writers) = ("\(round)", [cluster.makeClient(), cluster.makeClient()])
+                let key = "\(round)"
+                let writers = [cluster.makeClient(), cluster.makeClient()]
                 try await withThrowingTaskGroup(of: Void.self) { group in
                     for writer in writers { group.addTask { try await writer.put(key, "5") } }
                     try await group.waitForAll()
@@ -120,7 +126,8 @@ final class PaxosKVTests: LabTestCase {
     /// Replies to a clerk are lost while another client writes the same key. The retried write must take effect once.
     func testLostAnswers() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let (deaf, other) = (cluster.makeClient(), cluster.makeClient())
+            let deaf = cluster.makeClient()
+            let other = cluster.makeClient()
             for round in 0..<3 {
                 try await deaf.append("x", "a\(round) ")
                 cluster.setReplies(to: deaf, areDropped: true)
@@ -143,7 +150,8 @@ final class PaxosKVTests: LabTestCase {
     /// the next version, but still has no other vote in this one.
     func testAskingAgain() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let (writer, other) = (cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let other = cluster.makeClient()
             let lost = cluster.messages.drop(.requests(Accept.self, from: [0], to: [0]))
             let blocked = cluster.block(0, from: [2])
             cluster.connect(writer, to: [0])
@@ -177,7 +185,9 @@ final class PaxosKVTests: LabTestCase {
     /// restart.
     func testALateClient() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
-            let (late, busy, versions) = (cluster.makeClient(), cluster.makeClient(), 120)
+            let late = cluster.makeClient()
+            let busy = cluster.makeClient()
+            let versions = 120
             try await late.put("x", "first")
             for number in 0..<versions { try await busy.put("x", "\(number)") }
             for server in 0..<cluster.size {
@@ -187,7 +197,8 @@ final class PaxosKVTests: LabTestCase {
             let start = cluster.now
             try await late.append("x", "!")
             try await cluster.makeClient().expect("\(versions - 1)!", at: "x")
-            let (roundTrips, limit) = ((cluster.now - start) / cluster.roundTrip, versions)
+            let roundTrips = (cluster.now - start) / cluster.roundTrip
+            let limit = versions
             cluster.world.enforces(limit, "round trips", .tooSlow)
             guard roundTrips > Double(limit) else { return }
             try cluster.world.report(
@@ -212,7 +223,9 @@ final class PaxosKVTests: LabTestCase {
     /// server is cut off, it must not answer.
     func testAServerThatWasAway() {
         paxos(PaxosServer.self, Clerk.self, servers: 5, points: 5) { cluster in
-            let (reader, writer, busy) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+            let reader = cluster.makeClient()
+            let writer = cluster.makeClient()
+            let busy = cluster.makeClient()
             try await reader.put("x", "1")
             try await writer.expect("1", at: "x")
             for client in [reader, writer] { cluster.connect(client, to: [0]) }
@@ -312,9 +325,11 @@ extension PaxosCluster {
 
     /// Checks that a new client's append finishes in time.
     fileprivate func expectAnAppend(when situation: String) async throws {
-        let (client, start) = (makeClient(), now)
+        let client = makeClient()
+        let start = now
         try await client.append("x", ".")
-        let (duration, limit) = (now - start, Duration.seconds(3))
+        let duration = now - start
+        let limit = Duration.seconds(3)
         world.enforces(limit, .tooSlow)
         guard duration > limit else { return }
         try world.report(
@@ -342,7 +357,8 @@ extension PaxosCluster {
             for client in clients { connect(client, to: Set(0..<size)) }
             let start = now
             try await group.waitForAll()
-            let (duration, limit) = (now - start, Duration.seconds(10))
+            let duration = now - start
+            let limit = Duration.seconds(10)
             world.enforces(limit, .unanswered)
             guard duration > limit else { return }
             throw LabFailure(
@@ -363,13 +379,16 @@ extension PaxosCluster {
         defer { for append in appends { append.cancel() } }
         try await world.sleep(for: .seconds(5))
         heal()
-        let (start, before, isDone) = (now, world.network.traffic.calls, Flag())
+        let start = now
+        let before = world.network.traffic.calls
+        let isDone = Flag()
         _ = Task {
             for append in appends { try await append.value }
             isDone.isSet = true
         }
         var calls: Int { world.network.traffic.calls - before }
-        let (limit, mostCalls) = (Duration.seconds(10), 20_000)
+        let limit = Duration.seconds(10)
+        let mostCalls = 20_000
         world.enforces(limit, .unanswered)
         world.enforces(mostCalls, "calls", .unanswered)
         // Stop early if proposers pile up. Otherwise the run would hit its step limit, which explains nothing.
@@ -389,7 +408,8 @@ extension PaxosCluster {
 
     /// Leaves a vote that is not chosen at one acceptor. All acceptors promise its ballot, so the next one is larger.
     fileprivate func leaveAVote(at acceptor: Int, _ instance: Instance) async throws {
-        let (script, ballot) = (makeScript(), Ballot(number: 1000, proposer: 10))
+        let script = makeScript()
+        let ballot = Ballot(number: 1000, proposer: 10)
         try await script.prepare(ballot, instance, at: Array(0..<size))
         try await script.accept(value("lost \(instance.version)"), in: ballot, instance, at: [acceptor])
     }

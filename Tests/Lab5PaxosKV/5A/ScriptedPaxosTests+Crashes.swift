@@ -15,7 +15,9 @@ extension ScriptedPaxosTests {
             let parts = [(1, 2, 0), (0, 1, 2), (1, 2, 0), (1, 2, 0), (1, 2, 0)]
             for (version, (voter, witness, other)) in parts.enumerated() {
                 let x = Instance(key: "accepted by S\(voter)", version: version + 1)
-                let (isBusy, isRefused, isBehind) = (version == 2, version == 3, version == 4)
+                let isBusy = version == 2
+                let isRefused = version == 3
+                let isBehind = version == 4
                 if isBehind { try await cluster.makeScript().prepare(ballot(100_000, 10), x, at: [0, 1, 2]) }
                 let blocked = cluster.block(0, from: [other])
                 let lost = cluster.messages.drop(.requests(Accept.self, from: [0], to: [witness]))
@@ -78,7 +80,8 @@ extension ScriptedPaxosTests {
 
             let script = cluster.makeScript()
             for lag in 0..<4 {
-                let (y, value) = (Instance(key: "y\(lag)", version: 1), cluster.value("u"))
+                let y = Instance(key: "y\(lag)", version: 1)
+                let value = cluster.value("u")
                 try await script.prepare(ballot(1, 10), y, at: [0, 1])
                 async let accepted = script.accept(value, in: ballot(1, 10), y, at: [0])
                 try await cluster.world.sleep(for: .microseconds(lag))
@@ -129,7 +132,8 @@ extension ScriptedPaxosTests {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             cluster.crash(1)
             for version in 1...10 {
-                let (x, value) = (Instance(key: "x", version: version), "\(version)")
+                let x = Instance(key: "x", version: version)
+                let value = "\(version)"
                 try await cluster.expectPromptProposal(value, at: x, by: version % 2 == 0 ? 0 : 2)
                 try await cluster.expectPromptRead(x, value)
             }

@@ -8,7 +8,8 @@ extension ScriptedPaxosTests {
     /// round trips.
     func testOneProposer() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
-            let (x, size) = (Instance(key: "x", version: 1), cluster.size)
+            let x = Instance(key: "x", version: 1)
+            let size = cluster.size
             let accepts = cluster.messages.count(.requests(Accept.self))
             let votes = cluster.messages.count(.replies(to: Prepare.self) { $1.vote != nil && accepts.count == 0 })
             let blocked = cluster.block(0, from: [2])
@@ -37,7 +38,8 @@ extension ScriptedPaxosTests {
     /// Two proposers compete. The one that is refused must adopt and return the value that the other got chosen.
     func testADuel() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
-            let (x, messages) = (Instance(key: "x", version: 1), cluster.messages)
+            let x = Instance(key: "x", version: 1)
+            let messages = cluster.messages
             cluster.block(0, from: [2])
             cluster.block(2, from: [0])
             let firstAccepts = messages.hold(.requests(Accept.self, from: [0]))
@@ -80,7 +82,8 @@ extension ScriptedPaxosTests {
     /// Every request arrives four times, and old replies arrive late. A proposer must not mistake them for a majority.
     func testAcceptorsCountOnce() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
-            let (x, messages) = (Instance(key: "x", version: 1), cluster.messages)
+            let x = Instance(key: "x", version: 1)
+            let messages = cluster.messages
             cluster.world.network.conditions.repliesOutliveServers = true
             messages.repeat(.requests(Prepare.self), times: 3)
             messages.repeat(.requests(Accept.self), times: 3)
@@ -128,7 +131,9 @@ extension ScriptedPaxosTests {
     /// that had no vote.
     func testSeveralAtOneServer() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let (x, y, messages) = (Instance(key: "x", version: 1), Instance(key: "y", version: 1), cluster.messages)
+            let x = Instance(key: "x", version: 1)
+            let y = Instance(key: "y", version: 1)
+            let messages = cluster.messages
             for (y, server) in [(y, 0), (Instance(key: "y", version: 2), 2)] {
                 // S2's first ballots are refused because of a ballot with a smaller proposer ID.
                 if server == 2 {
@@ -138,7 +143,9 @@ extension ScriptedPaxosTests {
                     try await cluster.end(of: proposal, within: 300)
                 }
             }
-            let (writer, early, late) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let early = cluster.makeClient()
+            let late = cluster.makeClient()
             for (client, server) in [(writer, 2), (early, 0), (late, 0)] { cluster.connect(client, to: [server]) }
             let accepts = messages.hold(.requests(Accept.self, from: [2]))
             async let write: Void = writer.put("x", "new")
@@ -195,7 +202,8 @@ extension PaxosCluster {
     /// and a second read. Neither may share the result of the first read, which may be nil.
     /// - Parameter isVoted: whether the first read's query finds a vote, so that the read waits for S2 in phase 1.
     fileprivate func startCallsDuringARead(isVoted: Bool) async throws {
-        let (x, script) = (Instance(key: isVoted ? "a vote" : "no vote", version: 1), makeScript())
+        let x = Instance(key: isVoted ? "a vote" : "no vote", version: 1)
+        let script = makeScript()
         if isVoted { try await script.accept(value("lost"), in: Ballot(number: 1, proposer: 10), x, at: [0]) }
         let blocked = [
             messages.drop(.requests(Prepare.self, from: [1], to: [0]) { !isVoted || $0.ballot > .zero }),
@@ -206,7 +214,8 @@ extension PaxosCluster {
         try await until("S2 replies to S1's read") { answers.heldCount > 0 }
         let larger = Ballot(number: (inspect(2, x)?.promised.number ?? 0) + 1000, proposer: 10)
         try await script.accept(value("new"), in: larger, x, at: [0, 2])
-        let (proposal, second) = (propose("own", at: x, by: 1), read(x, by: 1))
+        let proposal = propose("own", at: x, by: 1)
+        let second = read(x, by: 1)
         try await pass(0.7)
         for rule in blocked + [answers] { rule.end() }
         // Three proposers on one server may preempt each other for a while.

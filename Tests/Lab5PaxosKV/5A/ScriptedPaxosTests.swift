@@ -9,9 +9,13 @@ final class ScriptedPaxosTests: LabTestCase {
     /// return the chosen value.
     func testAcceptorsInADuel() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
-            let (x, script) = (Instance(key: "x", version: 1), cluster.makeScript())
-            let (first, second, third) = (ballot(1, 10), ballot(2, 11), ballot(3, 10))
-            let (hundred, twoHundred) = (cluster.value("100"), cluster.value("200"))
+            let x = Instance(key: "x", version: 1)
+            let script = cluster.makeScript()
+            let first = ballot(1, 10)
+            let second = ballot(2, 11)
+            let third = ballot(3, 10)
+            let hundred = cluster.value("100")
+            let twoHundred = cluster.value("200")
             try cluster.expect(try await script.prepare(first, x, at: [0, 1]), [nil, nil], after: [.zero, .zero])
             try cluster.expect(try await script.prepare(second, x, at: [1, 2]), [nil, nil], after: [first, .zero])
             let refused = try await script.accept(hundred, in: first, x, at: [0, 1])
@@ -66,8 +70,10 @@ final class ScriptedPaxosTests: LabTestCase {
     /// ballot.
     func testALateAccept() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
-            let (x, script) = (Instance(key: "x", version: 1), cluster.makeScript())
-            let (first, second) = (ballot(1, 10), ballot(2, 11))
+            let x = Instance(key: "x", version: 1)
+            let script = cluster.makeScript()
+            let first = ballot(1, 10)
+            let second = ballot(2, 11)
             try await script.prepare(first, x, at: [0, 1])
             try await script.prepare(second, x, at: [1, 2])
             try await script.accept(cluster.value("v2"), in: second, x, at: [0, 1])
@@ -127,7 +133,8 @@ final class ScriptedPaxosTests: LabTestCase {
     /// The acceptor with the largest promise replies first. In a second instance, the refusal comes in phase 2.
     func testCatchingUp() {
         paxos(PaxosServer.self, Clerk.self, servers: 5, points: 3) { cluster in
-            let (x, script) = (Instance(key: "x", version: 1), cluster.makeScript())
+            let x = Instance(key: "x", version: 1)
+            let script = cluster.makeScript()
             for (acceptor, number) in [(0, 5000), (1, 500), (2, 50)] {
                 try await script.prepare(ballot(number, 10), x, at: [acceptor])
                 cluster.messages.delay(.replies(to: Prepare.self, from: [acceptor]), by: cluster.latency * acceptor)
@@ -194,7 +201,8 @@ final class ScriptedPaxosTests: LabTestCase {
     /// value in the same ballot.
     func testASilentMajority() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
-            let (x, script) = (Instance(key: "x", version: 1), cluster.makeScript())
+            let x = Instance(key: "x", version: 1)
+            let script = cluster.makeScript()
             try await script.accept(cluster.value("foo"), in: ballot(1, 10), x, at: [0])
             let accepts = cluster.messages.drop(.requests(Accept.self, from: [1]))
             let blocked = cluster.block(1, from: [2])
@@ -216,7 +224,8 @@ extension PaxosCluster {
     /// S1's query finds a vote at S0, but the promises for its ballot report another value with a larger ballot. The
     /// read must complete and return that other value.
     fileprivate func finishAnotherWrite() async throws {
-        let (x, script) = (Instance(key: "found first", version: 1), makeScript())
+        let x = Instance(key: "found first", version: 1)
+        let script = makeScript()
         try await script.accept(value("foo"), in: ballot(3, 10), x, at: [0])
         try await script.accept(value("bar"), in: ballot(4, 10), x, at: [2])
         let asked = messages.drop(.requests(Prepare.self, from: [1], to: [2]) { $0.ballot == .zero })

@@ -41,7 +41,8 @@ final class PaxosRulesTests: XCTestCase {
 
     func testTwoChosenValuesAreDetected() {
         expect(.twoValuesChosen) { (rules) throws(LabFailure) in
-            let (first, second) = (accept(one, ballot(1)), accept(two, ballot(2)))
+            let first = accept(one, ballot(1))
+            let second = accept(two, ballot(2))
             for acceptor in [0, 1] { try rules.acceptor(acceptor, didAnswer: first, accepted(first, by: acceptor)) }
             for acceptor in [1, 2] { try rules.acceptor(acceptor, didAnswer: second, accepted(second, by: acceptor)) }
         }
@@ -49,7 +50,8 @@ final class PaxosRulesTests: XCTestCase {
 
     func testHarmOnlyModeDetectsTwoChosenValuesAfterBrokenPromise() {
         expect(.twoValuesChosen, checks: .harmOnly) { (rules) throws(LabFailure) in
-            let (first, second) = (accept(one, ballot(1)), accept(two, ballot(2)))
+            let first = accept(one, ballot(1))
+            let second = accept(two, ballot(2))
             try rules.acceptor(1, didAnswer: Prepare(instance: x, ballot: ballot(2)), promise(ballot(2), by: 1))
             for acceptor in [1, 2] { try rules.acceptor(acceptor, didAnswer: second, accepted(second, by: acceptor)) }
             for acceptor in [0, 1] { try rules.acceptor(acceptor, didAnswer: first, accepted(first, by: acceptor)) }
@@ -67,7 +69,8 @@ final class PaxosRulesTests: XCTestCase {
     /// Votes form a majority only within one ballot, even if they are for the same value.
     func testVotesInDifferentBallotsDoNotFormAMajority() {
         expect(nil) { (rules) throws(LabFailure) in
-            let (first, second) = (accept(one, ballot(1)), accept(one, ballot(2)))
+            let first = accept(one, ballot(1))
+            let second = accept(one, ballot(2))
             try rules.acceptor(0, didAnswer: first, accepted(first, by: 0))
             try rules.acceptor(1, didAnswer: second, accepted(second, by: 1))
             XCTAssertNil(rules.chosen.value(at: x))
@@ -123,7 +126,8 @@ final class PaxosRulesTests: XCTestCase {
 
     /// A promise that reports no vote conflicts with a vote in a smaller ballot, whichever reply is sent first.
     func testBrokenPromiseIsDetectedInEitherReplyOrder() {
-        let (prepare, request) = (Prepare(instance: x, ballot: ballot(2)), accept(one, ballot(1)))
+        let prepare = Prepare(instance: x, ballot: ballot(2))
+        let request = accept(one, ballot(1))
         expect(.brokenPromise) { (rules) throws(LabFailure) in
             try rules.acceptor(0, didAnswer: prepare, promise(ballot(2), by: 0))
             try rules.acceptor(0, didAnswer: request, accepted(request, by: 0))
@@ -175,7 +179,8 @@ final class PaxosRulesTests: XCTestCase {
         }
         // The acceptor voted, then promised a larger ballot, and only then built its reply.
         expect(.impreciseReply) { (rules) throws(LabFailure) in
-            let (request, prepare) = (accept(one, ballot(2)), Prepare(instance: x, ballot: ballot(3)))
+            let request = accept(one, ballot(2))
+            let prepare = Prepare(instance: x, ballot: ballot(3))
             let vote = Vote(ballot: ballot(2), value: one)
             try rules.acceptor(0, didAnswer: prepare, promise(ballot(3), by: 0, vote: vote))
             try rules.acceptor(0, didAnswer: request, Accepted(request, from: 0, isGranted: true, promised: ballot(3)))
@@ -190,7 +195,8 @@ final class PaxosRulesTests: XCTestCase {
                 try rules.machine(0, isServer: true, didAsk: accept(value, ballot(2)))
             }
         }
-        let (empty, voted) = (promise(ballot(2), by: 0), promise(ballot(2), by: 1, vote: vote))
+        let empty = promise(ballot(2), by: 0)
+        let voted = promise(ballot(2), by: 1, vote: vote)
         expect(.unbackedValue, propose(one, with: []))
         expect(.unbackedValue, propose(one, with: [empty]))
         expect(.unbackedValue, propose(one, with: [empty, empty]))

@@ -37,7 +37,8 @@ final class RoundTests: XCTestCase {
     }
 
     func testRoundAdoptsValueWithLargestBallot() {
-        let (older, newer) = (Ballot(number: 3, proposer: 9), Ballot(number: 4, proposer: 1))
+        let older = Ballot(number: 3, proposer: 9)
+        let newer = Ballot(number: 4, proposer: 1)
         for votes in [[other, own], [own, other]] {
             var round = Round(x, in: ballot, own: own, acceptors: 3)
             let isOtherNewer = votes[1] == other
@@ -79,7 +80,8 @@ final class RoundTests: XCTestCase {
             }
             return survey.outcome
         }
-        let (vote, later) = (Vote(ballot: ballot, value: own), Vote(ballot: Ballot(number: 6, proposer: 2), value: own))
+        let vote = Vote(ballot: ballot, value: own)
+        let later = Vote(ballot: Ballot(number: 6, proposer: 2), value: own)
         XCTAssertEqual(outcome([vote]), .open)
         XCTAssertEqual(outcome([nil, nil]), .nothing)
         XCTAssertEqual(outcome([vote, vote]), .chosen(own))

@@ -57,7 +57,8 @@ final class ConfirmationTests: XCTestCase {
         reads.roundWillBegin(at: time(20))
         reads.giveUp()
         XCTAssert(reads.isEmpty)
-        var (confirmed, givenUp) = (0, 0)
+        var confirmed = 0
+        var givenUp = 0
         for await _ in early { confirmed += 1 }
         for await _ in late { givenUp += 1 }
         XCTAssertEqual([confirmed, givenUp], [1, 0])

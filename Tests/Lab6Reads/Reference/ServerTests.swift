@@ -36,7 +36,8 @@ final class ServerTests: XCTestCase {
         let hasEnded = Flag()
         let failure = failure { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
-            let (raft, others) = (Self.raft(of: leader, in: cluster), Set(cluster.others(than: leader)))
+            let raft = Self.raft(of: leader, in: cluster)
+            let others = Set(cluster.others(than: leader))
             // Without replies, no server can be confirmed or elected.
             cluster.messages.drop(.replies(from: Set(0..<3), to: Set(0..<3)))
             cluster.messages.drop(.requests(from: [leader], to: others))

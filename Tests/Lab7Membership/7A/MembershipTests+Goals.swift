@@ -36,10 +36,14 @@ extension MembershipTests {
                 let goal = Membership(voters: trio(steps % 2), learners: [6])
                 let leader = try await cluster.leader()
                 cluster.change(to: goal, at: leader)
-                var (seen, last) = (0, cluster.membership(of: leader)?.index)
+                var seen = 0
+                var last = cluster.membership(of: leader)?.index
                 let hasStepped = try await cluster.world.wait(within: .seconds(2), lookingEvery: .microseconds(500)) {
                     let index = cluster.membership(of: leader)?.index
-                    if index != last { (seen, last) = (seen + 1, index) }
+                    if index != last {
+                        seen = seen + 1
+                        last = index
+                    }
                     return seen == steps
                 }
                 crash.reach(if: hasStepped)

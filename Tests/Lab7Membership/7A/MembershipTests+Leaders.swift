@@ -12,7 +12,8 @@ extension MembershipTests {
     func testAChangeIsTakenBack() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
             let staleProposal = cluster.world.mark("a proposal names an entry that only a deposed leader has")
-            let (old, new) = (trio(0), trio(1))
+            let old = trio(0)
+            let new = trio(1)
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
             let others = (0..<6).filter { $0 != leader }
@@ -90,7 +91,8 @@ extension MembershipTests {
     /// The other old voters never receive the joint entry, so they elect another leader and commit a write.
     func testAReadNeedsBothGroups() {
         members(MemberServer.self, servers: 6, points: 4) { cluster in
-            let (old, new) = (trio(0), trio(1))
+            let old = trio(0)
+            let new = trio(1)
             let both = Membership(voters: .all([old, new]))
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
@@ -215,7 +217,8 @@ extension MembershipTests {
         members(MemberServer.self, servers: 4, first: .majority([0, 1, 2, 3]), points: 6) { cluster in
             let disruption = cluster.world.mark("a server that missed its own removal asks for votes")
             let leader = try await cluster.settle()
-            let (removed, last) = ((leader + 1) % 4, (leader + 2) % 4)
+            let removed = (leader + 1) % 4
+            let last = (leader + 2) % 4
             let others = Set((0..<4).filter { $0 != removed })
             let blockedRequests = cluster.messages.drop(.requests(from: others, to: [removed]))
             let candidacies = cluster.messages.hold(.requests(from: [removed], to: others))
@@ -260,7 +263,9 @@ extension MembershipTests {
             let afterRejection = cluster.world.mark(
                 "a learner that lacks entries is asked for its vote just after a reply")
             let leader = try await cluster.settle()
-            let (removed, learner, other) = ((leader + 1) % 4, (leader + 2) % 4, (leader + 3) % 4)
+            let removed = (leader + 1) % 4
+            let learner = (leader + 2) % 4
+            let other = (leader + 3) % 4
             let blockedRequests = cluster.messages.drop(.requests(from: [leader, learner, other], to: [removed]))
             let candidacies = cluster.messages.hold(.requests(from: [removed], to: [leader, learner, other]))
             try await cluster.commit(Membership(voters: .majority([leader, other].sorted()), learners: [learner]))

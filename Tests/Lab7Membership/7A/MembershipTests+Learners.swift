@@ -129,7 +129,8 @@ extension MembershipTests {
     func testNewVotersDoNotKnowYet() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
             let crash = cluster.world.mark("the leader crashes when only the old voters have the joint configuration")
-            let (old, new) = (trio(0), trio(1))
+            let old = trio(0)
+            let new = trio(1)
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
             for server in new.servers { cluster.servers.setLink(from: leader, to: server, isUp: false) }
@@ -230,7 +231,8 @@ extension MembershipTests {
     /// instead of leaving. They are not the initial membership.
     func testOldVotersAreStillNeeded() {
         members(MemberServer.self, servers: 6, first: .majority([0]), points: 5) { cluster in
-            let (old, new) = (trio(0), trio(1))
+            let old = trio(0)
+            let new = trio(1)
             try await cluster.change(to: Membership(voters: old))
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))

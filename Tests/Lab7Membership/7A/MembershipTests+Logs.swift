@@ -73,7 +73,8 @@ extension MembershipTests {
                     held.heldCount > 0
                 }
                 // Delay the commit, so that the leader does not compact the entries before it sends them.
-                (heartbeat, commit) = (held, cluster.messages.hold(.replies(from: [(leader + 2) % 3], to: [leader])))
+                heartbeat = held
+                commit = cluster.messages.hold(.replies(from: [(leader + 2) % 3], to: [leader]))
             }
             let unanswered = cluster.messages.drop(answers)
             let start = cluster.servers.inspect(leader)?.lastIndex ?? 0
@@ -112,7 +113,8 @@ extension MembershipTests {
             try await cluster.write(among: others)
             let rival = try await cluster.leader(among: others)
             let friend = others.first { $0 != rival }!
-            let (length, end) = (cluster.servers.inspect(rival)?.lastIndex, cluster.servers.inspect(leader)?.lastIndex)
+            let length = cluster.servers.inspect(rival)?.lastIndex
+            let end = cluster.servers.inspect(leader)?.lastIndex
             for index in (end ?? 0)..<max(length ?? 0, end ?? 0) {
                 _ = cluster.servers.submit("in vain after \(index)", to: leader)
             }

@@ -10,7 +10,8 @@ final class MembershipTests: LabTestCase {
     /// The new servers first wait without a vote for longer than any election timeout.
     func testAllServersAreReplaced() {
         members(MemberServer.self, servers: 6, points: 7) { cluster in
-            let (old, new) = (trio(0), trio(1))
+            let old = trio(0)
+            let new = trio(1)
             _ = try await cluster.settle()
             try await cluster.sleep(for: .seconds(5))
             cluster.beginWriting()
@@ -56,7 +57,8 @@ final class MembershipTests: LabTestCase {
     /// The test does this once with `propose` and once with `change(to:)`.
     func testTheWayBack() {
         members(MemberServer.self, servers: 6, points: 6) { cluster in
-            let (old, new) = (trio(0), trio(1))
+            let old = trio(0)
+            let new = trio(1)
             let leader = try await cluster.settle()
             cluster.beginWriting()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
@@ -81,7 +83,8 @@ final class MembershipTests: LabTestCase {
     /// refuse further changes until they return.
     func testNoWayBackYet() {
         members(MemberServer.self, servers: 6, points: 5) { cluster in
-            let (old, new) = (trio(0), trio(1))
+            let old = trio(0)
+            let new = trio(1)
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
             // Wait until the new servers know that they are learners.
@@ -109,7 +112,8 @@ final class MembershipTests: LabTestCase {
     /// Proposes a series of memberships. The leader must accept exactly those that are coherent with the previous one.
     func testWhichStepsAreCoherent() {
         members(MemberServer.self, servers: 9, points: 6) { cluster in
-            let (old, new) = (trio(0), trio(1))
+            let old = trio(0)
+            let new = trio(1)
             let leader = try await cluster.settle()
             // Coherence is checked before lag, so the logs of these servers do not matter.
             try cluster.expectIncoherent(Membership(voters: new), at: leader)

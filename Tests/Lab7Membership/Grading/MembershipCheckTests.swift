@@ -71,7 +71,8 @@ final class MembershipCheckTests: XCTestCase {
             for learner in [3, 4] { _ = cluster.propose(Membership(voters: old, learners: [learner]), at: leader) }
         }
         expect(.twoChanges, says: "at index 3, is not", of: Liar<SkipsChecks>.self) { [old] cluster in
-            let (leader, four) = (try await cluster.settle(), Voters.majority([0, 1, 2, 3]))
+            let leader = try await cluster.settle()
+            let four = Voters.majority([0, 1, 2, 3])
             cluster.world.findings.circumstances = .underAdversary
             for next in [Membership(voters: four), Membership(voters: four, learners: [4]), Membership(voters: old)] {
                 _ = cluster.propose(next, at: leader)

@@ -91,7 +91,8 @@ final class MembershipInvariantTests: XCTestCase {
     /// 6).
     func testReadInJointConfigurationNeedsBothQuorums() {
         let result = Scenario(MemberCluster<MemberServer>.self, .init(servers: 6), timeLimit: .seconds(60)) { cluster in
-            let (old, new) = (Voters.majority([0, 1, 2]), Voters.majority([3, 4, 5]))
+            let old = Voters.majority([0, 1, 2])
+            let new = Voters.majority([3, 4, 5])
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: old, learners: new.servers))
             try await cluster.commit(Membership(voters: .all([old, new])))

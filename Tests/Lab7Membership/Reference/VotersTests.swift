@@ -17,7 +17,8 @@ final class VotersTests: XCTestCase {
     }
 
     func testIsCoherentRequiresOverlappingQuorums() {
-        let (single, nested) = (Voters.majority([0, 3, 6]), Voters.most(trios))
+        let single = Voters.majority([0, 3, 6])
+        let nested = Voters.most(trios)
         XCTAssertFalse(trios[0].isCoherent(with: trios[1]))
         XCTAssertTrue(trios[0].isCoherent(with: .all([trios[0], trios[1]])))
         XCTAssertTrue(Voters.majority(Array(0..<4)).isCoherent(with: .majority(Array(0..<5))))
@@ -40,13 +41,15 @@ final class VotersTests: XCTestCase {
     func testAnyMembershipIsReachableThroughOverlappingQuorums() {
         for voters in shapes {
             for (others, place) in shapes.flatMap({ [($0, 0), ($0, 1)] }) {
-                var (current, steps) = (Membership(voters: voters), 0)
+                var current = Membership(voters: voters)
+                var steps = 0
                 let goal = Membership(voters: others)
                 while current != goal, steps < 4 {
                     let base = if case .all(let groups) = current.voters { groups[place] } else { current.voters }
                     let next = current.next(on: goal, from: base)
                     XCTAssert(next.voters.overlaps(current.voters), "\(current.words) to \(next.words)")
-                    (current, steps) = (next, steps + 1)
+                    current = next
+                    steps = steps + 1
                 }
                 XCTAssertEqual(current, goal, "from \(voters.words)")
             }

@@ -47,7 +47,8 @@ final class FastPathTests: LabTestCase {
     /// for the reply to its previous request.
     func testAConflictWaitsForTheLog() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
-            let (one, other) = (cluster.makeClient(), cluster.makeClient())
+            let one = cluster.makeClient()
+            let other = cluster.makeClient()
             _ = try await cluster.settle(one)
             _ = try await cluster.settle(other)
             for number in 1...5 {
@@ -74,7 +75,8 @@ final class FastPathTests: LabTestCase {
     /// reply "accepted", because it cannot record the write.
     func testOneWitnessDisagrees() {
         curp(CurpServer.self, Clerk.self, points: 4) { cluster in
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             let active = try await cluster.settle(client)
             let follower = cluster.others(than: active.leader)[cluster.servers.random(below: 2)]
             let cases: [(Int, CurpCommand.Operation)] = [
@@ -108,7 +110,8 @@ final class FastPathTests: LabTestCase {
     /// That write was not recorded because it conflicted with an earlier one.
     func testWhatIsOnNoRecord() {
         curp(CurpServer.self, Clerk.self, points: 6) { cluster in
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             let active = try await cluster.settle(client)
             let others = Set(cluster.others(than: active.leader))
             let question = """
@@ -144,7 +147,8 @@ final class FastPathTests: LabTestCase {
     /// A get must see a completed write that is only in the leader's log, and must not see an incomplete one.
     func testAGetAfterAWrite() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
-            let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let reader = cluster.makeClient()
             _ = try await cluster.settle(writer)
             let active = try await cluster.settle(reader)
             let last = cluster.lastIndex(at: active.leader)
@@ -218,7 +222,8 @@ final class FastPathTests: LabTestCase {
             }
 
             let script = cluster.makeScript()
-            let (first, second) = (script.command(.put("1"), at: "first"), script.command(.put("2"), at: "second"))
+            let first = script.command(.put("1"), at: "first")
+            let second = script.command(.put("2"), at: "second")
             try await cluster.complete(second, by: script, in: active)
             try await cluster.expectEverywhere("2", at: "second")
             // The leader receives the command only afterwards, so no server can have executed it at this check.

@@ -8,7 +8,8 @@ extension RecoveryTests {
     /// recovered.
     func testTheOldLeaderIsAWitness() {
         curp(CurpServer.self, Clerk.self, points: 6) { cluster in
-            let (client, other) = (cluster.makeClient(), cluster.makeClient())
+            let client = cluster.makeClient()
+            let other = cluster.makeClient()
             _ = try await cluster.settle(client)
             let active = try await cluster.settle(other)
             let log = cluster.holdLog(of: active.leader)
@@ -29,7 +30,9 @@ extension RecoveryTests {
     /// completed command first.
     func testAMinorityDisagrees() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 6) { cluster in
-            let (client, other, script) = (cluster.makeClient(), cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let other = cluster.makeClient()
+            let script = cluster.makeScript()
             _ = try await cluster.settle(client)
             let active = try await cluster.settle(other)
             let others = cluster.others(than: active.leader)
@@ -79,7 +82,8 @@ extension RecoveryTests {
     /// and keep its result.
     func testACommandComesAgain() {
         curp(CurpServer.self, Clerk.self, maxRaftState: 2000, points: 6) { cluster in
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             var active = try await cluster.settle(client)
             // The followers have the commands both in their logs and in their witness records, so recovery may append
             // them again.
@@ -161,7 +165,8 @@ extension RecoveryTests {
     /// For another client, the second command is recovered and the first arrives only afterwards.
     func testAcknowledgements() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             let active = try await cluster.settle(client)
             let log = cluster.holdLog(of: active.leader)
             for number in 1...4 {
@@ -193,7 +198,8 @@ extension RecoveryTests {
     func testAnOrphan() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
             let lostReports = cluster.world.mark("the followers' first reports of orphans are lost")
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             let active = try await cluster.settle(client)
             let others = cluster.others(than: active.leader)
             let losses = others.map { cluster.messages.drop(.requests(ReportOrphan.self, from: [$0])) }
@@ -219,7 +225,8 @@ extension RecoveryTests {
             let orphan = script.command(.put("1"), at: "k")
             let swap = script.command(.compareAndSwap(old: "", new: "2"), at: "k")
             _ = await script.record(orphan, at: [others[0]], in: active.view)
-            let (log, last) = (cluster.holdLog(of: active.leader), cluster.lastIndex(at: active.leader))
+            let log = cluster.holdLog(of: active.leader)
+            let last = cluster.lastIndex(at: active.leader)
             await script.report(orphan, to: active.leader)
             // A leader need not append an orphan immediately.
             if cluster.lastIndex(at: active.leader) > last,
@@ -277,7 +284,9 @@ extension RecoveryTests {
     /// must answer all waiting requests after it rejoins.
     func testResultsThatNeverCameTrue() {
         curp(CurpServer.self, Clerk.self, points: 6) { cluster in
-            let (client, lonely, script) = (cluster.makeClient(), cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let lonely = cluster.makeClient()
+            let script = cluster.makeScript()
             _ = try await cluster.settle(lonely)
             let active = try await cluster.settle(client)
             let others = cluster.others(than: active.leader)

@@ -13,7 +13,8 @@ extension RecoveryTests {
     /// lost.
     func testMembersMustWait() {
         curp(CurpServer.self, Clerk.self, servers: 5, members: 3, points: 5) { cluster in
-            let (client, other) = (cluster.makeClient(), cluster.makeClient())
+            let client = cluster.makeClient()
+            let other = cluster.makeClient()
             _ = try await cluster.settle(client)
             let active = try await cluster.settle(other)
             let log = cluster.holdLog(of: active.leader)
@@ -68,7 +69,9 @@ extension RecoveryTests {
     /// The removed server still believes in a leader that has since been deposed.
     func testAServerIsReplaced() {
         curp(CurpServer.self, Clerk.self, servers: 4, members: 3, points: 6) { cluster in
-            let (writer, late, script) = (cluster.makeClient(), cluster.makeClient(), cluster.makeScript())
+            let writer = cluster.makeClient()
+            let late = cluster.makeClient()
+            let script = cluster.makeScript()
             let visitor = cluster.makeClient()
             for client in [writer, visitor] { _ = try await cluster.settle(client) }
             let active = try await cluster.settle(late)
@@ -174,7 +177,8 @@ extension RecoveryTests {
     /// executed.
     func testMembersAreChanging() {
         curp(CurpServer.self, Clerk.self, servers: 4, members: 3, points: 5) { cluster in
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             let active = try await cluster.settle(client)
             let followers = cluster.others(than: active.leader).filter { $0 != 3 }
             let goal = [active.leader, followers[0], 3].sorted()
@@ -251,7 +255,8 @@ extension RecoveryTests {
             let script = cluster.makeScript()
             let first = try await cluster.settle(cluster.makeClient())
             let followers = (0..<5).filter { $0 != first.leader }
-            let (late, staying) = (followers[0], followers[1...2])
+            let late = followers[0]
+            let staying = followers[1...2]
             cluster.change(to: (staying + [late, first.leader]).sorted(), at: first.leader)
             try await cluster.world.wait(within: .seconds(5), lookingEvery: .microseconds(100)) {
                 cluster.leaderView(of: first.leader).view > first.view
@@ -276,7 +281,8 @@ extension RecoveryTests {
     /// confirming the old leader.
     func testLearnersDoNotCount() {
         curp(CurpServer.self, Clerk.self, servers: 5, members: 3, points: 5) { cluster in
-            let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let reader = cluster.makeClient()
             _ = try await cluster.settle(writer)
             let active = try await cluster.settle(reader)
             let requests = cluster.holdRequests(of: [3, 4], to: active.leader)
@@ -296,7 +302,8 @@ extension RecoveryTests {
     /// members.
     func testASnapshotTellsOfNewMembers() {
         curp(CurpServer.self, Clerk.self, servers: 5, members: 3, maxRaftState: 2000, points: 5) { cluster in
-            let (client, late) = (cluster.makeClient(), cluster.makeClient())
+            let client = cluster.makeClient()
+            let late = cluster.makeClient()
             _ = try await cluster.settle(late)
             let active = try await cluster.settle(client)
             let absent = (0..<3).first { $0 != active.leader }!
@@ -331,11 +338,13 @@ extension RecoveryTests {
     func testAGetWhileMembersChange() {
         curp(CurpServer.self, Clerk.self, servers: 6, members: 5, points: 5) { cluster in
             let split = cluster.world.mark("the remaining members have the last change before the leader is cut off")
-            let (writer, reader) = (cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let reader = cluster.makeClient()
             _ = try await cluster.settle(writer)
             let leader = try await cluster.settle(reader).leader
             let others = (0..<5).filter { $0 != leader }
-            let (staying, leaving) = (Array(others.prefix(2)), Array(others.suffix(2)))
+            let staying = Array(others.prefix(2))
+            let leaving = Array(others.suffix(2))
             let goal = (staying + [leader]).sorted()
             cluster.change(to: goal, at: leader)
             func knows(_ server: Int) -> Bool { cluster.membership(of: server)?.voters == .majority(goal) }

@@ -12,7 +12,8 @@ extension RecoveryTests {
     func testWitnessesAreFrozen() {
         curp(CurpServer.self, Clerk.self, points: 7) { cluster in
             let onlyCollect = cluster.world.mark("a witness replies to Collect before its Raft learns the new term")
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             let active = try await cluster.settle(client)
             let others = cluster.others(than: active.leader)
             let reports = cluster.messages.hold(.replies(to: Collect.self))
@@ -108,7 +109,8 @@ extension RecoveryTests {
     /// recover a command although the first reply comes from that server.
     func testALateMarker() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 7) { cluster in
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             let first = try await cluster.settle(client)
             let reports = cluster.messages.hold(.replies(to: Collect.self))
             cluster.servers.restart(first.leader)
@@ -163,7 +165,8 @@ extension RecoveryTests {
     func testAMarkerOfThePredecessor() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 5) { cluster in
             let earlyReply = cluster.world.mark("a witness replies to Collect before it executes the previous marker")
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             let (active, late, isolation) = try await cluster.openViewUnseenByOne()
             let others = Set(cluster.others(than: active.leader)).subtracting([late])
             // The next leader's `Collect` reaches `late` before any other request.
@@ -201,7 +204,8 @@ extension RecoveryTests {
     func testAServerLeadsAgain() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
             let reelection = cluster.world.mark("the first leader is elected again")
-            let (client, other) = (cluster.makeClient(), cluster.makeClient())
+            let client = cluster.makeClient()
+            let other = cluster.makeClient()
             let first = try await cluster.settle(client)
             let others = cluster.others(than: first.leader)
             cluster.servers.partition([[first.leader], others])
@@ -276,7 +280,9 @@ extension RecoveryTests {
     /// stale value.
     func testNothingBeforeTheMarker() {
         curp(CurpServer.self, Clerk.self, points: 7) { cluster in
-            let (client, reader, script) = (cluster.makeClient(), cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let reader = cluster.makeClient()
+            let script = cluster.makeScript()
             _ = try await cluster.settle(reader)
             let active = try await cluster.settle(client)
             let others = cluster.others(than: active.leader)

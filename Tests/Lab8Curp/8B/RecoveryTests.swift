@@ -21,7 +21,9 @@ final class RecoveryTests: LabTestCase {
     /// new leader's writes.
     func testADeposedLeader() {
         curp(CurpServer.self, Clerk.self, points: 6) { cluster in
-            let (writer, reader, late) = (cluster.makeClient(), cluster.makeClient(), cluster.makeClient())
+            let writer = cluster.makeClient()
+            let reader = cluster.makeClient()
+            let late = cluster.makeClient()
             let visitor = cluster.makeClient()
             for client in [writer, reader, visitor] { _ = try await cluster.settle(client) }
             let active = try await cluster.settle(late)
@@ -44,11 +46,14 @@ final class RecoveryTests: LabTestCase {
     /// commands for a newer view.
     func testADeposedLeaderOfFive() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 4) { cluster in
-            let (writer, reader, script) = (cluster.makeClient(), cluster.makeClient(), cluster.makeScript())
+            let writer = cluster.makeClient()
+            let reader = cluster.makeClient()
+            let script = cluster.makeScript()
             _ = try await cluster.settle(writer)
             let old = try await cluster.settle(reader).leader
             let others = cluster.others(than: old)
-            let (minority, majority) = ([old, others[0]], Array(others[1...]))
+            let minority = [old, others[0]]
+            let majority = Array(others[1...])
             cluster.servers.partition([minority, majority])
             cluster.messages.drop(.requests(from: [writer.machine], to: Set(minority)))
             try await writer.put("x", "1")
@@ -74,7 +79,8 @@ final class RecoveryTests: LabTestCase {
     /// The last commands are each larger than `maxRaftState`.
     func testASnapshotInsteadOfTheLog() {
         curp(CurpServer.self, Clerk.self, maxRaftState: 2000, points: 6) { cluster in
-            let (client, script) = (cluster.makeClient(), cluster.makeScript())
+            let client = cluster.makeClient()
+            let script = cluster.makeScript()
             var active = try await cluster.settle(client)
             let late = cluster.others(than: active.leader)[cluster.servers.random(below: 2)]
             // `late` crashes with two commands in its witness record. The others execute the first, and no server

@@ -49,7 +49,8 @@ final class CurpRulesTests: XCTestCase {
 
     func testAnExecutedCommandConflictsWithNothing() {
         var records = Records()
-        let (first, second) = (command(.put("1")), command(.put("2"), client: 2))
+        let first = command(.put("1"))
+        let second = command(.put("2"), client: 2)
         expect(nil) { () throws(LabFailure) in try records.check(state([first, second]), of: 0) { $0 == first.id } }
     }
 
@@ -101,7 +102,8 @@ final class CurpRulesTests: XCTestCase {
     }
 
     func testEarlyResultsForConflictingCommandsAreDetected() {
-        let (put, get) = (command(.put("1"), client: 1), command(.get, client: 2))
+        let put = command(.put("1"), client: 1)
+        let get = command(.get, client: 2)
         func accept(isExecuted: Bool) throws(LabFailure) {
             var commands = CompletedCommands()
             for (client, command) in [put, get].enumerated() {

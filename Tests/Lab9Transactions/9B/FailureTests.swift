@@ -12,7 +12,8 @@ final class FailureTests: LabTestCase {
                 cluster.servers.startAll()
             }
             // A server that has forgotten this transaction's reads must not let it overwrite the other's append.
-            let (hasRead, mayCommit) = (Flag(), Flag())
+            let hasRead = Flag()
+            let mayCommit = Flag()
             cluster.spawn { client in
                 try await client.attempt {
                     try await client.append("x")

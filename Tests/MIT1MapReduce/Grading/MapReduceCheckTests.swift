@@ -84,7 +84,8 @@ private actor DoneAtFive: MapReduceCoordinator {
     private let end: NodeClock.Instant
 
     init(node: Node, inputs: [String], reduceCount: Int, files: SharedFileSystem) {
-        (self.node, end) = (node, node.clock.now + .seconds(5))
+        self.node = node
+        end = node.clock.now + .seconds(5)
     }
 
     func run() {}
@@ -96,7 +97,8 @@ private actor ReadsMissingFile: MapReduceWorker {
     private let files: SharedFileSystem
 
     init(node: Node, coordinator: Peer, files: SharedFileSystem, application: MapReduceApplication) {
-        (self.node, self.files) = (node, files)
+        self.node = node
+        self.files = files
     }
 
     func run() async throws { _ = try await files.read("mr-0-0") }
@@ -113,7 +115,8 @@ private actor Scripted<S: Script>: MapReduceWorker {
     private let files: SharedFileSystem
 
     init(node: Node, coordinator: Peer, files: SharedFileSystem, application: MapReduceApplication) {
-        (self.node, self.files) = (node, files)
+        self.node = node
+        self.files = files
     }
 
     func run() async throws {

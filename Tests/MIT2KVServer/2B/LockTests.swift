@@ -16,7 +16,8 @@ final class LockTests: LabTestCase {
     /// One client holds two locks at once, and takes and releases them in different orders.
     func testReliableNested() {
         singleServer(SingleServer.self, SingleServerClerk.self, points: 5) { cluster in
-            let (client, names) = (cluster.makeClient(), lockNames(in: cluster.world))
+            let client = cluster.makeClient()
+            let names = lockNames(in: cluster.world)
             let first = cluster.makeLock(ClerkLock.self, named: names.0, for: client)
             let second = cluster.makeLock(ClerkLock.self, named: names.1, for: client)
             try await first.acquire()

@@ -27,7 +27,9 @@ final class SingleServerCheckTests: XCTestCase {
 
     func testDelayedDuplicatePutMayTakeEffectAfterNoKey() {
         let failure = run(Clerk.self) { cluster in
-            let (world, writer, other) = (cluster.world, cluster.makeClient(), cluster.makeClient())
+            let world = cluster.world
+            let writer = cluster.makeClient()
+            let other = cluster.makeClient()
             let rule = world.messages.delay(.requests(from: [writer.machineNumber], to: [0]), by: .seconds(2))
             world.after(.milliseconds(100)) { rule.end() }
             let result = try await writer.put("k", "late", version: 1)
@@ -111,7 +113,10 @@ private actor LateClerk: VersionedClerk {
     nonisolated let node: Node
     private let clerk: Clerk
 
-    init(node: Node, server: Peer) { (self.node, clerk) = (node, Clerk(node: node, server: server)) }
+    init(node: Node, server: Peer) {
+        self.node = node
+        clerk = Clerk(node: node, server: server)
+    }
 
     func get(_ key: String) async throws -> VersionedValue? { try await clerk.get(key) }
 

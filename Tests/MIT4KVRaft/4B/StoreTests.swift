@@ -26,18 +26,23 @@ final class StoreTests: LabTestCase {
     /// Servers in a minority partition must not answer. The put that waits there must complete after the network heals.
     func testOnePartition() {
         replicatedStore(KVServer.self, Clerk.self, isUnreliable: true, isTimed: true, points: 2) { cluster in
-            let (world, servers, reader) = (cluster.world, cluster.servers, cluster.makeClient())
+            let world = cluster.world
+            let servers = cluster.servers
+            let reader = cluster.makeClient()
             let first = try await reader.putAtLeastOnce("1", "13")
             let leader = try await servers.checkOneLeader()
             let others = (0..<servers.size).filter { $0 != leader }
-            let (minority, majority) = ([leader] + others.prefix(1), Array(others.dropFirst()))
+            let minority = [leader] + others.prefix(1)
+            let majority = Array(others.dropFirst())
             servers.partition([minority, majority])
             let inMajority = cluster.makeClient(reaching: majority)
             let second = try await inMajority.putAtLeastOnce("1", "14", version: first)
             try await inMajority.expect("14", version: second, at: "1")
 
-            let (writer, asker) = (cluster.makeClient(reaching: minority), cluster.makeClient(reaching: minority))
-            let (isWritten, isRead) = (Flag(), Flag())
+            let writer = cluster.makeClient(reaching: minority)
+            let asker = cluster.makeClient(reaching: minority)
+            let isWritten = Flag()
+            let isRead = Flag()
             async let written: Int = {
                 defer { isWritten.isSet = true }
                 return try await writer.putAtLeastOnce("1", "15", version: second)

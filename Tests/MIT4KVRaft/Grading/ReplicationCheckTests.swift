@@ -128,7 +128,10 @@ private actor DeniesItsPuts: ReplicatedStoreClerk {
     nonisolated let node: Node
     private let clerk: Clerk
 
-    init(node: Node, servers: [Peer]) { (self.node, clerk) = (node, Clerk(node: node, servers: servers)) }
+    init(node: Node, servers: [Peer]) {
+        self.node = node
+        clerk = Clerk(node: node, servers: servers)
+    }
     func get(_ key: String) async throws -> VersionedValue? { try await clerk.get(key) }
 
     func put(_ key: String, _ value: String, version: Int) async throws -> PutResult {

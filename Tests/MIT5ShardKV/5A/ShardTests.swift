@@ -60,7 +60,8 @@ final class ShardTests: LabTestCase {
                 for (key, value) in keys.pairs { try await keys.client.expect(value, version: 2, at: key) }
             }
             try await rewrite(2...4)
-            let (first, second) = (cluster.snapshotSize(of: 1), cluster.snapshotSize(of: 2))
+            let first = cluster.snapshotSize(of: 1)
+            let second = cluster.snapshotSize(of: 2)
             cluster.world.enforces(10_000, "bytes", .stateTooLarge, citing: Rubric.oldShardsAreDeleted)
             guard before == 0 || first + second > before + 10_000 else { return }
             try cluster.world.report(
@@ -148,7 +149,9 @@ final class ShardTests: LabTestCase {
             let involved = left.shards.indices.filter { joined.shards[$0] != left.shards[$0] }.map { left.shards[$0] }
             let unmoved = keys.inShards { joined.shards[$0] == left.shards[$0] && involved.contains(left.shards[$0]) }
 
-            let (isOver, gets, world) = (Flag(), Counter(), cluster.world)
+            let isOver = Flag()
+            let gets = Counter()
+            let world = cluster.world
             let changes = cluster.inBackground {
                 while !isOver.isSet { try await cluster.leave(cluster.joinGroups(1)[0]) }
             }

@@ -57,7 +57,8 @@ final class ShardMapTests: XCTestCase {
     private let first = ShardMap().joining(1, servers: ["S1.0", "S1.1"])
 
     func testQueryReturningUnproposedConflictingOrStaleConfigFails() {
-        let (second, rival) = (first.joining(2, servers: ["S2.0"]), first.joining(3, servers: ["S3.0"]))
+        let second = first.joining(2, servers: ["S2.0"])
+        let rival = first.joining(3, servers: ["S3.0"])
         let history = ShardMapHistory()
         func passes(_ config: ShardMap, floor: Int) -> Bool {
             (try? history.record(config, floor: floor, machines: [], name: "K0")) != nil

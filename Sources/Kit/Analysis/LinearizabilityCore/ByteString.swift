@@ -27,7 +27,8 @@ package struct ByteString: Hashable, Comparable, Sendable {
 
     /// Compares as many bytes as the shorter string has.
     private func compare(_ other: Self) -> Int32 {
-        var (first, second) = (text, other.text)
+        var first = text
+        var second = other.text
         return first.withUTF8 { a in
             second.withUTF8 { b in
                 let count = min(a.count, b.count)

@@ -88,7 +88,8 @@ package struct Search {
         while let frame = frames.last {
             if frame.rank >= longestRank, frame.depth > longest.count || frame.rank > longestRank {
                 longest.replaceSubrange(common..., with: path[common..<frame.depth])
-                (longestRank, common) = (frame.rank, frame.depth)
+                longestRank = frame.rank
+                common = frame.depth
             }
             guard frame.rank < window.ranked.count else { return .found(Array(path[..<frame.depth])) }
             guard steps > 0 else { return .exhausted }

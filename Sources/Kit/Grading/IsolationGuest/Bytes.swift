@@ -40,10 +40,14 @@ package struct ByteReader {
     private let bytes: [UInt8]
     private var offset: Int
 
-    package init(_ bytes: [UInt8], from offset: Int = 0) { (self.bytes, self.offset) = (bytes, offset) }
+    package init(_ bytes: [UInt8], from offset: Int = 0) {
+        self.bytes = bytes
+        self.offset = offset
+    }
 
     package mutating func number() throws -> UInt64 {
-        var (number, shift) = (UInt64(0), UInt64(0))
+        var number = UInt64(0)
+        var shift = UInt64(0)
         while offset < bytes.count, shift < 64 {
             let byte = bytes[offset]
             offset += 1

@@ -23,7 +23,9 @@ final class GuestPlatform: Platform, @unchecked Sendable {
     private var callCount = 0
 
     init(machine: Machine, guest: GuestProcess, storage: Storage) {
-        (self.machine, self.guest, self.storage) = (machine, guest, storage)
+        self.machine = machine
+        self.guest = guest
+        self.storage = storage
     }
 
     var name: String { machine.name }

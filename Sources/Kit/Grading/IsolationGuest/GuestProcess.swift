@@ -32,7 +32,10 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
     /// How many of the host's messages are being handled. It exceeds one if a message arrives during `ask`.
     private var depth = 0
 
-    private init(_ pipe: FramePipe, make: @escaping Maker) { (self.pipe, self.make) = (pipe, make) }
+    private init(_ pipe: FramePipe, make: @escaping Maker) {
+        self.pipe = pipe
+        self.make = make
+    }
 
     /// Handles the host's messages on descriptor 3, and exits when that is closed.
     /// - Parameter hook: the address of the Swift runtime's `swift_task_enqueueGlobal_hook`.
@@ -146,7 +149,9 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
     // MARK: - The server
 
     private func boot(_ values: inout ByteReader) throws {
-        let (number, name, me) = (try values.integer(), try values.text(), try values.integer())
+        let number = try values.integer()
+        let name = try values.text()
+        let me = try values.integer()
         var addresses: [(number: Int, name: String)] = []
         for _ in 0..<(try values.integer()) { addresses.append((try values.integer(), try values.text())) }
         let storage = Storage(

@@ -13,6 +13,8 @@ package struct GuestServer {
         actor: any LabActor, encodeState: @escaping () -> [UInt8],
         handleCall: @escaping (inout ByteReader) throws -> [UInt8]
     ) {
-        (self.actor, self.encodeState, self.handleCall) = (actor, encodeState, handleCall)
+        self.actor = actor
+        self.encodeState = encodeState
+        self.handleCall = handleCall
     }
 }

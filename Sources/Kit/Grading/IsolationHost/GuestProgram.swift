@@ -61,7 +61,8 @@ package final class GuestProgram: @unchecked Sendable {
         guard problem == 0 else {
             throw Problem("LAB_SERVERS=\(path) can't be started: \(String(cString: strerror(problem))).")
         }
-        (nursery, errors) = (control.ours, ends[0])
+        nursery = control.ours
+        errors = ends[0]
     }
 
     private static func sockets(_ type: __socket_type) -> (ours: Int32, theirs: Int32)? {

@@ -61,7 +61,8 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         self.doErrand = doErrand
         process = GuestProgram.current.start()
         super.init()
-        (machine.process, platform.process) = (self, self)
+        machine.process = self
+        platform.process = self
         guard process != nil, machine.bind(self) else {
             fail(.testError, "a process for \(platform.name) could not be started on this machine.")
             return
@@ -110,7 +111,8 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
                     continue
                 }
                 if let encoded = try values.optional({ try $0.block() }) {
-                    (self.state, stateVersion) = (encoded, stateVersion + 1)
+                    self.state = encoded
+                    stateVersion = stateVersion + 1
                 }
                 return ByteReader(try values.block())
             }
@@ -195,10 +197,12 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         case .random: answer { for _ in 0..<8 { $0.put(platform.nextRandom()) } }
         case .errand:
             errandCount += 1
-            let (number, request) = (errandCount, try values.block())
+            let number = errandCount
+            let request = try values.block()
             advance(errand: number) { machine.runErrand { await self.doErrand(request) } }
         case .errandResumes:
-            let (number, isCancelled) = (try values.integer(), try values.flag())
+            let number = try values.integer()
+            let isCancelled = try values.flag()
             guard let sleeper = sleepers.removeValue(forKey: number) else { throw ByteReader.Malformed() }
             advance(errand: number) { wake(sleeper, isCancelled: isCancelled) }
         case .done: break
@@ -309,7 +313,8 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
     /// release this object.
     private func detachIfFinished() {
         guard !machine.isRunning, readyJobs == 0, unread.isEmpty else { return }
-        (machine.process, platform.process) = (nil, nil)
+        machine.process = nil
+        platform.process = nil
     }
 
     package func runDidEnd() {

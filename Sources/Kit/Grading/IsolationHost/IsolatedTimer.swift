@@ -10,7 +10,9 @@ final class IsolatedTimer: BoundToMachine, Event {
 
     /// - Parameter deadline: on the machine's own clock.
     init(on machine: Machine, until deadline: VirtualTime, wake: @escaping () -> Void) {
-        (sleeping, self.deadline, self.wake) = (machine, deadline, wake)
+        sleeping = machine
+        self.deadline = deadline
+        self.wake = wake
     }
 
     func begin() {

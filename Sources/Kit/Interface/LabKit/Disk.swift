@@ -24,7 +24,10 @@ public struct Disk: Sendable {
 
     /// Replaces Raft's state and the snapshot atomically.
     public func save(raftState: [UInt8], snapshot: [UInt8]) {
-        change { ($0.raftState, $0.snapshot) = (Block(bytes: raftState), Block(bytes: snapshot)) }
+        change {
+            $0.raftState = Block(bytes: raftState)
+            $0.snapshot = Block(bytes: snapshot)
+        }
     }
 
     /// Saves a value as Raft's state and keeps the snapshot. Later changes to the value do not affect the disk.
@@ -38,7 +41,10 @@ public struct Disk: Sendable {
     ///
     /// If the value cannot be encoded, the test fails when the disk is read.
     public func save(_ state: some Encodable & Sendable, snapshot: [UInt8]) {
-        change { ($0.raftState, $0.snapshot) = (Block(encoding: state, of: platform.life), Block(bytes: snapshot)) }
+        change {
+            $0.raftState = Block(encoding: state, of: platform.life)
+            $0.snapshot = Block(bytes: snapshot)
+        }
     }
 
     /// Saves service state that must survive a crash but is not in the log, such as a witness's records in Lab 8.

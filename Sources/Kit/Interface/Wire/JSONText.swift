@@ -53,7 +53,10 @@ package final class JSONText {
         if number < 0 { append(UInt8(ascii: "-")) }
         var rest = number.magnitude
         var length = 1
-        while rest > 9 { (rest, length) = (rest / 10, length + 1) }
+        while rest > 9 {
+            rest = rest / 10
+            length = length + 1
+        }
         reserve(length)
         rest = number.magnitude
         for index in (count..<count + length).reversed() {

@@ -37,9 +37,9 @@ final class SavedArray<Element> {
     /// Forgets everything from the first element that differs.
     /// - Returns: how many elements are left.
     func keepPrefix(sharedWith new: [Element]) -> Int {
-        let (limit, stride, size) = (
-            min(elements.count, new.count), MemoryLayout<Element>.stride, MemoryLayout<Element>.size
-        )
+        let limit = min(elements.count, new.count)
+        let stride = MemoryLayout<Element>.stride
+        let size = MemoryLayout<Element>.size
         let count = elements.withUnsafeBytes { old in
             new.withUnsafeBytes { new in
                 guard let old = old.baseAddress, let new = new.baseAddress else { return 0 }

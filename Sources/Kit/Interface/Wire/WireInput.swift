@@ -42,7 +42,10 @@ final class WireInput: @unchecked Sendable {
             scanner = WireScanner(bytes: buffer)
             // A decoder that escapes this call must see empty input instead of a dangling pointer.
             defer { scanner = Self.noBytes }
-            (container, completed, dictionary, hasObjects) = (-1, -1, -1, false)
+            container = -1
+            completed = -1
+            dictionary = -1
+            hasObjects = false
             var position = 0
             let value = try decode(type, at: &position)
             guard position == buffer.count else {

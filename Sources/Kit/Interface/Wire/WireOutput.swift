@@ -51,7 +51,8 @@ final class WireOutput: @unchecked Sendable {
         var output = idle.withLock { $0.popLast() } ?? WireOutput()
         // An escaped encoder may have written to a pooled output. Discard it, so that it cannot corrupt this value.
         while !output.isEmpty { output = idle.withLock { $0.popLast() } ?? WireOutput() }
-        (output.owner, output.isSaved) = (owner, isSaved)
+        output.owner = owner
+        output.isSaved = isSaved
         return output
     }
 
@@ -59,7 +60,12 @@ final class WireOutput: @unchecked Sendable {
     func giveBack() {
         for (_, output) in inserts { output.giveBack() }
         inserts.removeAll(keepingCapacity: true)
-        (count, closed, depth, parent, offsetInParent, failure) = (0, -1, 0, nil, 0, nil)
+        count = 0
+        closed = -1
+        depth = 0
+        parent = nil
+        offsetInParent = 0
+        failure = nil
         if capacity > Self.idleCapacity { resize(to: Self.idleCapacity) }
         WireOutput.idle.withLock { $0.append(self) }
     }
@@ -131,7 +137,8 @@ extension WireOutput {
     /// - Returns: false, with nothing appended, if there is no owner.
     func append<Element: Encodable>(saved array: [Element]) throws -> Bool {
         guard let owner, depth < WireLimit.depth else { return false }
-        let (start, saved): (Int, SavedArray<Element>) = (count, savedArrays.take(for: owner))
+        let start: Int = count
+        let saved: SavedArray<Element> = savedArrays.take(for: owner)
         let known = saved.keepPrefix(sharedWith: array)
         append(Tag.elements)
         saved.bytes.withUnsafeBytes(append(raw:))
@@ -274,7 +281,8 @@ extension WireOutput {
 extension WireOutput {
     /// Sorts the complete container at `start` by the bytes of its elements, of `stride` values each.
     private func sortElements(at start: Int, by stride: Int) {
-        let (bytes, scanner) = (bytes, scanner)
+        let bytes = bytes
+        let scanner = scanner
         var elements: [(prefix: UInt128, range: Range<Int>)] = []
         elements.reserveCapacity(16)
         var offset = start + 1
@@ -344,7 +352,8 @@ extension WireOutput {
         let new = UnsafeMutablePointer<UInt8>.allocate(capacity: newCapacity)
         new.update(from: storage, count: count)
         storage.deallocate()
-        (storage, capacity) = (new, newCapacity)
+        storage = new
+        capacity = newCapacity
     }
 
     @inline(__always)

@@ -26,7 +26,10 @@ final class Board {
         var words: String { "\(shown.isReply ? "the reply to " : "")\(shown.rpc) from \(shown.from)" }
 
         fileprivate init(number: Int, _ message: Message, arrival: any Event, due: VirtualTime) {
-            (self.number, self.message, self.arrival, self.due) = (number, message, arrival, due)
+            self.number = number
+            self.message = message
+            self.arrival = arrival
+            self.due = due
         }
     }
 
@@ -96,15 +99,20 @@ final class Board {
     }
 
     private func add(_ flight: Flight) {
-        let (message, method) = (flight.message, ObjectIdentifier(flight.message.method))
+        let message = flight.message
+        let method = ObjectIdentifier(flight.message.method)
         let rpc = methodNames[method] ?? message.method.name
         methodNames[method] = rpc
-        let (from, to) = (world.names[message.sender], world.names[message.receiver])
+        let from = world.names[message.sender]
+        let to = world.names[message.receiver]
         let kind = "\(from)>\(to):\(rpc.filter { !$0.isWhitespace })\(message.isReply ? ".Reply" : "")"
         ordinals[kind, default: 0] += 1
         flight.shown.id = "\(kind)#\(ordinals[kind, default: 0])"
-        (flight.shown.from, flight.shown.to, flight.shown.rpc) = (from, to, rpc)
-        (flight.shown.isReply, flight.shown.sent) = (message.isReply, world.now.nanoseconds)
+        flight.shown.from = from
+        flight.shown.to = to
+        flight.shown.rpc = rpc
+        flight.shown.isReply = message.isReply
+        flight.shown.sent = world.now.nanoseconds
         digest.mix(kind)
         digest.mix(message.reply ?? message.arguments)
         flights.append(flight)
@@ -171,7 +179,8 @@ final class Board {
     func handBack() {
         for item in pending { world.simulator.schedule(item.event, at: item.time) }
         for flight in flights { world.simulator.schedule(flight.arrival, at: flight.due) }
-        (pending, flights) = ([], [])
+        pending = []
+        flights = []
     }
 
     // MARK: - Links
@@ -240,8 +249,10 @@ final class Board {
 
     private func machineView(_ number: Int) -> PlayView.Machine {
         var machine = machines[number] ?? PlayView.Machine()
-        (machine.name, machine.isServer) = (world.names[number], world.names.isServer(number))
-        (machine.isUp, machine.isPaused) = (world.machine(number) != nil, world.machine(number)?.isPaused == true)
+        machine.name = world.names[number]
+        machine.isServer = world.names.isServer(number)
+        machine.isUp = world.machine(number) != nil
+        machine.isPaused = world.machine(number)?.isPaused == true
         machine.firstIndex = machine.log.map { max(0, $0.count - 200) + 1 }
         machine.log = machine.log?.suffix(200)
         machine.commands = machine.log.map { zip((machine.firstIndex ?? 1)..., $0).map { commands[[$0, $1]] ?? "" } }
@@ -257,7 +268,8 @@ final class Board {
     /// Describing a message is slow, so that is done only once, and only if it is shown.
     private func messageView(_ flight: Flight) -> PlayView.Message {
         guard flight.shown.json.isEmpty else { return flight.shown }
-        let (message, json) = (flight.message, JSONText())
+        let message = flight.message
+        let json = JSONText()
         json.append(wire: message.reply ?? message.arguments)
         flight.shown.json = String(decoding: json.bytes, as: UTF8.self)
         flight.shown.text =

@@ -19,7 +19,8 @@ package struct Game {
         var start = start
         let profile = Profile(start.profile) ?? .standard
         if let name = start.test, let test {
-            (self.name, series) = (name, test.series(Judge(test: name, rubric: test.rubric, profile: profile)))
+            self.name = name
+            series = test.series(Judge(test: name, rubric: test.rubric, profile: profile))
         } else {
             let cluster = try NewCluster(for: &start)
             name = "The game of \(start.lab)"
@@ -54,9 +55,11 @@ package struct Game {
         _ first: PlayRequest, misfit: String? = nil, willMove: @escaping (Int) -> Void = { _ in },
         answer: @escaping (PlayReply) -> PlayRequest?
     ) -> PlayRequest? {
-        var (request, misfit): (PlayRequest?, String?) = (first, misfit)
+        var request: PlayRequest? = first
+        var misfit: String? = misfit
         let player = Player(MovesFile(start: start, moves: first.game.moves))
-        (player.willMove, player.reply.views) = (willMove, first.wantsEveryView ? [] : nil)
+        player.willMove = willMove
+        player.reply.views = first.wantsEveryView ? [] : nil
         player.reply.outlook = outlook
         var isAnswered = false
         player.didFinishMoves = { player in
@@ -64,7 +67,10 @@ package struct Game {
                 return player.stop()
             }
             var reply = player.reply
-            (reply.view, reply.offers, reply.misfit, misfit) = (board.view, player.moves?.offers ?? [], misfit, nil)
+            reply.view = board.view
+            reply.offers = player.moves?.offers ?? []
+            reply.misfit = misfit
+            misfit = nil
             if request?.wantsRecord == true {
                 let world = board.world
                 reply.record = record(
@@ -87,7 +93,8 @@ package struct Game {
         reply.view = player.lastView ?? PlayView()
         if let failure = result.failure {
             var shown = PlayReply.Failure(kind: failure.kind.rawValue, report: result.reportOfPlay(named: name))
-            (shown.message, shown.index) = (failure.message, failure.index)
+            shown.message = failure.message
+            shown.index = failure.index
             shown.isHarm = failure.severity == .safety && !failure.kind.isPrecursor
             shown.machines = failure.nodes.compactMap { player.board?.names[$0] }
             reply.failure = shown
@@ -103,7 +110,8 @@ package struct Game {
     /// Queues the request's additional moves on the running player.
     /// - Returns: false if the request needs a new run.
     private func continues(_ player: Player, with request: PlayRequest) -> Bool {
-        let (made, moves) = (player.reply.steps.map(\.move), request.game.moves)
+        let made = player.reply.steps.map(\.move)
+        let moves = request.game.moves
         guard request.game.start == start, !request.findsMoment, !request.wantsEveryView, player.reply.views == nil,
             moves.count >= made.count, moves.starts(with: made.dropLast()),
             moves.starts(with: made) || player.extendLastMove(to: moves[made.count - 1])

@@ -39,7 +39,8 @@ extension LabTestCase {
         let gate = Gate()
         var free = cluster.scenario(judge) { await gate.wait() }
         free.willStart = { cluster, world in
-            let (player, mark) = (Player(game), world.mark("all saved moves fit the solution's messages"))
+            let player = Player(game)
+            let mark = world.mark("all saved moves fit the solution's messages")
             player.didFinishMoves = { player in
                 mark.reach(if: player.reply.misfit == nil)
                 player.handBack()

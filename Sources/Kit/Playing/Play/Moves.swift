@@ -8,7 +8,8 @@ struct Plan {
     let proceed: () throws(Misfit) -> Bool
 
     init(_ sentence: String, proceed: @escaping () throws(Misfit) -> Bool) {
-        (self.sentence, self.proceed) = (sentence, proceed)
+        self.sentence = sentence
+        self.proceed = proceed
     }
 
     /// A move with a single action.
@@ -92,7 +93,8 @@ struct Moves {
     // MARK: - Messages
 
     private func plan(_ verb: String, _ flight: Board.Flight) throws(Misfit) -> Plan {
-        let (message, receiver) = (flight.message, world.names[flight.message.receiver])
+        let message = flight.message
+        let receiver = world.names[flight.message.receiver]
         let subject = "\(flight.words.prefix(1).uppercased())\(flight.words.dropFirst()) to \(receiver)"
         switch verb {
         case "deliver":
@@ -148,7 +150,8 @@ struct Moves {
     // MARK: - Timers
 
     private func planTimers(_ verb: String, of name: String) throws(Misfit) -> Plan {
-        let (number, end) = (try activeMachine(name), world.now + Self.waitLimit)
+        let number = try activeMachine(name)
+        let end = world.now + Self.waitLimit
         guard let first = board.nextTimer(of: [number]), board.pending[first].time <= end else {
             throw Misfit("\(name) has no timer that is due within 10 s.")
         }
@@ -175,7 +178,8 @@ struct Moves {
     }
 
     private func elect(_ candidate: Int, until end: VirtualTime) throws(Misfit) -> Plan {
-        let (name, first) = (world.names[candidate], board.flightCount)
+        let name = world.names[candidate]
+        let first = board.flightCount
         guard let leads = rules.leads, world.names.isServer(candidate) else {
             throw Misfit("\(name) is never elected.")
         }

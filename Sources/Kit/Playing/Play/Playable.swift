@@ -44,7 +44,10 @@ package struct PlayOperation: @unchecked Sendable {
         _ name: String, on machine: Int, _ parameters: Parameter...,
         perform: @escaping ([String]) async throws -> String
     ) {
-        (self.name, self.machine, self.parameters, self.perform) = (name, machine, parameters, perform)
+        self.name = name
+        self.machine = machine
+        self.parameters = parameters
+        self.perform = perform
     }
 
     /// Waits for a call that passes its result to a closure.
@@ -98,7 +101,8 @@ package struct NewCluster {
     package init<Subject: Playable>(
         _ type: Subject.Type, _ setup: Subject.Setup, prepare: @escaping @Sendable (Subject) -> Void = { _ in }
     ) {
-        (self.type, rubric) = (type, type.rubric)
+        self.type = type
+        rubric = type.rubric
         scenario = { judge, body in
             Scenario(type, setup, timeLimit: Player.timeLimit + .seconds(120), judge: judge) { cluster in
                 prepare(cluster)

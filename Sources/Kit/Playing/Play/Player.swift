@@ -31,12 +31,14 @@ final class Player: Event, @unchecked Sendable {
     private var deadline: VirtualTime = .zero
 
     init(_ game: MovesFile) {
-        (queue, reply) = (game.moves[...], PlayReply(start: game.start))
+        queue = game.moves[...]
+        reply = PlayReply(start: game.start)
     }
 
     /// Call this before the run starts.
     func join(_ cluster: any Cluster, in world: World) {
-        (self.cluster, board) = (cluster as? any Playable, Board(in: world))
+        self.cluster = cluster as? any Playable
+        board = Board(in: world)
         world.simulator.schedule(self, at: VirtualTime(nanoseconds: reply.start.at ?? 0))
         if self.cluster == nil {
             reply.problem = "the cluster of this test cannot be played. \(NewCluster.advice)"
@@ -54,7 +56,8 @@ final class Player: Event, @unchecked Sendable {
         let world = board.world
         // As under an adversary, only violations of safety and misuse of the kit count.
         world.findings.circumstances = .underAdversary
-        (world.reduction, deadline) = (nil, world.now + Self.timeLimit)
+        world.reduction = nil
+        deadline = world.now + Self.timeLimit
         world.simulator.choices?.allowsOmissions = false
         if reply.start.test == nil { world.setLatency(Self.latency...Self.latency) }
         world.beginFaults(named: "faults that a player chose")
@@ -160,7 +163,8 @@ final class Player: Event, @unchecked Sendable {
     /// Records the current move as completed, even if a violation cut it short.
     func noteStep() {
         guard let (move, plan) = current, let board else { return }
-        (current, pauseEnd) = (nil, nil)
+        current = nil
+        pauseEnd = nil
         reply.steps.append(
             .init(move: move, sentence: plan.sentence, digest: digest, time: board.world.now.nanoseconds))
         if reply.views != nil { reply.views?.append(lastView ?? board.view) }
@@ -177,7 +181,8 @@ final class Player: Event, @unchecked Sendable {
     // MARK: - Operations
 
     private func ask(_ operation: PlayOperation, _ arguments: [String], on board: Board) {
-        let (world, index) = (board.world, board.operations.count)
+        let world = board.world
+        let index = board.operations.count
         let text = ([operation.name] + arguments).joined(separator: " ")
         board.operations.append(PlayView.Operation(machine: world.names[operation.machine], text: text))
         board.markBusy(machine: operation.machine)

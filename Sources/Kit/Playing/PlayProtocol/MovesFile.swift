@@ -21,7 +21,9 @@ package struct PlayStart: Codable, Equatable, Sendable {
     package var choices: ChoiceScript?
 
     package init(lab: String, servers: Int? = nil, seed: UInt64, profile: Profile) {
-        (self.lab, self.servers, self.profile) = (lab, servers, profile.label)
+        self.lab = lab
+        self.servers = servers
+        self.profile = profile.label
         self.seed = "0x" + String(seed, radix: 16)
     }
 
@@ -42,7 +44,10 @@ package struct MovesFile: Codable, Sendable {
     package var start: PlayStart
     package var moves: [String]
 
-    package init(start: PlayStart, moves: [String] = []) { (self.start, self.moves) = (start, moves) }
+    package init(start: PlayStart, moves: [String] = []) {
+        self.start = start
+        self.moves = moves
+    }
 
     /// The game as JSON.
     package var text: String {

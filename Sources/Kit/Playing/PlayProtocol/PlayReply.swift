@@ -25,7 +25,10 @@ package struct PlayReply: Codable, Sendable {
         package let time: UInt64
 
         package init(move: String, sentence: String, digest: String, time: UInt64) {
-            (self.move, self.sentence, self.digest, self.time) = (move, sentence, digest, time)
+            self.move = move
+            self.sentence = sentence
+            self.digest = digest
+            self.time = time
         }
     }
 
@@ -40,7 +43,10 @@ package struct PlayReply: Codable, Sendable {
         package var machines: [String] = []
         package var index: Int?
 
-        package init(kind: String, report: String) { (self.kind, self.report) = (kind, report) }
+        package init(kind: String, report: String) {
+            self.kind = kind
+            self.report = report
+        }
     }
 
     /// A currently legal move. To make it, append one argument for each parameter.
@@ -54,8 +60,11 @@ package struct PlayReply: Codable, Sendable {
         package let parameters: [Parameter]
 
         package init(_ words: [String], _ sentence: String, parameters: [Parameter] = []) {
-            (move, kind, target) = (words.joined(separator: " "), words[0], words.dropFirst().first ?? "")
-            (self.sentence, self.parameters) = (sentence, parameters)
+            move = words.joined(separator: " ")
+            kind = words[0]
+            target = words.dropFirst().first ?? ""
+            self.sentence = sentence
+            self.parameters = parameters
         }
     }
 
@@ -66,7 +75,9 @@ package struct PlayReply: Codable, Sendable {
         package let choices: [String]
 
         package init(_ name: String, _ suggestion: String, choices: [String] = []) {
-            (self.name, self.suggestion, self.choices) = (name, suggestion, choices)
+            self.name = name
+            self.suggestion = suggestion
+            self.choices = choices
         }
     }
 
@@ -114,7 +125,10 @@ package struct PlayView: Codable, Sendable {
     package struct Variable: Codable, Sendable {
         package let name: String, value: String
 
-        package init(name: String, value: String) { (self.name, self.value) = (name, value) }
+        package init(name: String, value: String) {
+            self.name = name
+            self.value = value
+        }
     }
 
     package struct Message: Codable, Sendable {
@@ -134,7 +148,10 @@ package struct PlayView: Codable, Sendable {
         /// Nil while it is pending.
         package var result: String?
 
-        package init(machine: String, text: String) { (self.machine, self.text) = (machine, text) }
+        package init(machine: String, text: String) {
+            self.machine = machine
+            self.text = text
+        }
     }
 
     package var time: UInt64 = 0

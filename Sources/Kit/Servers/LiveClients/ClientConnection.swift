@@ -10,7 +10,8 @@ package final class ClientConnection {
 
     /// - Throws: if no connection is made, so that nothing can have been sent.
     package init(to address: Address, timeout: Duration) throws {
-        (socket, self.address) = (try Socket.connecting(to: address), address)
+        socket = try Socket.connecting(to: address)
+        self.address = address
         var descriptor = pollfd(fd: socket.descriptor, events: Int16(POLLOUT), revents: 0)
         guard poll(&descriptor, 1, Int32(timeout / .milliseconds(1))) == 1, descriptor.revents == POLLOUT else {
             throw LiveError("cannot connect to \(address). Check that the server is running.")

@@ -37,7 +37,9 @@ package struct ClientLoop {
     package var patience: Duration = .seconds(20)
 
     package init(clients: Int, keys: Int, readPercent: Int = 0) {
-        (self.clients, self.keys, self.readPercent) = (clients, keys, readPercent)
+        self.clients = clients
+        self.keys = keys
+        self.readPercent = readPercent
     }
 
     /// Issues requests until the count or the duration is reached.
@@ -45,9 +47,12 @@ package struct ClientLoop {
         _ type: any LoadDriver.Type, at address: Address, requests: Int = .max, for duration: Duration = .seconds(3600)
     ) throws -> Result {
         let driver = try type.init(to: address, clients: clients)
-        let (begin, end) = (uptime(), uptime(after: duration))
-        var (starts, latencies) = ([UInt64](repeating: 0, count: clients), [UInt64]())
-        var (free, started) = (Array(0..<clients), 0)
+        let begin = uptime()
+        let end = uptime(after: duration)
+        var starts = [UInt64](repeating: 0, count: clients)
+        var latencies = [UInt64]()
+        var free = Array(0..<clients)
+        var started = 0
         while true {
             for client in free where started < requests && uptime() < end {
                 // Reads are spread evenly, so that even a short run has the exact mix.

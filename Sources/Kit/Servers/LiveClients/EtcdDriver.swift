@@ -6,7 +6,9 @@ import LiveSupport
 package final class EtcdDriver: LoadDriver {
     private enum FrameType: Int { case data, headers, reset = 3, settings, ping = 6, goAway, windowUpdate }
 
-    private static let (endOfStream, acknowledgement, endOfHeaders): (Int, Int, Int) = (1, 1, 4)
+    private static let endOfStream: Int = 1
+    private static let acknowledgement: Int = 1
+    private static let endOfHeaders: Int = 4
 
     private let connection: ClientConnection
     private var nextStream: Int = 1

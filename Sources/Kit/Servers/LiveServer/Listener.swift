@@ -16,7 +16,9 @@ final class Listener: EventSource {
 
     init(on address: Address, loop: EventLoop, transport: Transport, store: RedisStore) throws {
         socket = try Socket.listening(on: address)
-        (self.loop, self.transport, self.store) = (loop, transport, store)
+        self.loop = loop
+        self.transport = transport
+        self.store = store
     }
 
     var interest: pollfd? { pollfd(fd: socket.descriptor, events: isPaused ? 0 : Int16(POLLIN), revents: 0) }

@@ -18,7 +18,10 @@ final class LivePlatform: Platform, @unchecked Sendable {
     private var cutOffUntil: UInt64 = 0
 
     init(settings: ServerSettings, loop: EventLoop, transport: Transport, disk: GroupCommit?) {
-        (self.loop, self.transport, self.disk, isVerbose) = (loop, transport, disk, settings.isVerbose)
+        self.loop = loop
+        self.transport = transport
+        self.disk = disk
+        isVerbose = settings.isVerbose
         isGateway = settings.gateway != nil
         (name, life) = disk == nil ? ("C\(settings.id)", 2) : ("S\(settings.id)", 1)
     }

@@ -17,7 +17,8 @@ final class ServerProcess {
     private var maxRaftState: Int
 
     init(_ service: Service, settings: ServerSettings, files: any FileLayer, loop: EventLoop) throws {
-        (self.loop, name) = (loop, "S\(settings.id)")
+        self.loop = loop
+        name = "S\(settings.id)"
         let journal = try Journal(in: files, owner: "\(name) of \(settings.clusterIdentity)")
         if journal.droppedBytes > 0 {
             Console.warn("\(name) dropped \(journal.droppedBytes) bytes of an unfinished write from its journal.")
@@ -30,7 +31,8 @@ final class ServerProcess {
             let peers = settings.addresses.indices.map { Peer(from: node, to: $0, name: "S\($0)") }
             return Service.Setup(node: node, peers: peers, me: settings.id, options: settings.options)
         }
-        (grace, setup) = (transport.grace, makeSetup(disk: disk))
+        grace = transport.grace
+        setup = makeSetup(disk: disk)
         maxRaftState = setup.maxRaftState
         server = settings.gateway == nil ? service.makeServer(setup) : nil
         let clerks = ClerkPool(loop: loop, timeout: settings.timeout) { service.makeClient(makeSetup(disk: nil)) }

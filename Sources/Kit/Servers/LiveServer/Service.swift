@@ -42,7 +42,8 @@ package struct Service {
 
         /// - Parameter status: is called on the node's thread, so it may use `assumeIsolated`.
         package init(_ actor: any LabActor, status: @escaping () -> Status) {
-            (self.actor, self.status) = (actor, status)
+            self.actor = actor
+            self.status = status
         }
     }
 
@@ -56,7 +57,9 @@ package struct Service {
         let append: Write
 
         package init(get: @escaping Read, put: @escaping Write, append: @escaping Write) {
-            (self.get, self.put, self.append) = (get, put, append)
+            self.get = get
+            self.put = put
+            self.append = append
         }
     }
 
@@ -64,6 +67,7 @@ package struct Service {
     let makeClient: (Setup) -> Client
 
     package init(server: @escaping (Setup) -> Server, client: @escaping (Setup) -> Client) {
-        (makeServer, makeClient) = (server, client)
+        makeServer = server
+        makeClient = client
     }
 }

@@ -22,7 +22,8 @@ package struct Address: Codable, Hashable, Sendable, CustomStringConvertible {
     }
 
     init(_ address: UnsafePointer<sockaddr>, length: socklen_t) {
-        var (host, port) = ([CChar](repeating: 0, count: 128), [CChar](repeating: 0, count: 8))
+        var host = [CChar](repeating: 0, count: 128)
+        var port = [CChar](repeating: 0, count: 8)
         getnameinfo(address, length, &host, 128, &port, 8, NI_NUMERICHOST | NI_NUMERICSERV)
         func text(_ characters: [CChar]) -> String {
             String(decoding: characters.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self)
@@ -43,7 +44,8 @@ package struct Address: Codable, Hashable, Sendable, CustomStringConvertible {
         _ host: String, _ port: UInt16, flags: Int32, _ body: (UnsafePointer<sockaddr>, socklen_t) throws -> Result
     ) throws -> Result {
         var hints = addrinfo()
-        (hints.ai_flags, hints.ai_socktype) = (flags, Int32(SOCK_STREAM.rawValue))
+        hints.ai_flags = flags
+        hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
         var list: UnsafeMutablePointer<addrinfo>?
         let status = getaddrinfo(host, "\(port)", &hints, &list)
         guard status == 0, let list else {

@@ -29,7 +29,8 @@ package struct OutputQueue {
             guard let count = socket.write(piece[sent...]) else { return false }
             sent += count
             guard sent == piece.count else { break }
-            (size, sent) = (size - piece.count, 0)
+            size = size - piece.count
+            sent = 0
             pieces.removeFirst()
         }
         return true

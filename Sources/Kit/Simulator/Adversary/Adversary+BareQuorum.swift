@@ -22,7 +22,8 @@ extension Adversary {
         guard quorums.count == groups.count, !cutOff.isEmpty else { return }
         endFaults(except: cutOff, saying: "all faults end, but \(names(cutOff)) cannot communicate at all")
 
-        let (start, isDone) = (world.now, Flag())
+        let start = world.now
+        let isDone = Flag()
         world.spawn { [world, work = demand.work] in
             do {
                 try await work(connected)
@@ -54,7 +55,8 @@ extension Adversary {
     /// - Returns: the servers that the quorum should include.
     private func leaveBehind() async throws -> [Int] {
         try await settle()
-        let (target, leader) = (target, target.leaders.first ?? anyServer())
+        let target = target
+        let leader = target.leaders.first ?? anyServer()
         guard let laggard = dice.pick(from: target.voters(for: leader).filter { $0 != leader }) else { return [] }
         let receives = dice.chance(0.7)
         say("\(world.names[laggard]) cannot \(receives ? "send to" : "communicate with") the other servers")
@@ -88,7 +90,8 @@ final class Isolation: ArrivalGate {
     private let failsWaitingCalls: Bool
 
     init(of servers: [Int], in world: World) {
-        (self.servers, failsWaitingCalls) = (servers, world.revision.failsCallsToIsolatedServers)
+        self.servers = servers
+        failsWaitingCalls = world.revision.failsCallsToIsolatedServers
     }
 
     func cutsOff(_ server: Int, from caller: Int) -> Bool {

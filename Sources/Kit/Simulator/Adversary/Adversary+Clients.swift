@@ -98,7 +98,8 @@ extension Adversary {
     /// interleave their handlers in any way. That message often deposes a leader, or commits an entry.
     func coincide() async throws {
         try await settle()
-        let (target, server) = (target, likelyServer())
+        let target = target
+        let server = likelyServer()
         say("clients' requests to \(world.names[server]) wait for a message from another server")
         messages.meeting = MessageFaults.Meeting(server: server)
         if model.separatesServers, target.leads(server), target.servers.count > 2, dice.chance(0.8) {

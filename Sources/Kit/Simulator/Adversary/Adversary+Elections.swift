@@ -9,9 +9,8 @@ extension Adversary {
         let former = target.leaders.first
         let excluded = target.servers.count > 2 && dice.chance(0.4) ? [former].compactMap(\.self) : []
         let possible = target.servers.filter { $0 != former && target.runs($0) }
-        let (known, electable) = (
-            possible.filter(recent.suffix(4).contains), possible.filter { canWin($0, without: excluded) }
-        )
+        let known = possible.filter(recent.suffix(4).contains)
+        let electable = possible.filter { canWin($0, without: excluded) }
         // Voters must also refuse a candidate that cannot win.
         guard
             let candidate = chosen ?? dice.pick(from: dice.pick(electable, electable, electable, known, possible))
@@ -56,7 +55,8 @@ extension Adversary {
     func reelect() async throws {
         try await settle()
         guard let leader = target.leaders.first else { return }
-        let (number, others) = (moveNumber, target.others(than: leader))
+        let number = moveNumber
+        let others = target.others(than: leader)
         let followers = dice.sample(dice.pick(1, 1, 1, 0, others.count), of: others)
         connect(leader, to: followers, from: followers)
         capture(at: leader, isOutgoing: false, onlyReplies: true)
@@ -94,7 +94,9 @@ extension Adversary {
         guard target.hasLeaders else { return }
         try await settle()
         guard let leader = target.leaders.first, target.servers.count > 2 else { return }
-        let (target, number, others) = (target, moveNumber, target.others(than: leader))
+        let target = target
+        let number = moveNumber
+        let others = target.others(than: leader)
         // Servers without a vote do not count, however many there are.
         let most = target.voters == nil ? (others.count - 2) / 2 : others.count - 1
         let side = [leader] + dice.sample(dice.pick(0, most, dice.number(in: 0...most)), of: others)
@@ -148,7 +150,8 @@ extension Adversary {
     /// Waits until the others have replaced a leader that is cut off.
     /// - Parameter side: the servers that are cut off with it.
     func replace(_ leader: Int, with side: [Int] = []) async throws {
-        let (target, term) = (target, target.term(of: leader))
+        let target = target
+        let term = target.term(of: leader)
         let isReplaced = { target.leaders.first.map(target.term) ?? 0 > term }
         maybeRestartServer()
         if !isReplaced() { try await wait(.milliseconds(1500), until: isReplaced) }
@@ -181,7 +184,8 @@ extension Adversary {
 
     /// Lets a server ask for votes. If it wins, none of its first requests as a leader has arrived on return.
     func elect(_ candidate: Int, excluding excluded: [Int], asksAll: Bool = false) async throws {
-        let (target, canWin) = (target, canWin(candidate, without: excluded))
+        let target = target
+        let canWin = canWin(candidate, without: excluded)
         let needed = dice.sample(
             target.voters(for: candidate).count / 2, of: supporters(of: candidate, without: excluded))
         let others = target.others(than: candidate).filter { !excluded.contains($0) && !needed.contains($0) }
@@ -198,7 +202,8 @@ extension Adversary {
         if !hasWon() { try await wait(.milliseconds(50), until: hasWon) }
         guard !hasWon(), dice.chance(0.7) else { return }
         // Voters may wait until their own clocks show that no leader has been in touch.
-        let (former, term) = (target.leaders + excluded, target.leaders.first.map(target.term) ?? 0)
+        let former = target.leaders + excluded
+        let term = target.leaders.first.map(target.term) ?? 0
         say("all servers except \(names(former.uniqued())) are connected")
         messages.isBlocked = { sender, receiver, _ in former.contains(sender) != former.contains(receiver) }
         try await wait(.seconds(2)) { target.leaders.first.map(target.term) ?? 0 > term }
@@ -206,7 +211,9 @@ extension Adversary {
 
     /// Waits until a server starts an election, and delays the others' elections as far as the fault model allows.
     func startElection(at candidate: Int) async throws {
-        let (target, term, isBlocked) = (target, target.term(of: candidate), messages.isBlocked)
+        let target = target
+        let term = target.term(of: candidate)
+        let isBlocked = messages.isBlocked
         // A leader's requests would reset the candidate's timer.
         messages.isBlocked = { sender, receiver, isReply in
             !isReply && receiver == candidate && target.leads(sender) || isBlocked(sender, receiver, isReply)

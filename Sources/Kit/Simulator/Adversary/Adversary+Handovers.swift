@@ -8,7 +8,8 @@ extension Adversary {
         // A client that backs off needs the rest of the run to return.
         guard world.now.seconds < 20 else { return }
         try await settle()
-        let (target, duration): (Target, Duration) = (target, .seconds(dice.pick(2, 2, 5, 20)))
+        let target: Target = target
+        let duration: Duration = .seconds(dice.pick(2, 2, 5, 20))
         say("\(names(target.servers)) have no quorum for \(duration.inSeconds) s")
         if model.crashes, dice.chance(0.7) {
             target.servers.forEach(target.stop)
@@ -67,7 +68,8 @@ extension Adversary {
         if model.crashes, dice.chance(0.8) { target.restart(successor) }
         try await elect(successor, excluding: [former])
         guard let leader = target.leaders.first, leader != former else { return }
-        let (number, others): (Int, [Int]) = (moveNumber, target.others(than: leader))
+        let number: Int = moveNumber
+        let others: [Int] = target.others(than: leader)
         connect(leader, to: others, from: others)
         let target: Target = target
         say("replies to \(world.names[leader]) are held for a moment")
@@ -91,7 +93,9 @@ extension Adversary {
     func replay() async throws {
         try await settle()
         guard let leader = target.leaders.first, target.servers.count > 2 else { return }
-        let (target, number, others): (Target, Int, [Int]) = (target, moveNumber, target.others(than: leader))
+        let target: Target = target
+        let number: Int = moveNumber
+        let others: [Int] = target.others(than: leader)
         let slow: [Int] = dice.sample(others.count / 2, of: others)
         say("replies from \(names(slow)) to \(world.names[leader]) are held for a moment")
         messages.capture = (
@@ -103,7 +107,8 @@ extension Adversary {
             steer(.read, to: follower, avoiding: target.others(than: follower))
         }
         try await waitForRoundTrips(others.count + 3)
-        (messages.capture, messages.copying) = (nil, nil)
+        messages.capture = nil
+        messages.copying = nil
         say("\(world.names[leader]) cannot communicate with the other servers")
         messages.isBlocked = { sender, receiver, _ in (sender == leader) != (receiver == leader) }
         try await wait(.milliseconds(1500)) { target.leaders.first != leader }

@@ -32,7 +32,9 @@ extension Adversary {
     func delay() async throws {
         let isAdministration = administer != nil && dice.chance(0.5)
         if isAdministration || dice.chance(0.7) { try await settle() }
-        let (group, number, server) = (target, moveNumber, likelyServer())
+        let group = target
+        let number = moveNumber
+        let server = likelyServer()
         if isAdministration { administer?(server) } else if dice.chance(0.8) { work(server, dice.pick(.any, .read)) }
         if dice.chance(0.25) { try await waitBriefly() }
         let isOutgoing = dice.chance(isAdministration ? 0.85 : 0.5)

@@ -53,7 +53,10 @@ package final class Adversary: @unchecked Sendable {
     /// - Parameter hasAdministration: whether `run` gets an `administer` function.
     package init(against targets: [Target], within model: FaultModel, hasAdministration: Bool = false, in world: World)
     {
-        (self.targets, self.model, self.world, target) = (targets, model, world, targets[0])
+        self.targets = targets
+        self.model = model
+        self.world = world
+        target = targets[0]
         dice = Dice(world)
         let changesLeaders: Bool =
             world.revision.attacksChangesOfLeader && model.separatesServers && targets[0].hasLeaders
@@ -88,15 +91,20 @@ package final class Adversary: @unchecked Sendable {
         demanding demand: ProgressRequirement? = nil, work: @escaping (_ server: Int, Request) -> Void,
         administer: ((_ server: Int) -> Void)? = nil
     ) async throws {
-        (request, self.administer) = (work, administer)
+        request = work
+        self.administer = administer
         messages.interrupts = { [unowned self] in willArrive($0) }
         world.network.gate = messages
         // The closures hold the lab's clients, which hold the adversary.
         defer {
-            (request, self.administer, isOver) = ({ _, _ in }, nil, true)
+            request = { _, _ in }
+            self.administer = nil
+            isOver = true
             messages.isBlocked = { _, _, _ in false }
             messages.interrupts = { _ in false }
-            (messages.capture, messages.copying, messages.meeting) = (nil, nil, nil)
+            messages.capture = nil
+            messages.copying = nil
+            messages.meeting = nil
         }
         // The other runs inject faults into the very first election.
         if !model.separatesServers || dice.chance(0.5) { try await serve() }
@@ -134,7 +142,8 @@ package final class Adversary: @unchecked Sendable {
         let timer = Task { [world] in _ = try? await world.sleep(for: duration) }
         waiting = (timer, isOver)
         await timer.value
-        (waiting, isWaking) = (nil, false)
+        waiting = nil
+        isWaking = false
         guard world.simulator.ending == nil else { throw CancellationError() }
     }
 

@@ -20,7 +20,10 @@ package final class ClientPool<Client: Sendable>: @unchecked Sendable {
     package init(
         of size: Int, for adversary: Adversary, make: @escaping () -> Client, machine: @escaping (Client) -> Int
     ) {
-        (self.size, self.adversary, self.make, self.machine) = (size, adversary, make, machine)
+        self.size = size
+        self.adversary = adversary
+        self.make = make
+        self.machine = machine
     }
 
     /// Starts an operation in the background, unless all clients are busy. A failure that it throws ends the run.
@@ -30,7 +33,9 @@ package final class ClientPool<Client: Sendable>: @unchecked Sendable {
     package func start(
         at server: Int?, isUrgent: Bool = false, _ operation: @escaping @Sendable (Client) async throws -> Void
     ) {
-        let (dice, world, count) = (adversary.dice, adversary.world, idle.count + busy.count)
+        let dice = adversary.dice
+        let world = adversary.world
+        let count = idle.count + busy.count
         guard isUrgent || busy.count < 6 else { return }
         if idle.isEmpty ? count < size + (isUrgent ? 6 : 0) : count < size && dice.chance(size > 100 ? 0.9 : 0.5) {
             idle.insert(make(), at: 0)
@@ -86,7 +91,9 @@ extension Adversary {
     /// Steers a client to a server. It can reach only that server, that side of a partition, or a random subset.
     fileprivate func client(_ client: Int, willAsk server: Int?) {
         busyClients.append(client)
-        (latestClient, attempts[client], messages.detours[client]) = (client, 0, nil)
+        latestClient = client
+        attempts[client] = 0
+        messages.detours[client] = nil
         guard let server, let target = targets.first(where: { $0.contains(server) }) else { return }
         let others = target.others(than: server)
         let separated = others.filter { messages.isBlocked(server, $0, false) || messages.isBlocked($0, server, true) }

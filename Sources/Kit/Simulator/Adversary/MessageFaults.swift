@@ -52,14 +52,17 @@ final class MessageFaults: ArrivalGate {
     private var choices: ChoiceStream
 
     init(_ swarm: Swarm, in world: World) {
-        (self.swarm, self.world) = (swarm, world)
+        self.swarm = swarm
+        self.world = world
         choices = world.stream(for: "adversary")
     }
 
     func fate(ofArriving message: Message) -> ArrivalFate {
         if interrupts(message) { return .postponed }
         if !late.isEmpty, chance(swarm.releasing, "releases", message) { release(at: number(below: late.count)) }
-        let (sender, receiver, isReply) = (message.sender, message.receiver, message.isReply)
+        let sender = message.sender
+        let receiver = message.receiver
+        let isReply = message.isReply
         if let capture, capture.matches(sender, receiver, isReply) { return keep(message, for: capture.move) }
         let isAmongServers = isAmongServers(message)
         if isAmongServers, isBlocked(sender, receiver, isReply) {
@@ -103,7 +106,8 @@ final class MessageFaults: ArrivalGate {
     /// - Returns: their number.
     @discardableResult
     func release(where isDue: (Late) -> Bool) -> Int {
-        var (index, count) = (0, 0)
+        var index = 0
+        var count = 0
         while index < late.count {
             if isDue(late[index]) {
                 release(at: index)

@@ -24,7 +24,11 @@ package struct ProgressRequirement {
         _ kind: LabFailure.Kind, citing requirement: String, lack: String, question: String,
         situation: @escaping () -> String = { "" }, work: @escaping @Sendable (_ connected: [Int]) async throws -> Void
     ) {
-        (self.kind, self.requirement, self.lack, self.question) = (kind, requirement, lack, question)
-        (self.situation, self.work) = (situation, work)
+        self.kind = kind
+        self.requirement = requirement
+        self.lack = lack
+        self.question = question
+        self.situation = situation
+        self.work = work
     }
 }

@@ -33,7 +33,8 @@ struct Swarm {
         init() {}
 
         init(_ dice: Dice) {
-            (loss, delay) = (dice.pick(0, 0, 0.03, 0.15), dice.pick(0, 0, 0.03, 0.15))
+            loss = dice.pick(0, 0, 0.03, 0.15)
+            delay = dice.pick(0, 0, 0.03, 0.15)
             repetition = dice.pick(0, 0, 0.05, 0.3)
         }
     }

@@ -29,7 +29,10 @@ package struct FaultModel {
     package init(
         _ subject: Subject, crashes: Bool = true, separatesServers: Bool = true, clocks: Clocks = .slowFollowers
     ) {
-        (self.subject, self.crashes, self.separatesServers, self.clocks) = (subject, crashes, separatesServers, clocks)
+        self.subject = subject
+        self.crashes = crashes
+        self.separatesServers = separatesServers
+        self.clocks = clocks
     }
 }
 
@@ -43,7 +46,10 @@ package struct ServerView {
     let commitIndex: Int
 
     package init(role: Role, term: Int, logEnd: (term: Int, index: Int), commitIndex: Int) {
-        (self.role, self.term, self.logEnd, self.commitIndex) = (role, term, logEnd, commitIndex)
+        self.role = role
+        self.term = term
+        self.logEnd = logEnd
+        self.commitIndex = commitIndex
     }
 }
 
@@ -66,8 +72,11 @@ package final class Target {
 
     /// - Parameter view: nil if the protocol has no leaders.
     package init<Replica>(_ group: ReplicaGroup<Replica>, view: ((_ index: Int) -> ServerView)? = nil) {
-        (servers, self.view) = (group.numbers, view)
-        (crash, start, isRunning) = (group.crash(_:), group.start, group.isRunning)
+        servers = group.numbers
+        self.view = view
+        crash = group.crash(_:)
+        start = group.start
+        isRunning = group.isRunning
     }
 
     var hasLeaders: Bool { view != nil }

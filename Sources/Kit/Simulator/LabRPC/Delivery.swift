@@ -79,7 +79,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         network.observer?.messageDidLeave(
             call.caller.number, LeavingMessage(call.method, arguments: call.arguments))
         network.traffic.count(callOf: call.method, by: call.caller.number, bytes: call.arguments.count)
-        let (from, to) = (call.caller.number, call.server)
+        let from = call.caller.number
+        let to = call.server
         let isLost = network.choices.chance(
             network.conditions.requestLoss, about: ChoiceTopic("loses request", from, to))
         let first = Delivery(call: call, network: network, isLost: isLost)
@@ -130,7 +131,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         let network = network
         guard let host = network.host(to), network.isLinkUp(from: from, to: to) else { return scheduleTimeout() }
         stage = .handling
-        let (machine, handler) = (host.machine, host.handler)
+        let machine = host.machine
+        let handler = host.handler
         server = machine
         network.traffic.count(requestOf: call.arguments.count, to: to)
         network.handled.add(self)
@@ -244,7 +246,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     /// Delivers or drops the message now, if it is held.
     func endHold(isLost: Bool) {
         guard isHeld else { return }
-        (isHeld, skipsGate) = (false, true)
+        isHeld = false
+        skipsGate = true
         if isLost { doom() }
         network.simulator.schedule(self, at: network.simulator.now)
     }

@@ -35,7 +35,9 @@ public struct LeavingMessage {
 
     /// Creates a request, or a reply if `handledSince` is set.
     public init(_ method: any Method.Type, arguments: [UInt8], handledSince: Int? = nil) {
-        (self.method, self.arguments, self.handledSince) = (method, arguments, handledSince)
+        self.method = method
+        self.arguments = arguments
+        self.handledSince = handledSince
     }
 }
 

@@ -41,7 +41,8 @@ public struct Traffic: Sendable, Equatable {
         calls += 1
         self.bytes += bytes
         if callsMade.indices.contains(machine) { callsMade[machine] += 1 }
-        let (row, id) = (max(0, machine + 1), ObjectIdentifier(method))
+        let row = max(0, machine + 1)
+        let id = ObjectIdentifier(method)
         if row >= tallies.count { tallies.append(contentsOf: repeatElement([], count: row + 1 - tallies.count)) }
         // A machine calls few methods, so a linear search is faster than a dictionary.
         if let index = tallies[row].firstIndex(where: { $0.method == id }) {

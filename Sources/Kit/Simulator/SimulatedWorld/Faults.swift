@@ -50,7 +50,8 @@ package struct Faults: Sendable {
 
 extension Faults: CustomStringConvertible {
     package var description: String {
-        let (fastest, slowest) = (latency.lowerBound.milliseconds, latency.upperBound.milliseconds)
+        let fastest = latency.lowerBound.milliseconds
+        let slowest = latency.upperBound.milliseconds
         return [
             isUnreliable ? "unreliable network" : "reliable network",
             "messages take \(fastest == slowest ? "\(fastest)" : "\(fastest) to \(slowest)") ms",
@@ -67,7 +68,8 @@ extension Faults: CustomStringConvertible {
             let text = "\((rate * 10_000).rounded() / 100)"
             return text.hasSuffix(".0") ? String(text.dropLast(2)) : text
         }
-        let (slowest, fastest) = (percent(rates.lowerBound), percent(rates.upperBound))
+        let slowest = percent(rates.lowerBound)
+        let fastest = percent(rates.upperBound)
         let range = slowest == fastest ? slowest : "between \(slowest) and \(fastest)"
         return (drift.map { "\($0), " } ?? "") + "some clocks set to \(range) % of the true speed"
     }

@@ -54,7 +54,8 @@ public final class MessageControl: @unchecked Sendable {
 
     /// Breaks the reference cycles through rules and watchers at the end of a run.
     func close() {
-        (rules, watchers) = ([], [])
+        rules = []
+        watchers = []
         network.interceptor = nil
     }
 

@@ -40,7 +40,9 @@ public final class Nemesis: @unchecked Sendable {
 
     /// Stops crashing servers.
     package func rest() {
-        (crashAfterReply, crashAfterCommit, crashAfterSave) = (0, 0, 0)
+        crashAfterReply = 0
+        crashAfterCommit = 0
+        crashAfterSave = 0
     }
 
     package func leaderDidCommit(on machine: Int) {

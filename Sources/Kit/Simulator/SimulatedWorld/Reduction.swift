@@ -15,7 +15,8 @@ package final class Reduction {
     /// - Returns: nil unless shrinking has disabled the test's expectations for this run.
     package init?(of world: World, verdict: @escaping () -> LabFailure?) {
         guard world.leavesOut("expectations") else { return nil }
-        (self.world, self.verdict) = (world, verdict)
+        self.world = world
+        self.verdict = verdict
     }
 
     /// Ends the run if the read that has just returned, or an earlier one, is not linearizable.

@@ -211,7 +211,8 @@ final class ReplicaMachines {
     init(numbers: [Int], nemesis: Nemesis, recorder: Recorder?) {
         first = numbers.first ?? 0
         running = Array(repeating: nil, count: numbers.count)
-        (self.nemesis, self.recorder) = (nemesis, recorder)
+        self.nemesis = nemesis
+        self.recorder = recorder
     }
 
     /// A machine's index in the group; nil if it is not a member.

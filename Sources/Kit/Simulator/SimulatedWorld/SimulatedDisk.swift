@@ -38,7 +38,11 @@ package final class SimulatedDisk: @unchecked Sendable {
     }
 
     /// Replaces the disk with an empty one.
-    func replace() { (storage, isNew, hasNewSnapshot) = (Storage(), true, false) }
+    func replace() {
+        storage = Storage()
+        isNew = true
+        hasNewSnapshot = false
+    }
 
     /// The size of a block in bytes. It is zero if encoding fails; reading the block reports that error.
     package func size(of block: KeyPath<Storage, Block>) -> Int { size(of: storage[keyPath: block]) }

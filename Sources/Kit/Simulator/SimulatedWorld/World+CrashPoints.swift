@@ -83,7 +83,8 @@ private final class CrashPointInjector: @unchecked Sendable {
     }
 
     private func inject(_ action: CrashPoint.Action, at message: Message) {
-        let (sender, receiver) = (world.names[message.sender], world.names[message.receiver])
+        let sender = world.names[message.sender]
+        let receiver = world.names[message.receiver]
         let subject = "\(sender)'s \(message.isReply ? "reply to " : "")\(message.method.name) for \(receiver)"
         let fault: String
         switch action {

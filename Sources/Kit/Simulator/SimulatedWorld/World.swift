@@ -75,7 +75,9 @@ public final class World: @unchecked Sendable {
         hasOwnService: Bool = false, isRecorded: Bool = false,
         choices: ChoiceBook? = nil, revision: Revision = .newest, checks: SafetyChecks = .all
     ) {
-        (self.seed, self.revision, self.checks) = (seed, revision, checks)
+        self.seed = seed
+        self.revision = revision
+        self.checks = checks
         var faults = Faults(seed: seed, choices: choices)
         faults.isUnreliable = isUnreliable
         if hasOwnService { faults.applyPause = nil }
@@ -191,7 +193,8 @@ public final class World: @unchecked Sendable {
     public func wait(
         within limit: Duration, lookingEvery pause: Duration = .milliseconds(20), until condition: () throws -> Bool
     ) async throws -> Bool {
-        let (start, limit) = (now, shortened(limit))
+        let start = now
+        let limit = shortened(limit)
         check(pause: pause)
         while now - start < limit {
             if try condition() { return true }

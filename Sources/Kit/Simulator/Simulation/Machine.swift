@@ -174,7 +174,8 @@ public final class Machine: @unchecked Sendable {
     /// - Parameter rate: a positive number, where 1 is accurate.
     public func setClockRate(_ rate: Double) {
         clockChange = (simulator?.now ?? .zero, localTime)
-        (clockRate, isClockTrue) = (rate, false)
+        clockRate = rate
+        isClockTrue = false
         bound.forEach { $0.clockDidChange() }
     }
 

@@ -31,7 +31,9 @@ struct RunningJob {
     /// - Returns: nil if the job's first hop ends the step.
     init?(_ job: UnownedJob, on machine: Machine, isIsolated: Bool, rule: StepRule) {
         guard rule == .waitOnly ? job.isTask : rule == .changeOfExecutor && isIsolated else { return nil }
-        (address, self.machine, self.isIsolated) = (job.address, ObjectIdentifier(machine), isIsolated)
+        address = job.address
+        self.machine = ObjectIdentifier(machine)
+        self.isIsolated = isIsolated
         changesLeft = rule == .waitOnly ? Self.changesOfExecutorInOneStep : 0
     }
 
@@ -43,7 +45,8 @@ struct RunningJob {
             changesLeft -= 1
             hasReachedLimit = changesLeft == 0
         }
-        (self.isIsolated, hasHopped) = (isIsolated, true)
+        self.isIsolated = isIsolated
+        hasHopped = true
         return true
     }
 

@@ -70,10 +70,12 @@ public enum Watchdog {
         while true {
             // This sleep counts as one second at most, even if an overloaded machine makes it last longer.
             Thread.sleep(forTimeInterval: 1)
-            let (beat, used) = (beats.load(ordering: .relaxed), quorum_watched_thread_seconds() - processorTime)
+            let beat = beats.load(ordering: .relaxed)
+            let used = quorum_watched_thread_seconds() - processorTime
             processorTime += used
             if beat != lastBeat || !isWatching.load(ordering: .relaxed) {
-                (lastBeat, charged) = (beat, 0)
+                lastBeat = beat
+                charged = 0
                 continue
             }
             let state = quorum_watched_thread_is_asleep()

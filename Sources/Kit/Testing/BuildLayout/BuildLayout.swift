@@ -7,7 +7,8 @@ package struct BuildLayout: Equatable, Sendable {
     package let scratch: String
 
     package init(_ system: System, scratch: String) {
-        (self.system, self.scratch) = (system, scratch)
+        self.system = system
+        self.scratch = scratch
     }
 
     /// Infers the layout from a program's path. The scratch path is absolute.

@@ -27,7 +27,8 @@ extension BuildLayout {
             let process = Process()
             process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
             process.arguments = ["swift", "build"] + options + ["--version"]
-            (process.standardOutput, process.standardError) = (FileHandle.nullDevice, FileHandle.nullDevice)
+            process.standardOutput = FileHandle.nullDevice
+            process.standardError = FileHandle.nullDevice
             let hasEnded = DispatchSemaphore(value: 0)
             process.terminationHandler = { _ in hasEnded.signal() }
             guard (try? process.run()) != nil else { return false }

@@ -18,7 +18,9 @@ package struct GradersProgram {
     private let isRelease: Bool
 
     package init(package: String, layout: BuildLayout, isRelease: Bool = false) {
-        (self.package, self.layout, self.isRelease) = (package, layout, isRelease)
+        self.package = package
+        self.layout = layout
+        self.isRelease = isRelease
     }
 
     package var path: String { script?.path ?? "\(products)/QuorumPackageTests.xctest" }

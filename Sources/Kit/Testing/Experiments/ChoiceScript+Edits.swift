@@ -41,7 +41,8 @@ extension ChoiceScript {
         guard spare.count > 1 else { return raise([0], to: 1 + random.next(below: spare.most), of: name) }
         // The changed run may perform the action more often.
         let all = 0..<2 * spare.count
-        let (first, second) = (Int(random.next(below: UInt64(spare.count))), Int(random.next(below: UInt64(all.count))))
+        let first = Int(random.next(below: UInt64(spare.count)))
+        let second = Int(random.next(below: UInt64(all.count)))
         let indexes =
             switch random.next(below: spare.most > 1 ? 8 : 5) {
             case 0: all.filter { $0 != first }

@@ -23,7 +23,8 @@ public struct Experiment: Codable, Hashable, Sendable {
     ///   - seed: the run's seed.
     ///   - plan: the source of the choices that override the seed.
     public init(seed: UInt64, plan: ChoicePlan = ChoicePlan()) {
-        (self.seed, self.plan) = (seed, plan)
+        self.seed = seed
+        self.plan = plan
     }
 }
 
@@ -50,7 +51,10 @@ public struct Outcome: Codable, Sendable {
         ///   - message: what was wrong.
         ///   - isOfRule: whether an invariant was violated.
         public init(rule: String, place: [Int?] = [], message: String, isOfRule: Bool = false) {
-            (self.rule, self.place, self.message, self.isOfRule) = (rule, place, message, isOfRule)
+            self.rule = rule
+            self.place = place
+            self.message = message
+            self.isOfRule = isOfRule
         }
 
         /// Whether another failure has the same kind, servers, term and index.
@@ -98,8 +102,14 @@ public struct Outcome: Codable, Sendable {
         failure: Failure?, steps: Int = 0, end: UInt64 = 0, digest: String = "", eventCount: Int = 0,
         events: [String] = [], lastChoices: [String] = [], script: ChoiceScript? = nil, spare: [String: Spare] = [:]
     ) {
-        (self.failure, self.steps, self.end, self.digest) = (failure, steps, end, digest)
-        (self.eventCount, self.events, self.lastChoices) = (eventCount, events, lastChoices)
-        (self.script, self.spare) = (script, spare)
+        self.failure = failure
+        self.steps = steps
+        self.end = end
+        self.digest = digest
+        self.eventCount = eventCount
+        self.events = events
+        self.lastChoices = lastChoices
+        self.script = script
+        self.spare = spare
     }
 }

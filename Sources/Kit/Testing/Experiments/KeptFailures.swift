@@ -16,7 +16,10 @@ public struct KeptFailures: Sendable {
         /// - Parameters:
         ///   - test: `Target.Class/method`.
         ///   - rule: the kind of the failure.
-        public init(test: String, rule: String) { (self.test, self.rule) = (test, rule) }
+        public init(test: String, rule: String) {
+            self.test = test
+            self.rule = rule
+        }
 
         /// The name of its file.
         var file: String { "\(test.replacingOccurrences(of: "/", with: "."))-\(rule).json" }

@@ -52,7 +52,9 @@ public struct MomentSearch {
     /// The number of intervals of the curve.
     private static let parts: Int = 6
     /// The step budget for sampling the curve, and the maximum and minimum number of reruns for each point.
-    private static let (steps, mostRuns, fewestRuns): (Int, Int, Int) = (100_000, 20, 10)
+    private static let steps: Int = 100_000
+    private static let mostRuns: Int = 20
+    private static let fewestRuns: Int = 10
     /// A smaller difference between two points may be chance.
     private static let leastRise: Double = 0.3
     /// How many other seeds must fail before the failure counts as independent of the seed.
@@ -69,7 +71,9 @@ public struct MomentSearch {
     ///   - original: the outcome of the failing run, including its script if the seed does not make all choices.
     ///   - run: runs experiments.
     public init(seed: UInt64, original: Outcome, run: @escaping Runner) {
-        (self.seed, self.original, self.run) = (seed, original, run)
+        self.seed = seed
+        self.original = original
+        self.run = run
         let cost = max(1, Self.parts * original.steps)
         runs = min(Self.mostRuns, max(Self.fewestRuns, Self.steps / cost))
     }

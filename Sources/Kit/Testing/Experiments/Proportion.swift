@@ -10,7 +10,10 @@ public struct Proportion: Sendable, Equatable {
     /// - Parameters:
     ///   - hits: the number of runs in which the event occurred.
     ///   - runs: the total number of runs.
-    public init(hits: Int = 0, runs: Int = 0) { (self.hits, self.runs) = (hits, runs) }
+    public init(hits: Int = 0, runs: Int = 0) {
+        self.hits = hits
+        self.runs = runs
+    }
 
     /// The 97.5 % quantile of the normal distribution, for a two-sided 95 % interval.
     private static let quantile = 1.959964
@@ -22,7 +25,8 @@ public struct Proportion: Sendable, Equatable {
     /// samples (Brown, Cai and DasGupta, "Interval Estimation for a Binomial Proportion", 2001).
     public var interval: ClosedRange<Double> {
         guard runs > 0 else { return 0...1 }
-        let (count, share) = (Double(runs), Double(hits) / Double(runs))
+        let count = Double(runs)
+        let share = Double(hits) / Double(runs)
         let square = Self.quantile * Self.quantile
         let centre = share + square / (2 * count)
         let reach = Self.quantile * (share * (1 - share) / count + square / (4 * count * count)).squareRoot()

@@ -50,8 +50,12 @@ public struct RunFile: Codable, Sendable {
 
     /// - Parameter profile: the profile with which the run was made.
     package init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?, profile: Profile, kit: KitVersion?) {
-        (version, self.profile, self.kit) = (choices?.omitsExpectations == true ? 3 : 2, profile.label, kit)
-        (self.test, self.rule, self.choices) = (test, rule, choices)
+        version = choices?.omitsExpectations == true ? 3 : 2
+        self.profile = profile.label
+        self.kit = kit
+        self.test = test
+        self.rule = rule
+        self.choices = choices
         self.seed = "0x" + String(seed, radix: 16)
     }
 

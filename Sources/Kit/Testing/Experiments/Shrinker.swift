@@ -24,7 +24,9 @@ public struct Shrinker {
         fileprivate let size: Int
 
         package init(seed: UInt64, script: ChoiceScript, outcome: Outcome) {
-            (self.seed, self.script, self.outcome) = (seed, script, outcome)
+            self.seed = seed
+            self.script = script
+            self.outcome = outcome
             size = 8 * outcome.eventCount + script.oddChoices
         }
     }
@@ -61,7 +63,8 @@ public struct Shrinker {
     ///   - run: runs experiments.
     public init(seed: UInt64, original: Outcome, steps: Int = 1_200_000, run: @escaping MomentSearch.Runner) {
         best = Run(seed: seed, script: original.script ?? ChoiceScript(), outcome: original)
-        (lastGain, budget) = (best, steps)
+        lastGain = best
+        budget = steps
         self.run = run
     }
 
@@ -154,7 +157,9 @@ public struct Shrinker {
         case 0, 1: break
         case 2: change.plan.script = script.omissions
         case 3, 4: change.plan.turn = .init(step: Int(random.next(below: UInt64(best.outcome.steps + 1))), seed: seed)
-        default: (change.seed, change.plan) = (seed, .init(script: script.omissions, turn: .init(step: 0, seed: seed)))
+        default:
+            change.seed = seed
+            change.plan = .init(script: script.omissions, turn: .init(step: 0, seed: seed))
         }
         // Each doubling of the limit is half as frequent, so short and long attempts get equal shares of the budget.
         if canOmit { change.steps = min(stepLimit, 3000 << min(random.next().trailingZeroBitCount, 16)) }
@@ -201,7 +206,8 @@ public struct Shrinker {
 
     private func experiment(with script: ChoiceScript) -> Experiment {
         var experiment = Experiment(seed: best.seed, plan: ChoicePlan(script: script))
-        (experiment.steps, experiment.wantsScript) = (stepLimit, true)
+        experiment.steps = stepLimit
+        experiment.wantsScript = true
         return experiment
     }
 
@@ -213,7 +219,10 @@ public struct Shrinker {
         do { try body(&self) } catch is Stalled {}
     }
 
-    private mutating func renewPatience() { (patience, lastGain) = (max(allowance, 3 * best.outcome.steps), best) }
+    private mutating func renewPatience() {
+        patience = max(allowance, 3 * best.outcome.steps)
+        lastGain = best
+    }
 
     /// Tries each edit separately, and then combines the successful ones, because most edits are independent.
     private mutating func apply(_ edits: [Edit]) throws {

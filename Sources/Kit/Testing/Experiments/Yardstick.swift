@@ -17,7 +17,10 @@ public struct Yardstick: Codable, Sendable, Equatable {
         ///   - grain: the smallest difference that matters, in that unit.
         ///   - hasTail: whether the 99th percentile is also compared.
         public init(_ name: String, _ unit: String, grain: Double, hasTail: Bool = false) {
-            (self.name, self.unit, self.grain, self.hasTail) = (name, unit, grain, hasTail)
+            self.name = name
+            self.unit = unit
+            self.grain = grain
+            self.hasTail = hasTail
         }
     }
 
@@ -41,8 +44,11 @@ public struct Yardstick: Codable, Sendable, Equatable {
         ///   - section: the relevant section of the paper.
         ///   - file: the file of the reference solution that shows the technique.
         public init(_ signs: [String], and effects: [String] = [], _ sentence: String, section: String, file: String) {
-            (self.signs, self.effects, self.sentence) = (signs, effects, sentence)
-            (self.section, self.file) = (section, file)
+            self.signs = signs
+            self.effects = effects
+            self.sentence = sentence
+            self.section = section
+            self.file = file
         }
     }
 
@@ -58,7 +64,9 @@ public struct Yardstick: Codable, Sendable, Equatable {
     ///   - figures: the metrics, in display order.
     ///   - reasons: the possible causes. The first one that applies is reported.
     public init(subject: String, figures: [Figure], reasons: [Reason]) {
-        (self.subject, self.figures, self.reasons) = (subject, figures, reasons)
+        self.subject = subject
+        self.figures = figures
+        self.reasons = reasons
     }
 }
 
@@ -76,7 +84,8 @@ public struct Measured: Codable, Sendable {
     ///   - yardstick: the metrics that were measured.
     ///   - samples: the samples of each metric.
     public init(by yardstick: Yardstick, samples: [String: [Double]]) {
-        (self.yardstick, self.samples) = (yardstick, samples)
+        self.yardstick = yardstick
+        self.samples = samples
     }
 
     /// Adds the samples from another run of the same solution.

@@ -10,7 +10,10 @@ package struct Citation: Codable, Hashable, Sendable {
     package static let fatalKinds: [String] = ["crashed", "blocked"]
 
     package init(kind: String, severity: Severity, requirement: String?, sentence: String?) {
-        (self.kind, self.severity, self.requirement, self.sentence) = (kind, severity, requirement, sentence)
+        self.kind = kind
+        self.severity = severity
+        self.requirement = requirement
+        self.sentence = sentence
     }
 
     /// For example `safety, 2A.3 (twoLeaders): At most one server leads a term.`

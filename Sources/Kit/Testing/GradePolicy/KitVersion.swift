@@ -22,10 +22,12 @@ package struct KitVersion: Codable, Equatable, Sendable, CustomStringConvertible
     package var description: String { "Quorum \(version), commit \(commit?.prefix(12) ?? "unknown")" }
 
     private static func head(of kit: String) -> String {
-        let (process, output) = (Process(), Pipe())
+        let process = Process()
+        let output = Pipe()
         process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
         process.arguments = ["git", "-C", kit, "rev-parse", "--verify", "HEAD"]
-        (process.standardOutput, process.standardError) = (output, FileHandle.nullDevice)
+        process.standardOutput = output
+        process.standardError = FileHandle.nullDevice
         guard (try? process.run()) != nil else { return "" }
         defer { process.waitUntilExit() }
         return String(decoding: (try? output.fileHandleForReading.readToEnd()) ?? Data(), as: UTF8.self)

@@ -23,8 +23,14 @@ package struct Requirement: Codable, Sendable {
         number: String, severity: Severity, sentence: String, kinds: [String], tests: [String], alsoIn: [String],
         isGeneral: Bool, isMITs: Bool
     ) {
-        (self.number, self.severity, self.sentence, self.kinds) = (number, severity, sentence, kinds)
-        (self.tests, self.alsoIn, self.isGeneral, self.isMITs) = (tests, alsoIn, isGeneral, isMITs)
+        self.number = number
+        self.severity = severity
+        self.sentence = sentence
+        self.kinds = kinds
+        self.tests = tests
+        self.alsoIn = alsoIn
+        self.isGeneral = isGeneral
+        self.isMITs = isMITs
     }
 
     /// The part that it belongs to, such as `2A` or `MIT2A`.

@@ -19,8 +19,12 @@ package struct Rubric: Codable, Sendable {
         lab: String, buildsOn: [Rubric], requirements: [Requirement], mitTests: [String] = [],
         standardPoints: [String: Int] = [:], standardOnly: [String] = [], advice: [String] = []
     ) {
-        (self.lab, self.buildsOn, self.requirements) = (lab, buildsOn, requirements)
-        (self.mitTests, self.standardPoints, self.standardOnly) = (mitTests, standardPoints, standardOnly)
+        self.lab = lab
+        self.buildsOn = buildsOn
+        self.requirements = requirements
+        self.mitTests = mitTests
+        self.standardPoints = standardPoints
+        self.standardOnly = standardOnly
         self.advice = advice
     }
 

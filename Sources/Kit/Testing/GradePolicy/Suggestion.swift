@@ -9,7 +9,8 @@ extension [String] {
     /// Returns ` Did you mean 'x'?` with the closest name, or an empty string if no name is similar enough.
     package func suggestion(for typed: String) -> String {
         guard let name = nearest(to: typed) else { return "" }
-        let (left, right) = (typed.lowercased().prefix(100), name.lowercased())
+        let left = typed.lowercased().prefix(100)
+        let right = name.lowercased()
         let isClose = editDistance([Character](left), [Character](right)) * 2 <= Swift.max(left.count, right.count)
         return isClose || right.hasPrefix(left) ? " Did you mean '\(name)'?" : ""
     }

@@ -14,7 +14,11 @@ package struct SurveyLine: Codable, Sendable {
     package let lab: String
 
     package init(test: String, points: [String: Int], isMITs: Bool, lab: String, rubric: Rubric?) {
-        (self.test, self.points, self.isMITs, self.lab, self.rubric) = (test, points, isMITs, lab, rubric)
+        self.test = test
+        self.points = points
+        self.isMITs = isMITs
+        self.lab = lab
+        self.rubric = rubric
     }
 
     /// The test's points in a course; nil if the course or the profile excludes the test.
@@ -36,6 +40,8 @@ package struct AuditLine: Codable, Hashable, Sendable {
     package let citation: Citation
 
     package init(test: String, bound: String, citation: Citation) {
-        (self.test, self.bound, self.citation) = (test, bound, citation)
+        self.test = test
+        self.bound = bound
+        self.citation = citation
     }
 }

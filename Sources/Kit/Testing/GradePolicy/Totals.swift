@@ -11,8 +11,12 @@ package struct Totals: Sendable {
         ///   - isUnsafe: whether any of its runs violated safety.
         ///   - isMITs: whether it is one of MIT's tests.
         package init(part: String, earned: Int, worth: Int, isPassed: Bool, isUnsafe: Bool, isMITs: Bool) {
-            (self.part, self.earned, self.worth) = (part, earned, worth)
-            (self.isPassed, self.isUnsafe, self.isMITs) = (isPassed, isUnsafe, isMITs)
+            self.part = part
+            self.earned = earned
+            self.worth = worth
+            self.isPassed = isPassed
+            self.isUnsafe = isUnsafe
+            self.isMITs = isMITs
         }
     }
 
@@ -26,8 +30,10 @@ package struct Totals: Sendable {
 
         fileprivate init(_ name: String, _ items: [Item]) {
             self.name = name
-            (earned, worth) = (items.reduce(0) { $0 + $1.earned }, items.reduce(0) { $0 + $1.worth })
-            (passed, tests) = (items.count(where: \.isPassed), items.count)
+            earned = items.reduce(0) { $0 + $1.earned }
+            worth = items.reduce(0) { $0 + $1.worth }
+            passed = items.count(where: \.isPassed)
+            tests = items.count
         }
 
         /// For example `Lab2A: 5 of 16 points, 1 of 4 tests`.
@@ -70,7 +76,8 @@ package struct Totals: Sendable {
         let part = parts[index]
         guard part.worth > 0, part.worth != worth else { return }
         let earned = (2 * part.earned * worth + part.worth) / (2 * part.worth)
-        (parts[index].earned, parts[index].worth) = (earned, worth)
+        parts[index].earned = earned
+        parts[index].worth = worth
         total.earned += earned - part.earned
         total.worth += worth - part.worth
         scalings.append(

@@ -57,7 +57,8 @@ package enum UserText {
         }
         if let isLittleEndian = byteOrderOfUTF16(bytes) {
             let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index in
-                let (first, second) = (UInt16(bytes[index]), UInt16(bytes[index + 1]))
+                let first = UInt16(bytes[index])
+                let second = UInt16(bytes[index + 1])
                 return isLittleEndian ? second << 8 | first : first << 8 | second
             }
             guard bytes.count.isMultiple(of: 2), let text = String(validating: units, as: UTF16.self) else {
@@ -93,7 +94,8 @@ package enum UserText {
         // Without a mark: most characters are ASCII, so most high bytes are zero and almost no low byte is.
         var zeros = [0, 0]
         for (index, byte) in bytes.enumerated() where byte == 0 { zeros[index % 2] += 1 }
-        let (most, fewest) = (max(zeros[0], zeros[1]), min(zeros[0], zeros[1]))
+        let most = max(zeros[0], zeros[1])
+        let fewest = min(zeros[0], zeros[1])
         return most > bytes.count / 4 && fewest <= most / 16 ? zeros[1] > zeros[0] : nil
     }
 
@@ -109,7 +111,8 @@ package enum UserText {
         func isLetter(_ index: Int, _ ranges: ClosedRange<UInt8>...) -> Bool {
             line.indices.contains(index) && ranges.contains { $0.contains(line[index]) }
         }
-        let (lower, upper): (ClosedRange<UInt8>, ClosedRange<UInt8>) = (0x61...0x7a, 0x41...0x5a)
+        let lower: ClosedRange<UInt8> = 0x61...0x7a
+        let upper: ClosedRange<UInt8> = 0x41...0x5a
         let neverInWords: [UInt8] = [
             0x82, 0x83, 0x84, 0x86, 0x87, 0x88, 0x89, 0x8a, 0x8b, 0x8c, 0x8e, 0x95, 0x98, 0x9f,
         ]

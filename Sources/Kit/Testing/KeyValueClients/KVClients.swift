@@ -19,7 +19,10 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
     package private(set) var lastChecked: String?
 
     init(_ machine: KVClients<Clerk>.ClientMachine, of clients: KVClients<Clerk>) {
-        (number, machineNumber, clerk, platform) = (machine.client, machine.number, machine.clerk, machine.platform)
+        number = machine.client
+        machineNumber = machine.number
+        clerk = machine.clerk
+        platform = machine.platform
         historyNumber = clients.newHistoryNumber(on: machine.number)
         self.clients = clients
     }

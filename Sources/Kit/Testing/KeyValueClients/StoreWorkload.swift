@@ -65,7 +65,9 @@ package final class StoreWorkload<Client: SearchClient>: @unchecked Sendable {
         restart: ((Client) -> Client)? = nil
     ) {
         let dice = adversary.dice
-        (self.adversary, makeClient, self.restart) = (adversary, make, restart)
+        self.adversary = adversary
+        makeClient = make
+        self.restart = restart
         values = dice.chance(0.04) ? .large : dice.pick(.unique, .unique, .unique, .unique, .repeating, .awkward)
         self.keys = keys.prefix(dice.number(in: 1...keys.count)).map { [values] in values == .awkward ? "\($0) é" : $0 }
         let size = values == .repeating ? 2 : dice.chance(0.15) ? 150 : dice.pick(3, 6, 12)

@@ -37,7 +37,9 @@ package final class LeaderChurn: @unchecked Sendable {
     ///   - rules: the invariants, which know each server's state.
     ///   - crashes: whether servers restart now and then.
     package init<Replica>(of group: ReplicaGroup<Replica>, watchedBy rules: RaftRules, crashes: Bool) {
-        (world, numbers, names) = (group.world, group.numbers, group.names)
+        world = group.world
+        numbers = group.numbers
+        names = group.names
         self.rules = rules
         restart = crashes ? { group.crash($0, for: .zero) } : nil
         network = LockStep(among: group.numbers, in: group.world)
@@ -75,7 +77,8 @@ package final class LeaderChurn: @unchecked Sendable {
     /// Usually chooses a server that can win, but not always, because voters must also reject outdated candidates.
     private func chooseCandidate(after leader: Int?) -> Int {
         let others = servers.filter { $0 != leader }
-        let (electable, outdated) = (others.filter(canWin), others.filter { !canWin($0) })
+        let electable = others.filter(canWin)
+        let outdated = others.filter { !canWin($0) }
         let choice = electable.isEmpty || !outdated.isEmpty && chance(0.3) ? outdated : electable
         return choice.isEmpty ? 0 : choice[world.random(below: choice.count)]
     }
@@ -133,7 +136,8 @@ package final class LeaderChurn: @unchecked Sendable {
     private func campaign(over links: Links, for duration: Duration, until isOver: (RaftState) -> Bool)
         async throws -> Bool
     {
-        let (candidate, end) = (links.hub, world.now + duration)
+        let candidate = links.hub
+        let end = world.now + duration
         while world.now < end {
             if state(of: candidate).role == .candidate { releaseLateMessages(at: candidate) }
             try await network.pass { message in
@@ -188,7 +192,8 @@ package final class LeaderChurn: @unchecked Sendable {
     // MARK: - Messages
 
     private func drawLinks(of hub: Int, including needed: [Int]) -> Links {
-        let (reach, replyRate) = ([0, 0.5, 1, 1][world.random(below: 4)], chance(0.3) ? 0.5 : 1)
+        let reach = [0, 0.5, 1, 1][world.random(below: 4)]
+        let replyRate = chance(0.3) ? 0.5 : 1
         let receivers = servers.filter { $0 != hub && $0 != excludedLeader && (needed.contains($0) || chance(reach)) }
         return Links(
             hub: hub, receivers: receivers, responders: receivers.filter { needed.contains($0) || chance(replyRate) })

@@ -31,7 +31,8 @@ extension RaftCluster {
     }
 
     private func injectRandomFault(_ chaos: Chaos) {
-        let (server, other) = (random(below: size), random(below: size))
+        let server = random(below: size)
+        let other = random(below: size)
         switch random(below: 12) {
         case 0, 1: disconnect(server)
         case 2, 3, 4: start(server)

@@ -21,7 +21,9 @@ extension RaftCluster {
     public func checkOneLeader(among servers: [Int]? = nil) async throws -> Int {
         group.check(servers ?? [])
         world.enforces(.seconds(5), .noLeader)
-        let (start, term, wait) = (world.now, lastSeenTerm, beginWait(for: .leader))
+        let start = world.now
+        let term = lastSeenTerm
+        let wait = beginWait(for: .leader)
         defer { endWait(wait) }
         for _ in 0..<10 {
             try await sleep(for: .milliseconds(450 + random(below: 100)))
@@ -123,8 +125,11 @@ extension RaftCluster {
     public func waitsBeforeElections(
         of server: Int, count: Int, within limit: Duration
     ) async throws -> [Duration] {
-        var (terms, rounds): ([VirtualTime], [VirtualTime]) = ([], [])
-        var (term, calls, lastCall) = (status(of: server)?.term, callsMade(by: server), VirtualTime?.none)
+        var terms: [VirtualTime] = []
+        var rounds: [VirtualTime] = []
+        var term = status(of: server)?.term
+        var calls = callsMade(by: server)
+        var lastCall = VirtualTime?.none
         let start = world.now
         while world.now - start < limit, terms.isEmpty ? rounds.count <= 8 * count : terms.count <= count {
             try await sleep(for: .milliseconds(1))
@@ -199,12 +204,14 @@ extension RaftCluster {
     ) async throws -> Int {
         world.check(servers >= 0 && servers <= size, "'servers' is \(servers), but must be 0 to \(size).")
         if world.leavesOut("agreements") { return lastApplied }
-        let (start, servers) = (world.now, min(servers, size))
+        let start = world.now
+        let servers = min(servers, size)
         world.enforces(retry ? limit : .seconds(2), .noAgreement)
         let wait = beginWait(for: .agreement(command: command, servers: servers))
         defer { endWait(wait) }
         let term = lastSeenTerm
-        var (candidate, allowed) = (0, limit)
+        var candidate = 0
+        var allowed = limit
         while true {
             if world.now - start >= allowed {
                 guard retry, allowed == limit, try excusesSlowAgreement(sinceTerm: term) else { break }
@@ -264,7 +271,8 @@ extension RaftCluster {
     public func waitForCommit(at index: Int, servers: Int, term: Int? = nil) async throws -> String? {
         world.check(servers >= 0 && servers <= size, "'servers' is \(servers), but must be 0 to \(size).")
         world.enforces(.seconds(30), .noAgreement)
-        let (start, wait) = (world.now, beginWait(for: .index(index, servers: servers)))
+        let start = world.now
+        let wait = beginWait(for: .index(index, servers: servers))
         defer { endWait(wait) }
         var pause = Duration.milliseconds(10)
         for _ in 0..<30 {

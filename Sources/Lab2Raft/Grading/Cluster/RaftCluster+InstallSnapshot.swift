@@ -48,7 +48,8 @@ extension RaftCluster {
         var isFound = false
         group.observeSteps(
             by: StepWatch { [unowned self] server in
-                let (state, disk) = (rules.lastSeen(server), group.disks[server].storage)
+                let state = rules.lastSeen(server)
+                let disk = group.disks[server].storage
                 let old = before[server]
                 before[server] = (state, disk)
                 guard !isFound, state.snapshotIndex > max(old.state.commitIndex, old.state.snapshotIndex),

@@ -82,7 +82,8 @@ extension RaftCluster: MeasuredCluster {
     private func measureTraffic(_ meter: Meter, _ leader: Int) async throws {
         let disks = group.disks
         for disk in disks { disk.savedBytes = 0 }
-        let (before, count) = (world.network.traffic, 50)
+        let before = world.network.traffic
+        let count = 50
         for _ in 0..<count { try await commit(at: leader) }
         let traffic = world.network.traffic
         meter.note(Double(traffic.calls - before.calls) / Double(count), as: Raft5.requests)

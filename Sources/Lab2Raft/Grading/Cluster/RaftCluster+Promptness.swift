@@ -11,7 +11,8 @@ extension RaftCluster {
         else { return }
         election.reach()
         // The limit accepts a leader that polls every 50 ms, but not one that waits 100 ms for its next heartbeat.
-        let (seenAt, limit) = (world.now, Duration.milliseconds(80))
+        let seenAt = world.now
+        let limit = Duration.milliseconds(80)
         world.enforces(limit, .tooSlow)
         try await sleep(for: limit)
         let late = servers.first { $0 != leader && (rules.lastHeard(by: $0, from: leader) ?? .zero) + poll < seenAt }

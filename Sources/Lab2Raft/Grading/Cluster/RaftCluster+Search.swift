@@ -111,7 +111,8 @@ extension RaftCluster {
             }
             var count = dice.chance(0.2) ? dice.number(in: 2...5) : 1
             if flood > 0, !hasSlowServices || flood < 100, status(of: server)?.isLeader == true, dice.chance(0.2) {
-                (count, flood) = (flood, 0)
+                count = flood
+                flood = 0
             }
             for _ in 0..<count {
                 number += 1

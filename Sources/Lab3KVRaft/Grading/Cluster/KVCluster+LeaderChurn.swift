@@ -16,7 +16,8 @@ extension KVCluster {
         var number = 0
         try await servers.leaderChurn(crashes: true).run(elections: elections) { _ in
             number += 1
-            let (key, value) = (["x", "x", "y", "z"][servers.random(below: 4)], " \(number)")
+            let key = ["x", "x", "y", "z"][servers.random(below: 4)]
+            let value = " \(number)"
             let kind = servers.random(below: 10)
             errands.give { client in
                 switch kind {

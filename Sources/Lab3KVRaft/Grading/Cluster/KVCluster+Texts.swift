@@ -20,7 +20,8 @@ extension KVCluster {
         let client = makeClient()
         var values: [String] = []
         for (place, key) in texts.enumerated() {
-            let (value, more) = (texts[(place + 3) % texts.count], texts[(place + 7) % texts.count])
+            let value = texts[(place + 3) % texts.count]
+            let more = texts[(place + 7) % texts.count]
             try await client.put(key, "old")
             try await client.put(key, value)
             try await client.append(key, more)

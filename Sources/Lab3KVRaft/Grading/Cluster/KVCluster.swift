@@ -58,7 +58,8 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
                 node.disk.save(_:snapshot:)? Otherwise a server can restart with a snapshot that ends before its log \
                 begins.
                 """
-            (clients.questionOfValues, clients.questionOfOrder) = (question, question)
+            clients.questionOfValues = question
+            clients.questionOfOrder = question
         }
     }
 

@@ -28,6 +28,7 @@ public final class ClientCall: @unchecked Sendable {
     public var isOver: Bool { end != nil }
 
     func end(_ value: String?, at time: VirtualTime) {
-        (self.value, end) = (value, time)
+        self.value = value
+        end = time
     }
 }

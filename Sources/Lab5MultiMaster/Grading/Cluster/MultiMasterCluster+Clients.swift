@@ -12,7 +12,8 @@ extension MultiMasterCluster {
     /// - Returns: their calls, which were given ten more round trips to return.
     public func load(clients: Int, for roundTrips: Double) async throws -> [ClientCall] {
         try world.require("clients", clients, atLeast: 0)
-        let (end, calls) = (world.now + roundTrip * roundTrips, CallList())
+        let end = world.now + roundTrip * roundTrips
+        let calls = CallList()
         for (replica, running) in replicas.running.enumerated() {
             guard let running else { continue }
             for client in 0..<clients {
@@ -46,7 +47,8 @@ extension MultiMasterCluster {
         try await pass(12)
         setLinks(of: replica, areUp: true)
         let reading = read(by: replica)
-        let (requirement, isOver) = (enforce(roundTrips: 100), { reading.isOver })
+        let requirement = enforce(roundTrips: 100)
+        let isOver = { reading.isOver }
         if try await world.wait(within: roundTrip * 100, until: isOver) { return }
         try await awaitOverdue(citing: requirement, until: isOver) { kind in
             LabFailure(

@@ -33,7 +33,8 @@ extension MultiMasterCluster {
     /// - Throws: `tooSlow` or `notSettled`.
     @discardableResult
     public func end(of call: ClientCall, within roundTrips: Double = 100) async throws -> String? {
-        let (limit, requirement) = (world.now + roundTrip * (roundTrips + 0.01), enforce(roundTrips: roundTrips))
+        let limit = world.now + roundTrip * (roundTrips + 0.01)
+        let requirement = enforce(roundTrips: roundTrips)
         awaited = (now, { "R\(call.replica) returns from \(call.write?.oneLine ?? "a read")" })
         defer { awaited = nil }
         let isOver = { call.isOver }
@@ -120,7 +121,8 @@ extension MultiMasterCluster {
         for reader in readers {
             let returned = Set(rules.order.returned.map(\.id))
             let pending = calls.values.compactMap(\.write).filter { $0.key == key && !returned.contains($0.id) }
-            let (excused, deadline) = (pending.flatMap { appends(in: $0.value) }, now + Self.grace)
+            let excused = pending.flatMap { appends(in: $0.value) }
+            let deadline = now + Self.grace
             var value = try await end(of: read(key, by: reader)) ?? ""
             // A read need not see a write that has not returned, so keep reading until such writes appear.
             while case let missing = expected.subtracting(appends(in: value)), !missing.isEmpty,

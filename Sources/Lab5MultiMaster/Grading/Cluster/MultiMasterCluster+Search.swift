@@ -37,7 +37,8 @@ extension MultiMasterCluster {
     /// Starts a read whose caller gives up. It must throw, unless the store is already safe to read.
     private func read(by replica: Int, cancelledAfter patience: Duration) {
         guard let running = replicas.running[replica] else { return }
-        let (call, master) = (ClientCall(nil, by: replica, at: now), running.replica)
+        let call = ClientCall(nil, by: replica, at: now)
+        let master = running.replica
         running.platform.machine.spawn(on: master) {
             await withTaskGroup(of: Void.self) { group in
                 group.addTask { try? await self.run(call, "x", master) }
@@ -51,7 +52,9 @@ extension MultiMasterCluster {
         let target = Target(replicas)
         let adversary = Adversary(against: [target], within: FaultModel(.service, clocks: .bounded(0.01)), in: world)
         let dice = adversary.dice
-        let (reads, retries, repeatsValues) = (dice.pick(0.1, 0.4), dice.pick(0, 0.2, 0.5), dice.chance(0.2))
+        let reads = dice.pick(0.1, 0.4)
+        let retries = dice.pick(0, 0.2, 0.5)
+        let repeatsValues = dice.chance(0.2)
         var writes: [ClientCall] = []
         var calls: [(call: ClientCall, machine: Machine?)] = []
         try await adversary.run(demanding: writesAndReads) { [unowned self] replica, kind in

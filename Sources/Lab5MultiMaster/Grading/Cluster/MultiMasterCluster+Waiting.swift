@@ -53,8 +53,10 @@ extension MultiMasterCluster {
         citing requirement: String?, until hasHappened: () -> Bool, _ failure: (LabFailure.Kind) -> LabFailure
     ) async throws {
         let due = world.now
-        var (slow, stuck) = (failure(.tooSlow), failure(.notSettled))
-        (slow.lastEvent, stuck.lastEvent) = (due, due)
+        var slow = failure(.tooSlow)
+        var stuck = failure(.notSettled)
+        slow.lastEvent = due
+        stuck.lastEvent = due
         guard try await wait(roundTrips: Self.grace / roundTrip, until: hasHappened) else {
             stuck.message += " It did not happen in the next \(Self.grace.inSeconds) s either."
             throw stuck

@@ -11,7 +11,8 @@ struct Votes {
         raise(replica, request.slot) { state in
             state.promised = max(state.promised, request.ballot)
             guard request.voted > state.voted else { return }
-            (state.voted, state.value) = (request.voted, request.value)
+            state.voted = request.voted
+            state.value = request.value
         }
     }
 
@@ -20,7 +21,8 @@ struct Votes {
         raise(replica, slot) { state in
             state.promised = max(state.promised, ballot)
             guard ballot >= state.voted else { return }
-            (state.voted, state.value) = (ballot, value)
+            state.voted = ballot
+            state.value = value
         }
     }
 

@@ -30,7 +30,8 @@ extension PaxosCluster {
 
     private func use(_ client: PaxosClient<Clerk>, _ number: Int, _ operations: Int) async throws {
         for operation in 0..<operations {
-            let (key, text) = ("\(random(below: 3))", "\(number).\(operation) ")
+            let key = "\(random(below: 3))"
+            let text = "\(number).\(operation) "
             switch random(below: 10) {
             case 0..<5: try await client.append(key, text)
             case 5: try await client.put(key, text)

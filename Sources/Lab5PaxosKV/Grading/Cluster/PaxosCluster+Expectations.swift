@@ -31,7 +31,8 @@ extension PaxosCluster {
     /// - Throws: `tooSlow` or `noDecision`.
     @discardableResult
     public func end(of proposal: Proposal, within roundTrips: Double = 100) async throws -> PaxosValue? {
-        let (end, requirement) = (world.now + roundTrip * (roundTrips + 0.01), enforce(roundTrips: roundTrips))
+        let end = world.now + roundTrip * (roundTrips + 0.01)
+        let requirement = enforce(roundTrips: roundTrips)
         let isOver = { proposal.isOver }
         if try await wait(roundTrips: roundTrips + 1, until: isOver), proposal.time <= end { return proposal.value }
         try await awaitOverdue(citing: requirement, until: isOver) { kind in

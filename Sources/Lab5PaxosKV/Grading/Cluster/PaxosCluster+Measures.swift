@@ -95,7 +95,8 @@ extension PaxosCluster: MeasuredCluster {
 
     private func measureAppends(_ meter: Meter, by client: PaxosClient<Clerk>) async throws {
         for disk in servers.disks { disk.savedBytes = 0 }
-        let (before, count) = (world.network.traffic, 40)
+        let before = world.network.traffic
+        let count = 40
         for number in 0..<count {
             meter.note(try await time { try await client.append("x", "\(number) ") }, as: MetricNames.write)
         }

@@ -48,7 +48,8 @@ extension PaxosCluster {
             try await adversary.run(demanding: demand, work: workload.work)
             return try await workload.finish()
         }
-        var (number, contested) = (0, Instance(key: "x", version: 1))
+        var number = 0
+        var contested = Instance(key: "x", version: 1)
         var calls: [(proposal: Proposal, machine: Machine?)] = []
         try await adversary.run(demanding: demand) { [unowned self] server, kind in
             // Dozens of proposers would only preempt each other.

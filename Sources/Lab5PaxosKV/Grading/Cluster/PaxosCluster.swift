@@ -49,7 +49,8 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
     package init(_ setup: Setup, in world: World) {
         self.world = world
         world.recorder?.describesMessages = true
-        let (size, make) = (setup.servers, setup.make)
+        let size = setup.servers
+        let make = setup.make
         let names = (0..<size).map { "S\($0)" }
         servers = ReplicaGroup(names: names, world: world) { node, peers, me, _ in make(node, peers, me) }
         rules = PaxosRules(servers: size, checks: world.checks)

@@ -26,6 +26,8 @@ public final class Proposal: @unchecked Sendable {
     }
 
     func end(_ value: PaxosValue?, at time: VirtualTime) {
-        (isOver, self.value, self.time) = (true, value, time)
+        isOver = true
+        self.value = value
+        self.time = time
     }
 }

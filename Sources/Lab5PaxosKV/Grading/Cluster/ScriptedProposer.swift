@@ -46,8 +46,10 @@ public final class ScriptedProposer: @unchecked Sendable {
     package func decide(
         _ value: PaxosValue, at instance: Instance, as proposer: Int, isPatient: Bool, within limit: Duration
     ) async throws -> PaxosValue? {
-        let (quorum, deadline) = (acceptors.count / 2 + 1, node.clock.now + limit)
-        var (seen, failures) = (Ballot.zero, 0)
+        let quorum = acceptors.count / 2 + 1
+        let deadline = node.clock.now + limit
+        var seen = Ballot.zero
+        var failures = 0
         while node.clock.now < deadline {
             let ballot = Ballot(number: seen.number + 1, proposer: proposer)
             let promises = await askAll(Prepare(instance: instance, ballot: ballot))

@@ -41,7 +41,8 @@ struct Durability {
         _ acceptor: Int, _ instance: Instance, restored: AcceptorState, isTrial: Bool
     ) throws(LabFailure) {
         guard let reported = reported[acceptor]?[instance] else { return }
-        let (vote, found) = (reported.vote?.ballot ?? .zero, restored.vote?.ballot ?? .zero)
+        let vote = reported.vote?.ballot ?? .zero
+        let found = restored.vote?.ballot ?? .zero
         let (action, rest): (String, String)
         if restored.floor < reported.promised {
             action = "promised \(reported.promised.oneLine)"

@@ -58,7 +58,8 @@ struct KeptPromises {
         let place = AcceptorInstance(acceptor: acceptor, instance: instance)
         let before = lastState(of: acceptor, at: instance)
         reported[place, default: Reported()].state = state
-        let (old, new) = (before.vote?.ballot ?? .zero, state.vote?.ballot ?? .zero)
+        let old = before.vote?.ballot ?? .zero
+        let new = state.vote?.ballot ?? .zero
         let fact: String
         if state.promised < before.promised {
             fact = "had promised \(before.promised.oneLine), but its promise is now only \(state.promised.oneLine)"

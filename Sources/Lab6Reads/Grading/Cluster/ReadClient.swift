@@ -64,5 +64,8 @@ public final class Reading: @unchecked Sendable {
         self.start = start
     }
 
-    func end(_ value: String, at time: VirtualTime) { (self.value, end) = (value, time) }
+    func end(_ value: String, at time: VirtualTime) {
+        self.value = value
+        end = time
+    }
 }

@@ -9,7 +9,8 @@ extension ReadCluster {
     public func expectCosts(of modes: [ReadMode]) async throws {
         try await makeClient().put("x", "1")
         for mode in modes {
-            let (cost, least) = (try await measure(mode), mode.cost(servers: size))
+            let cost = try await measure(mode)
+            let least = mode.cost(servers: size)
             // Some leaders announce a new commit index at once, instead of in the next heartbeat.
             let messages = least.messages + (mode == .log ? 2 * Double(size - 1) : 0)
             world.enforces(messages, "messages", .tooManyRPCs)
@@ -117,8 +118,11 @@ extension ReadCluster {
         var costs: [ReadCost] = []
         for _ in 0..<5 {
             try await waitForQuiet()
-            let (calls, saves, start) = (world.network.traffic.calls, saves, world.now)
-            let (entries, repliesBefore) = (servers.inspect(leader)?.lastIndex ?? 0, counter?.count ?? 0)
+            let calls = world.network.traffic.calls
+            let saves = saves
+            let start = world.now
+            let entries = servers.inspect(leader)?.lastIndex ?? 0
+            let repliesBefore = counter?.count ?? 0
             try await each(readers) { try await $0.get("x") }
             let end = world.now
             // Give the slowest server time to save an entry.

@@ -226,7 +226,8 @@ extension ReadCluster {
             try await reader.expect("1", at: "x")
             fastest = min(fastest, world.now - start)
         }
-        let (taken, least) = (fastest / (latency * 2), reader.mode.cost(servers: size).roundTrips)
+        let taken = fastest / (latency * 2)
+        let least = reader.mode.cost(servers: size).roundTrips
         world.enforces(0.5, "round trips", .tooSlow)
         guard taken > least + 0.5 else { return }
         try report(

@@ -37,7 +37,8 @@ extension ReadCluster {
         for server in strangers { servers.crash(server) }
         let leader = try await settle(writer, "1")
         let follower = (1..<size).map { (leader + $0) % size }.first { !strangers.contains($0) }!
-        let (minority, majority) = ([leader, follower], others(than: leader).filter { $0 != follower })
+        let minority = [leader, follower]
+        let majority = others(than: leader).filter { $0 != follower }
         // In each mode, one get waits for a long time, and another begins just before the network heals. The second
         // clerk had to search for the leader, which is not its first server.
         let readers =
@@ -103,7 +104,8 @@ extension ReadCluster {
         for mode in modes {
             let leader = try await settle(writer, "before")
             let others = others(than: leader)
-            let (last, term) = (servers.inspect(leader)?.lastIndex ?? 0, servers.inspect(leader)?.term ?? 0)
+            let last = servers.inspect(leader)?.lastIndex ?? 0
+            let term = servers.inspect(leader)?.term ?? 0
             try await crash(leader, afterCommitting: mode.rawValue, for: writer)
             world.enforces(.seconds(5), .noLeader)
             guard let successor = try await servers.waitForLeader(among: others, within: .seconds(5)) else {
@@ -136,7 +138,9 @@ extension ReadCluster {
         let writer = makeClient()
         let leader = try await settle(writer, "before")
         let others = others(than: leader)
-        let (successor, witness, strangers) = (others[0], others[1], others.dropFirst(2))
+        let successor = others[0]
+        let witness = others[1]
+        let strangers = others.dropFirst(2)
         try await crash(leader, afterCommitting: "after", for: writer, with: [successor, witness])
         servers.crash(witness)
         // No other server has all entries.
@@ -156,7 +160,8 @@ extension ReadCluster {
     func crash(
         _ leader: Int, afterCommitting value: String, for writer: ReadClient<Clerk>, with holders: [Int]? = nil
     ) async throws {
-        let (others, last) = (others(than: leader), servers.inspect(leader)?.lastIndex ?? 0)
+        let others = others(than: leader)
+        let last = servers.inspect(leader)?.lastIndex ?? 0
         let holders = holders ?? others
         let unheard = messages.drop(.requests(from: [leader], to: Set(others).subtracting(holders)))
         async let write: Void = writer.put("x", value)
@@ -175,7 +180,8 @@ extension ReadCluster {
     /// - Throws: `readInLog`.
     private func expectOneEntryATerm(after index: Int, inTerm term: Int) throws {
         let states = (0..<size).compactMap { servers.inspect($0) }
-        let (end, newest) = (states.map(\.lastIndex).max() ?? index, states.map(\.term).max() ?? term)
+        let end = states.map(\.lastIndex).max() ?? index
+        let newest = states.map(\.term).max() ?? term
         guard end - index > newest - term else { return }
         try world.report(
             LabFailure(

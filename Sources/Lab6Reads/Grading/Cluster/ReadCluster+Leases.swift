@@ -6,7 +6,9 @@ import LabKit
 extension ReadCluster {
     /// Cuts off a leader that has just been confirmed, with the largest allowed clock errors in both directions.
     public func outliveALease() async throws {
-        let (writer, slow, fast) = (makeClient(), 1 - clockError, 1 + clockError)
+        let writer = makeClient()
+        let slow = 1 - clockError
+        let fast = 1 + clockError
         for (round, (own, theirs)) in [(slow, fast), (fast, slow), (slow, fast), (slow, fast)].enumerated() {
             let leader = try await settle(writer, "before")
             let reader = try await makeLeaseReader(leader, "before")

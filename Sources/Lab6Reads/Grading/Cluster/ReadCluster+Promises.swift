@@ -110,7 +110,8 @@ extension ReadCluster {
         among followers: [Int], duringLeaseOf leader: Int, _ reader: ReadClient<Clerk>, after event: String,
         question: String
     ) async throws {
-        let (term, start) = (servers.inspect(leader)?.term ?? 0, world.now)
+        let term = servers.inspect(leader)?.term ?? 0
+        let start = world.now
         setReach(of: reader, to: [leader])
         while world.now - start < .seconds(2) {
             let candidate = followers.first { hasVotedForItself($0, after: term) }

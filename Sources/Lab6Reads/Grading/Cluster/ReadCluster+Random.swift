@@ -26,7 +26,8 @@ extension ReadCluster {
         var number = 0
         while world.now < end {
             number += 1
-            let (key, text) = ("\(servers.random(below: 3))", "\(client.machine).\(number) ")
+            let key = "\(servers.random(below: 3))"
+            let text = "\(client.machine).\(number) "
             switch servers.random(below: 10) {
             case 0: try await client.put(key, text)
             case 1..<4: try await client.append(key, text)
@@ -38,7 +39,8 @@ extension ReadCluster {
 
     private func disturbTime(until end: VirtualTime) async throws {
         while world.now < end {
-            let (server, other) = (servers.random(below: size), servers.random(below: size))
+            let server = servers.random(below: size)
+            let other = servers.random(below: size)
             switch servers.random(below: 4) {
             case 0: servers.pause(server, for: .milliseconds(servers.random(below: 1500)))
             case 1: transferLeadership(from: server, to: other)

@@ -241,7 +241,8 @@ extension ReadCluster {
     ///   - value: the value to write.
     /// - Throws: `staleRead`.
     public func cutOff(_ leader: Int, _ reader: ReadClient<Clerk>, _ value: String) async throws {
-        let (others, term) = (others(than: leader), servers.inspect(leader)?.term ?? 0)
+        let others = others(than: leader)
+        let term = servers.inspect(leader)?.term ?? 0
         servers.partition([[leader], others])
         let late = makeClient(reader.mode, nearest: leader)
         // A client that confirms the leader itself must reach the other servers.

@@ -15,7 +15,8 @@ extension ReadCluster {
         from leader: Int, to successor: Int, within limit: Duration = .milliseconds(500),
         until hasHappened: (() -> Bool)? = nil
     ) async throws {
-        let (start, wasLeader) = (world.now, servers.status(of: leader)?.isLeader == true)
+        let start = world.now
+        let wasLeader = servers.status(of: leader)?.isLeader == true
         transferLeadership(from: leader, to: successor)
         let hasHappened = hasHappened ?? { self.servers.status(of: successor)?.isLeader == true }
         let grace = Duration.seconds(5)
@@ -31,7 +32,8 @@ extension ReadCluster {
                         although it could reach a majority. \(situation)
                         """))
         }
-        let (term, situation) = (servers.inspect(leader)?.term, situation)
+        let term = servers.inspect(leader)?.term
+        let situation = situation
         let isLate = try await wait(within: grace, until: hasHappened)
         let outcome =
             isLate ? "It took \((world.now - start).inMilliseconds) ms" : "It was still not the leader 5 s after that"
@@ -109,7 +111,8 @@ extension ReadCluster {
     public func handOverDuringAWrite() async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "begin")
-        let (successor, voters) = (others(than: leader)[0], others(than: leader).dropFirst())
+        let successor = others(than: leader)[0]
+        let voters = others(than: leader).dropFirst()
         try await waitForQuiet()
         let last = servers.inspect(leader)?.lastIndex ?? 0
         let lost = messages.drop(.requests(from: [leader], to: [successor]))

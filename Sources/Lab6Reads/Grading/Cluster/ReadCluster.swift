@@ -31,7 +31,8 @@ public final class ReadCluster<Server: ReadPeer, Clerk: ReadClerk>: @unchecked S
     private var unrecorded = 0
 
     package init(_ setup: Setup, in world: World) {
-        let (size, clockError) = (setup.servers, setup.clockError)
+        let size = setup.servers
+        let clockError = setup.clockError
         self.clockError = clockError
         servers = RaftCluster(size: size, world: world, stage: .persistence, inspectService: Self.inspect(in: world)) {
             node, peers, me, _ in

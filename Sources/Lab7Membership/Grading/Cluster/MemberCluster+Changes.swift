@@ -94,7 +94,8 @@ extension MemberCluster {
         _ membership: Membership, within limit: Duration = .seconds(5)
     ) async throws -> (leader: Int, index: Int) {
         world.enforces(min(limit, .seconds(2)), .wrongProposalAnswer)
-        var (leader, answer) = (try await leader(within: limit), ProposalAnswer.notYet)
+        var leader = try await leader(within: limit)
+        var answer = ProposalAnswer.notYet
         try await world.wait(within: limit, lookingEvery: .milliseconds(5)) {
             leader = leaders.first ?? leader
             answer = propose(membership, at: leader)

@@ -90,11 +90,15 @@ extension MemberCluster: MeasuredCluster {
 
     /// Records the longest time without a commit, until the task is cancelled.
     private func watch(_ pauses: Pauses) async throws {
-        var (last, time) = (servers.lastApplied, world.now)
+        var last = servers.lastApplied
+        var time = world.now
         while !Task.isCancelled {
             try await sleep(for: .milliseconds(1))
             pauses.longest = max(pauses.longest, world.now - time)
-            if servers.lastApplied > last { (last, time) = (servers.lastApplied, world.now) }
+            if servers.lastApplied > last {
+                last = servers.lastApplied
+                time = world.now
+            }
         }
     }
 }

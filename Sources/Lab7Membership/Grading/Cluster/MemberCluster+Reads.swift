@@ -10,7 +10,8 @@ extension MemberCluster {
         world.enforces(limit, .noReadIndex)
         let end = world.now + limit
         while world.now < end {
-            let (leader, last) = (try await leader(within: limit), servers.lastApplied)
+            let leader = try await leader(within: limit)
+            let last = servers.lastApplied
             let answer = askForRead(at: leader)
             try await world.wait(within: .milliseconds(500), lookingEvery: .milliseconds(1)) { answer.index != nil }
             if let index = answer.index { return try expect(index, toReach: last, at: leader) }

@@ -49,7 +49,9 @@ extension MemberCluster {
         let adversary = Adversary(against: [target], within: FaultModel(.service), hasAdministration: true, in: world)
         let dice = adversary.dice
         servers.snapshotInterval = dice.pick(nil, 1, 2, 3, 6)
-        let (submit, reads, goals) = (servers.randomCommands(dice), dice.pick(0, 0.3, 0.6), dice.pick(0, 0.5, 1))
+        let submit = servers.randomCommands(dice)
+        let reads = dice.pick(0, 0.3, 0.6)
+        let goals = dice.pick(0, 0.5, 1)
         let demand = servers.newCommand(citing: "7A.1") { self.situation }
         try await adversary.run(demanding: demand) { [unowned self] server, kind in
             if kind == .any ? dice.chance(reads) : kind == .read { checkRead(at: server) } else { submit(server) }
@@ -91,13 +93,15 @@ extension MemberCluster {
 
     /// A small or a large step from a membership. The leader must refuse the proposals that are not safe.
     private func randomMembership(after current: Membership, _ dice: Dice, hasHierarchies: Bool) -> Membership {
-        let (all, old) = (Array(0..<size), current.voters.servers)
+        let all = Array(0..<size)
+        let old = current.voters.servers
         let other = Voters.majority(dice.sample(dice.number(in: 1...min(size, 5)), of: all).sorted())
         let changed = dice.pick(from: all) ?? 0
         let neighbours = old.contains(changed) ? old.filter { $0 != changed } : (old + [changed]).sorted()
         var voters = dice.pick(other, neighbours.isEmpty ? other : .majority(neighbours), current.voters)
         if hasHierarchies, dice.chance(0.6) {
-            let (count, members) = (dice.pick(3, 3, 2, 4), dice.sample(dice.number(in: 4...size), of: all))
+            let count = dice.pick(3, 3, 2, 4)
+            let members = dice.sample(dice.number(in: 4...size), of: all)
             voters = .most(
                 (0..<count).map { group in
                     .majority(members.indices.filter { $0 % count == group }.map { members[$0] }.sorted())

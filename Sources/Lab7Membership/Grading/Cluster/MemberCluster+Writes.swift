@@ -70,9 +70,13 @@ extension MemberCluster {
             answers.lose()
             for rule in [asked, answers] { rule.end() }
         }
-        var (count, deadline) = (0, world.now)
+        var count = 0
+        var deadline = world.now
         return try await world.wait(within: .seconds(10), lookingEvery: .microseconds(500)) {
-            if asked.count > count { (count, deadline) = (asked.count, world.now + Self.latency * 3) }
+            if asked.count > count {
+                count = asked.count
+                deadline = world.now + Self.latency * 3
+            }
             if world.now < deadline { answers.release() } else { answers.lose() }
             return leaders.first == server
         }
@@ -137,7 +141,8 @@ extension MemberCluster {
     /// Checks that the given leader commits a new command within the limit.
     /// - Throws: `tooSlow` if it is late, and `noAgreement` if it is still not committed 3 s after that.
     public func write(at leader: Int, within limit: Duration) async throws {
-        let (start, grace) = (world.now, Duration.seconds(3))
+        let start = world.now
+        let grace = Duration.seconds(3)
         world.enforces(limit, .tooSlow)
         world.enforces(grace, .noAgreement)
         guard let (command, place) = submit(to: leader), place.isLeader else {

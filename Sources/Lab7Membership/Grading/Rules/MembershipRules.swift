@@ -88,7 +88,10 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
 
     package func serverDidStep(_ server: Int, isIsolated: Bool) { if isIsolated { look(at: server) } }
     package func serverDidStart(_ server: Int, isRestart: Bool) { look(at: server) }
-    package func serverDidCrash(_ server: Int) { (lastObserved[server], settled[server]) = (nil, nil) }
+    package func serverDidCrash(_ server: Int) {
+        lastObserved[server] = nil
+        settled[server] = nil
+    }
 
     package func serverWillLosePower(_ server: Int) { powerless.insert(server) }
 
@@ -126,7 +129,8 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
 
     /// Records the membership that a server uses, and checks that all servers agree on the contents of that entry.
     private func note(_ observed: ObservedState, of server: Int) throws(LabFailure) {
-        let (state, entry) = (observed.state, observed.entry)
+        let state = observed.state
+        let entry = observed.entry
         let initial = (lastIndex: 0, entry: MembershipEntry(index: 0, membership: first))
         let before = logs.updateValue((state.lastIndex, entry), forKey: server) ?? initial
         noteUnobserved(in: observed, of: server, after: before.lastIndex)
@@ -159,7 +163,8 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
     /// Records the log indexes at which a server's last step may have appended or committed a membership unobserved.
     /// - Parameter end: the last index of its log before that step.
     private func noteUnobserved(in observed: ObservedState, of server: Int, after end: Int) {
-        let (state, index) = (observed.state, observed.entry.index)
+        let state = observed.state
+        let index = observed.entry.index
         let lastHidden = index > state.snapshotIndex ? index - 1 : index
         if powerless.remove(server) != nil {
             unobserved.formUnion(stride(from: end + 1, through: lastHidden, by: 1))
@@ -287,7 +292,8 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
 
     /// Checks that a leader was allowed to append its newest membership.
     private func judge(_ observed: ObservedState, of leader: Int, after last: MembershipEntry) throws(LabFailure) {
-        let (state, new) = (observed.state, observed.entry)
+        let state = observed.state
+        let new = observed.entry
         func violation(_ kind: LabFailure.Kind, _ fact: String, _ question: String) -> LabFailure {
             LabFailure(
                 kind, nodes: [leader], term: state.term, index: new.index, section: "6",

@@ -35,7 +35,9 @@ public enum CurpCase: String, CaseIterable, Sendable {
 extension CurpCluster {
     /// Measures each case once, in round trips. The last ones crash a follower.
     public func measureRoundTrips() async throws -> [CurpCase: Double] {
-        let (client, other, script) = (makeClient(), makeClient(), makeScript())
+        let client = makeClient()
+        let other = makeClient()
+        let script = makeScript()
         _ = try await settle(client)
         let active = try await settle(other)
         let follower = others(than: active.leader)[0]

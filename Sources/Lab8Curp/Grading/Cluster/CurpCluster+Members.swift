@@ -89,7 +89,8 @@ extension CurpCluster {
         let departure = world.mark("a leader removes itself and steps down while a command waits in it")
         defer { messages.endAll() }
         guard let leader = newestLeader(among: members) else { return }
-        let (active, script) = (leaderView(of: leader), makeScript())
+        let active = leaderView(of: leader)
+        let script = makeScript()
         let rest = members.filter { $0 != leader }
         messages.drop(.requests(from: Set(others(than: leader)), to: [leader]))
         change(to: rest, at: leader)

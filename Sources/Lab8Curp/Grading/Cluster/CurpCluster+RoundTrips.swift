@@ -11,7 +11,8 @@ extension CurpCluster {
     ///   - reason: why that is enough. It follows "because" in the report.
     /// - Throws: `tooSlow`.
     public func expect(roundTrips most: Int, since reason: String, _ body: () async throws -> Void) async throws {
-        let (start, term) = (world.now, newestTerm)
+        let start = world.now
+        let term = newestTerm
         try await body()
         guard let failure = slowness(world.now - start, roundTrips: most, since: reason) else { return }
         // The rest of the scenario assumes the same leader.
@@ -52,7 +53,9 @@ extension CurpCluster {
     /// - Throws: `tooSlow`, or `noFastPath` if only another leader completes it.
     package func expectFastPath(since reason: String, _ body: () async throws -> Void) async throws {
         // Leftover records are reported separately, and may legitimately conflict with the command.
-        let (start, term, wasQuiet) = (world.now, newestTerm, isQuiet)
+        let start = world.now
+        let term = newestTerm
+        let wasQuiet = isQuiet
         try await expect(roundTrips: 1, since: reason) {
             try await body()
             guard wasQuiet, newestTerm != term, exceeds(world.now - start, roundTrips: 1) else { return }

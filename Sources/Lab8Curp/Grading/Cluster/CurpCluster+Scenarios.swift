@@ -94,7 +94,8 @@ extension CurpCluster {
         let client = makeClient()
         let active = try await settle(client)
         servers.crash(others(than: active.leader)[servers.random(below: size - 1)])
-        var (writes, reads): ([Duration], [Duration]) = ([], [])
+        var writes: [Duration] = []
+        var reads: [Duration] = []
         for number in 1...5 {
             let start = world.now
             try await client.append("x", "\(number) ")
@@ -130,7 +131,8 @@ extension CurpCluster {
     /// Completes a command that is only in the leader's log, crashes the leader, and checks that the command survives.
     /// With more than three servers, one witness crashes too.
     public func loseTheLeader() async throws {
-        let (client, other) = (makeClient(), makeClient())
+        let client = makeClient()
+        let other = makeClient()
         _ = try await settle(client)
         let active = try await settle(other)
         let log = holdLog(of: active.leader)
@@ -282,7 +284,8 @@ extension CurpCluster {
         var number = 0
         while world.now < end {
             number += 1
-            let (key, text) = ("\(servers.random(below: 3))", "\(client.machine).\(number) ")
+            let key = "\(servers.random(below: 3))"
+            let text = "\(client.machine).\(number) "
             switch servers.random(below: 10) {
             case 0: try await client.put(key, servers.chance(0.3) ? "" : text)
             case 1..<6: try await client.append(key, text)

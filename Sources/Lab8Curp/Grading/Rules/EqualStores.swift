@@ -13,7 +13,10 @@ struct EqualStores {
         guard let other = first[index] else {
             first[index] = (server, values)
             // Keep only recent indexes. A server that is further behind is compared when it catches up.
-            if index > lastIndex { (lastIndex, first[index - 500]) = (index, nil) }
+            if index > lastIndex {
+                lastIndex = index
+                first[index - 500] = nil
+            }
             return
         }
         guard other.values != values else { return }

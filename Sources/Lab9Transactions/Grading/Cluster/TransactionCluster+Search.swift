@@ -31,7 +31,8 @@ extension TransactionCluster {
         let adversary = Adversary(against: [Target(servers)], within: model, in: world)
         let dice = adversary.dice
         let keys = Array(listKeys().prefix(dice.pick(2, 3, 6)))
-        let (deaths, pauses) = (hasFailures ? dice.pick(0, 0.1, 0.3) : 0, dice.pick(0, 0.1, 0.3))
+        let deaths = hasFailures ? dice.pick(0, 0.1, 0.3) : 0
+        let pauses = dice.pick(0, 0.1, 0.3)
         let pool = ClientPool(of: dice.pick(2, 3, 5), for: adversary, make: makeClient, machine: \.machineNumber)
 
         @Sendable func interrupt(_ client: TransactionClient) {

@@ -16,7 +16,8 @@ extension TransactionCluster {
     public func runOnLossyNetwork(_ workload: TransactionWorkload) async throws {
         makeNetworkLossy()
         let keys = listKeys()
-        let (goal, end) = (history.commits + 50, world.now + .seconds(30))
+        let goal = history.commits + 50
+        let end = world.now + .seconds(30)
         for _ in 0..<4 {
             spawn { [self] client in
                 try await work(workload, on: keys, by: client) { self.history.commits >= goal || self.world.now >= end }
@@ -142,7 +143,8 @@ extension TransactionCluster {
     /// Checks the audit that has just committed.
     private func check(_ values: [String], of accounts: [String], readBy client: TransactionClient) throws {
         let balances = values.map(Self.balance)
-        let (total, expected) = (balances.reduce(0, +), Self.openingBalance * accounts.count)
+        let total = balances.reduce(0, +)
+        let expected = Self.openingBalance * accounts.count
         guard total != expected else { return }
         let list = zip(accounts, balances).map { "\($0) has \($1)" }.sorted().joined(separator: ", ")
         var failure = LabFailure(

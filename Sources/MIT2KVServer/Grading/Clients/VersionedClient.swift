@@ -22,7 +22,10 @@ public final class VersionedClient<Clerk: VersionedOperations>: @unchecked Senda
     var world: World { clients.world }
 
     init(_ machine: VersionedClients<Clerk>.ClientMachine, of clients: VersionedClients<Clerk>) {
-        (number, machineNumber, clerk, platform) = (machine.client, machine.number, machine.clerk, machine.platform)
+        number = machine.client
+        machineNumber = machine.number
+        clerk = machine.clerk
+        platform = machine.platform
         self.clients = clients
     }
 
@@ -41,7 +44,8 @@ public final class VersionedClient<Clerk: VersionedOperations>: @unchecked Senda
     /// Reads a key and checks its value and version.
     /// - Throws: `wrongValue`.
     public func expect(_ value: String, version: Int, at key: String) async throws {
-        let (found, expected) = (try await get(key), VersionedValue(value: value, version: version))
+        let found = try await get(key)
+        let expected = VersionedValue(value: value, version: version)
         guard found?.version != version || found?.value.utf8.elementsEqual(value.utf8) != true else { return }
         try wrongValue("get of '\(key)' returned \(words(found)), but the completed puts produce \(words(expected)).")
     }

@@ -9,7 +9,10 @@ extension RecordedClients where Object == VersionedRegisterModel {
         let key: [UInt8]
         let version: Int
 
-        init(_ key: String, _ version: Int) { (self.key, self.version) = (Array(key.utf8), version) }
+        init(_ key: String, _ version: Int) {
+            self.key = Array(key.utf8)
+            self.version = version
+        }
     }
 
     /// Checks that no put returned `maybe` although the key kept the put's version throughout the call. No server can
@@ -19,14 +22,21 @@ extension RecordedClients where Object == VersionedRegisterModel {
         let operations = history.operations
         guard world.revision.checksReasonForMaybe, operations.contains(where: { $0.output == .maybe }) else { return }
         // Each version was current at least from `since` to `until`.
-        var (since, until): ([KeyVersion: Int], [KeyVersion: Int]) = ([:], [:])
+        var since: [KeyVersion: Int] = [:]
+        var until: [KeyVersion: Int] = [:]
         for operation in operations {
             guard let end = operation.end else { continue }
             let (found, left): (Int, Int)
             switch (operation.input, operation.output) {
-            case (.get, .value(_, let version)): (found, left) = (version, version)
-            case (.get, .noKey): (found, left) = (0, 0)
-            case (.put(_, _, let version), .done): (found, left) = (version, version &+ 1)
+            case (.get, .value(_, let version)):
+                found = version
+                left = version
+            case (.get, .noKey):
+                found = 0
+                left = 0
+            case (.put(_, _, let version), .done):
+                found = version
+                left = version &+ 1
             default: continue
             }
             until[KeyVersion(operation.input.key, found)] = operation.call

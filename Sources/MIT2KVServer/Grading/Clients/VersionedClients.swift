@@ -46,7 +46,8 @@ extension RecordedClients where Object == VersionedRegisterModel, Clerk: Version
         _ count: Int, for duration: Duration,
         _ body: @escaping @Sendable (VersionedClient<Clerk>, _ end: VirtualTime) async throws -> Result
     ) async throws -> [Result] {
-        let (clients, end) = ((0..<count).map { _ in make() }, world.now + duration)
+        let clients = (0..<count).map { _ in make() }
+        let end = world.now + duration
         return try await withThrowingTaskGroup(of: Result.self) { group in
             // After a failure, the group waits for the other clients, and a clerk may ignore cancellation.
             defer { for client in clients where client.platform.machine.isRunning { client.leave() } }

@@ -54,7 +54,8 @@ extension StoreWorkload {
         for adversary: Adversary, keys: [String] = ["x", "x1", "y"], make: @escaping () -> VersionedClient<Clerk>,
         restart: ((VersionedClient<Clerk>) -> VersionedClient<Clerk>)? = nil
     ) -> StoreWorkload where Client == VersionedSearchClient<Clerk> {
-        let (versions, dice) = (VersionedSearchClient<Clerk>.Versions(), adversary.dice)
+        let versions = VersionedSearchClient<Clerk>.Versions()
+        let dice = adversary.dice
         let workload = StoreWorkload(
             for: adversary, keys: keys, make: { Client(client: make(), versions: versions) },
             restart: restart.map { restart in { Client(client: restart($0.client), versions: versions) } })

@@ -14,7 +14,8 @@ final class ExecutionOrder: @unchecked Sendable {
     private(set) var latest: ReplicatedCounter.State = ReplicatedCounter.State()
 
     init(in world: World, hasSnapshots: Bool) {
-        (self.world, self.hasSnapshots) = (world, hasSnapshots)
+        self.world = world
+        self.hasSnapshots = hasSnapshots
     }
 
     /// - Parameter state: the server's counter after the request.
@@ -47,7 +48,8 @@ final class ExecutionOrder: @unchecked Sendable {
             )
         }
         sequence.append((request, server))
-        (positions[request], latest) = (sequence.count, state)
+        positions[request] = sequence.count
+        latest = state
     }
 
     private func violate(_ kind: LabFailure.Kind, by servers: [Int], _ message: String, _ question: String) {

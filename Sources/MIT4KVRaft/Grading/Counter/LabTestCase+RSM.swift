@@ -28,7 +28,10 @@ extension RSMCluster: Cluster {
         var servers: Int
         let maxRaftState: Int?
 
-        package init(servers: Int, maxRaftState: Int?) { (self.servers, self.maxRaftState) = (servers, maxRaftState) }
+        package init(servers: Int, maxRaftState: Int?) {
+            self.servers = servers
+            self.maxRaftState = maxRaftState
+        }
     }
 
     package static var rubric: Rubric { .replicatedStore }

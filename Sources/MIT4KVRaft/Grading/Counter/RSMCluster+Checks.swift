@@ -23,7 +23,8 @@ extension RSMCluster {
     public func perform(_ operation: ReplicatedCounter.Operation, among candidates: [Int]? = nil) async throws -> Int {
         servers.group.check(candidates ?? [])
         world.enforces(Self.responseTimeout, .unanswered)
-        let (start, candidates) = (world.now, candidates ?? Array(0..<servers.size))
+        let start = world.now
+        let candidates = candidates ?? Array(0..<servers.size)
         if let value = try await retry(operation, among: candidates, until: start + Self.responseTimeout) {
             return value
         }
@@ -57,7 +58,8 @@ extension RSMCluster {
     /// Checks that every connected server catches up with the requests that any server has executed.
     /// - Throws: `replicaLags` after 30 s.
     public func expectEqualCounters() async throws {
-        let (limit, goal) = (Duration.seconds(30), order.latest)
+        let limit = Duration.seconds(30)
+        let goal = order.latest
         world.enforces(limit, .replicaLags)
         let laggard = { [self] in servers.connectedServers.first { counter(of: $0)?.executed ?? 0 < goal.executed } }
         try await world.wait(within: limit) {

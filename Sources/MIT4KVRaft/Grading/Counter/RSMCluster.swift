@@ -22,7 +22,8 @@ where Machine.Service == ReplicatedCounter {
 
     init(size: Int, world: World, maxRaftState: Int?) {
         let order = ExecutionOrder(in: world, hasSnapshots: maxRaftState != nil)
-        (self.order, self.maxRaftState) = (order, maxRaftState)
+        self.order = order
+        self.maxRaftState = maxRaftState
         let make: RaftCluster<Machine.Raft>.Maker = { node, peers, me, _ in
             let counter = ReplicatedCounter { request, state in
                 // What a crashed server or a trial copy does has no effect.
@@ -111,6 +112,8 @@ package final class SubmitCall: @unchecked Sendable {
     package var didEnd: () -> Void = {}
 
     init(request: ReplicatedCounter.Request, server: Int, since: VirtualTime) {
-        (self.request, self.server, self.since) = (request, server, since)
+        self.request = request
+        self.server = server
+        self.since = since
     }
 }

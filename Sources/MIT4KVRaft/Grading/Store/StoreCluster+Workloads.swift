@@ -16,7 +16,8 @@ extension StoreCluster {
         clients count: Int, crashes: Bool = false, partitions: Bool = false, randomKeys: Bool = false
     ) async throws {
         try world.require("clients", count, atLeast: 1)
-        let (reader, keys) = (makeClient(), randomKeys ? numberedKeys(100) : ["k"])
+        let reader = makeClient()
+        let keys = randomKeys ? numberedKeys(100) : ["k"]
         let duration = Duration.seconds(partitions ? 3 : 1)
         var counts = PutCounts()
         for _ in 0..<3 {
@@ -49,7 +50,8 @@ extension StoreCluster {
     /// Runs MIT's speed test: one client makes a thousand puts, at least three in each heartbeat interval of 100 ms.
     /// - Throws: `wrongValue`, `needlessRetry` or `tooSlow`.
     package func measureSpeed() async throws {
-        let (client, rate) = (makeClient(), 30)
+        let client = makeClient()
+        let rate = 30
         world.enforces(rate, "operations a second", .tooSlow, citing: Rubric.storeSpeed)
         // After this, there is a leader, and the clerk knows it.
         try await client.get("x")

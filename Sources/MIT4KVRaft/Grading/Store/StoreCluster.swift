@@ -35,7 +35,9 @@ public final class StoreCluster<Server: ReplicatedStoreServer, Clerk: Replicated
             question = "Does a snapshot hold every value and version, and does the server restore it? " + question
             servers.watchForUnsavedSnapshots { [unowned world] in world.hint($0) }
         }
-        (clients.questionOfValues, clients.questionOfOrder, clients.sectionOfOrder) = (question, question, "8")
+        clients.questionOfValues = question
+        clients.questionOfOrder = question
+        clients.sectionOfOrder = "8"
     }
 
     /// The run's network, clock and random numbers.
@@ -75,7 +77,9 @@ extension StoreCluster: Cluster {
 
         /// - Parameter isTimed: whether the scenario measures time, which excludes the faults that delay clients.
         package init(servers: Int, maxRaftState: Int?, isTimed: Bool) {
-            (self.servers, self.maxRaftState, self.isTimed) = (servers, maxRaftState, isTimed)
+            self.servers = servers
+            self.maxRaftState = maxRaftState
+            self.isTimed = isTimed
         }
     }
 

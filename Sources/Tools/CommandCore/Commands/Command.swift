@@ -16,7 +16,9 @@ package struct Command: Sendable {
         /// - Parameter form: `--name` or `--name VALUE`.
         init(_ form: String, _ help: String?) {
             let words = form.split(separator: " ").map(String.init)
-            (name, value, self.help) = (words[0], words.dropFirst().first, help)
+            name = words[0]
+            value = words.dropFirst().first
+            self.help = help
         }
 
         var form: String { ([name] + (value.map { [$0] } ?? [])).joined(separator: " ") }

@@ -5,7 +5,8 @@ struct Variable {
     let help: String
 
     private init(_ example: String, _ help: String) {
-        (self.example, self.help) = (example, help)
+        self.example = example
+        self.help = help
     }
 
     static let all: [Variable] = [

@@ -30,13 +30,15 @@ struct HistoryCheck {
 
     init(_ history: [Git.Version], of release: ReleaseFolder, leaks check: LeakCheck, addsPuzzles: Bool = false) throws
     {
-        let (source, published) = (check.source, check.published)
+        let source = check.source
+        let published = check.published
         var seen: Set<[String]> = []
         let versions = history.filter { !AllowList.isOfPuzzle($0.path) && seen.insert([$0.path, $0.blob]).inserted }
         func isKits(_ version: Git.Version) -> Bool { published.versions[version.path]?.contains(version.blob) == true }
         let contents = try release.git.contents(of: Set(versions.filter { !isKits($0) }.map(\.blob)))
         let leftOut = Set(source.leftOut)
-        var (leaks, notes): ([Leak], [String]) = ([], [])
+        var leaks: [Leak] = []
+        var notes: [String] = []
         let hasPuzzles: Bool = history.contains { AllowList.isOfPuzzle($0.path) }
         if hasPuzzles {
             notes.append("note: the history holds puzzles, so students can read the solutions that came with them.")

@@ -26,7 +26,10 @@ struct LeakCheck {
     init(_ source: ReleaseSource, keeping kept: Set<String>, needsEveryName: Bool) throws {
         let published = try PublishedFiles(in: source.git)
         let code = try PrivateCode(source, published: published)
-        (self.source, self.published, privateCode, self.needsEveryName) = (source, published, code, needsEveryName)
+        self.source = source
+        self.published = published
+        privateCode = code
+        self.needsEveryName = needsEveryName
         self.kept = kept
         func ships(_ file: String) -> Bool { !kept.contains(where: file.hasPrefix) }
         differences = try source.files.filter { ships($0) && source.blobs[$0] != published.current[$0] }.map { file in

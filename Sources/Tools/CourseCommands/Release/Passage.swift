@@ -26,7 +26,8 @@ struct Passage {
             .filter { !$0.text.isEmpty }
         }
         return lines.indices.compactMap { start in
-            var (passage, end) = ("", start)
+            var passage = ""
+            var end = start
             while end < lines.count, passage.utf8.count < length {
                 passage += lines[end].text + "\n"
                 end += 1
@@ -40,12 +41,14 @@ struct Passage {
         data.withUnsafeBytes { bytes in
             guard let base = bytes.baseAddress else { return [] }
             var lines: [(number: Int, text: String)] = []
-            var (next, number) = (0, 0)
+            var next = 0
+            var number = 0
             while next < bytes.count {
                 var start = next
                 var end =
                     memchr(base + start, 0x0a, bytes.count - start).map { UnsafeRawPointer($0) - base } ?? bytes.count
-                (next, number) = (end + 1, number + 1)
+                next = end + 1
+                number = number + 1
                 if isPatch {
                     let line = bytes[start..<end]
                     guard line.first == 0x20 || line.first == 0x2b && !line.starts(with: "+++".utf8) else { continue }

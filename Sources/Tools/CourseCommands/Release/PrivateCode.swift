@@ -14,7 +14,8 @@ struct PrivateCode {
     private(set) var faultsOfKit: [String: String] = [:]
 
     init(_ source: ReleaseSource, published: PublishedFiles) throws {
-        (git, self.published) = (source.git, published)
+        git = source.git
+        self.published = published
         // The unit tests of a reference share idioms with the kit.
         let solutions = source.leftOut.filter { AllowList.isSolution($0) && fnmatch("Tests/*/Reference/*", $0, 0) != 0 }
         // Git ignores hidden tests.

@@ -12,7 +12,8 @@ struct ReleaseFolder {
     /// - Parameter path: an empty folder, or a repository in which everything is committed.
     /// - Throws: `CommandError` if something would be lost.
     init(_ path: String) throws {
-        (self.path, git) = (path, Git(folder: path))
+        self.path = path
+        git = Git(folder: path)
         let names = ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).filter { $0 != ".build" }
         if names.isEmpty || FileManager.default.fileExists(atPath: unproven) { return }
         guard git.isRepository, try git.run("status", "--porcelain").isEmpty,

@@ -26,7 +26,8 @@ struct ReleaseSource {
         kit: String, scope: ReleaseScope, course: Course, earlier: [String], isInstalled: Bool = false,
         unpackingInto folder: String
     ) throws {
-        (self.scope, self.folder) = (scope, folder)
+        self.scope = scope
+        self.folder = folder
         let git = Git(folder: kit)
         self.git = git
         guard git.hasCommittedKit else {
@@ -37,9 +38,11 @@ struct ReleaseSource {
         // Uncommitted changes count, but untracked files don't.
         let changed = try git.runAsAuthor("stash", "create")
         let tree = changed.isEmpty ? "HEAD" : changed
-        let (blobs, committed) = (try git.blobs(of: tree), try git.blobs(of: "HEAD"))
+        let blobs = try git.blobs(of: tree)
+        let committed = try git.blobs(of: "HEAD")
         let tracked = blobs.keys.sorted()
-        (self.blobs, uncommitted) = (blobs, Set(tracked.filter { blobs[$0] != committed[$0] }))
+        self.blobs = blobs
+        uncommitted = Set(tracked.filter { blobs[$0] != committed[$0] })
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let archive = "\(folder)/.archive.tar"
         try git.run(
@@ -64,7 +67,8 @@ struct ReleaseSource {
                 let type = try? FileManager.default.attributesOfItem(atPath: "\(folder)/\(file)")[.type]
                 return type as? FileAttributeType == .typeRegular && list.allows(file)
             })
-        (files, leftOut) = (tracked.filter(shipped.contains), tracked.filter { !shipped.contains($0) })
+        files = tracked.filter(shipped.contains)
+        leftOut = tracked.filter { !shipped.contains($0) }
     }
 
     /// The paths in `.releaseignore`, as git's pathspecs. They are left out even if the allow-list has them.

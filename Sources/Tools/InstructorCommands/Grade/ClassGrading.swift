@@ -15,7 +15,8 @@ struct ClassGrading {
     /// - Returns: whether all have full points.
     func grade() throws -> Bool {
         // Reload the folder, because the preview has applied this command's options to the first in-memory copy.
-        let (folder, options) = (try GradesFolder(out), grading.options)
+        let folder = try GradesFolder(out)
+        let options = grading.options
         for sentence in folder.unreadable { note("note: \(sentence), so it gives no grade") }
         let parts = Set(grading.exam.tests.map(\.part))
         let assignment = Assignment(of: grading.exam.tests, named: options.labs)
@@ -24,7 +25,8 @@ struct ClassGrading {
         var basis = try grading.basis()
         let usual = Exam(tests: grading.usualExam.tests.filter { parts.contains($0.part) })
         var start = ContinuousClock.now
-        var (graded, haveAllPassed) = (0, true)
+        var graded = 0
+        var haveAllPassed = true
         // Cache the sheets by source, because team members often submit identical files.
         var twins: [[Data]: ScoreSheet] = [:]
         for (number, (entry, intake)) in entries.enumerated() {

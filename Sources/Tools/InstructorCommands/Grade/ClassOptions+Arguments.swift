@@ -6,9 +6,11 @@ extension ClassOptions {
     init(_ arguments: inout Arguments) throws {
         let puzzles = Course.current.puzzles.isEmpty ? [] : [Course.puzzlePart]
         self.init(course: .current, names: TestCatalogue(kit: Kit.root).names + puzzles)
-        (column, matching) = (try arguments.option("--roster-column"), try arguments.option("--matching"))
+        column = try arguments.option("--roster-column")
+        matching = try arguments.option("--matching")
         adjustments = try arguments.option("--adjustments")
-        (sharesWithTeams, overwrites) = (arguments.flag("--teams"), arguments.flag("--overwrite"))
+        sharesWithTeams = arguments.flag("--teams")
+        overwrites = arguments.flag("--overwrite")
         resetsTimes = arguments.flag("--reset-times")
         writesFeedbackArchive = arguments.flag("--feedback-archive")
         roster = try arguments.option("--roster").map(Roster.init)

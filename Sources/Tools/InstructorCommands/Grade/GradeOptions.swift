@@ -119,7 +119,8 @@ struct GradeOptions {
         let earlier = own ?? grades?.latestSheet(of: nil)
         profile = try Self.profile(continuing: earlier)
         for part in assignment.parts where !profile.has(part: part) {
-            let (old, new) = (profile.label, Profile(profile.name).label)
+            let old = profile.label
+            let new = Profile(profile.name).label
             throw CommandError("the profile \(old) has no tests of \(part). Pass --profile '\(new)'.", status: 2)
         }
         if own == nil, profile.name != Profile.chosen.name {

@@ -7,7 +7,8 @@ func merge(_ arguments: inout Arguments) throws {
         guard let out = try arguments.option("--to") else {
             throw CommandError("--to OUT is missing. Run labs help merge.", status: 2)
         }
-        let (name, options) = (try arguments.option("--assignment"), try ClassOptions(&arguments))
+        let name = try arguments.option("--assignment")
+        let options = try ClassOptions(&arguments)
         let folders = try arguments.rest()
         guard !folders.isEmpty else {
             throw CommandError("a FOLDER to merge is missing. Run labs help merge.", status: 2)

@@ -16,7 +16,8 @@ struct PuzzleGrading: SheetMaker {
     var usualExam: Exam { exam }
 
     init(_ options: GradeOptions) throws {
-        let (all, points) = (try Puzzle.all(), Course.current.puzzles)
+        let all = try Puzzle.all()
+        let points = Course.current.puzzles
         let puzzles: [Puzzle] = all.filter { points[$0.number] != nil }
         guard puzzles.count == points.count else {
             throw CommandError(

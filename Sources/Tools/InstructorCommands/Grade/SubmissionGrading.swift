@@ -20,7 +20,10 @@ final class SubmissionGrading: SheetMaker {
     var referenceCheck: ReferenceCheck?
 
     init(builder: SubmissionBuilder, options: GradeOptions, screen: Screen?, notes: [String]) {
-        (self.builder, self.options, self.screen, self.notes) = (builder, options, screen, notes)
+        self.builder = builder
+        self.options = options
+        self.screen = screen
+        self.notes = notes
     }
 
     /// Changes to the fast build, if the submissions so far show that it will save time.
@@ -76,7 +79,8 @@ final class SubmissionGrading: SheetMaker {
         var sheet = ScoreSheet(
             name, exam: exam, seeds: options.seeds.count, notes: isolation + notes, scoring: options.scoring,
             hiddenTests: options.hiddenTests, profile: options.profile, safetyCap: options.safetyCap)
-        (sheet.intakeNotes, sheet.kit) = (intake.notes, .current)
+        sheet.intakeNotes = intake.notes
+        sheet.kit = .current
         sheet.referenceCheck = referenceCheck
         sheet.scales = scales.isEmpty ? nil : scales
         sheet.showsReplay = options.showsReplay ? true : nil
@@ -122,12 +126,19 @@ final class SubmissionGrading: SheetMaker {
                 sheet.notes += result.notes
             }
         } catch let refusal as Refusal {
-            sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused(refusal.sentences), true) }
+            sheet.withLock {
+                $0.obstacle = .refused(refusal.sentences)
+                $0.isComplete = true
+            }
         } catch let refused as Refused {
-            sheet.withLock { ($0.obstacle, $0.isComplete) = (.refused(refused.findings.map(\.sentence)), true) }
+            sheet.withLock {
+                $0.obstacle = .refused(refused.findings.map(\.sentence))
+                $0.isComplete = true
+            }
         } catch let failure as SubmissionBuilder.BuildFailure {
             sheet.withLock {
-                ($0.obstacle, $0.isComplete) = (.doesNotBuild(failure.sentence, errors: failure.errors), true)
+                $0.obstacle = .doesNotBuild(failure.sentence, errors: failure.errors)
+                $0.isComplete = true
             }
         }
         let result = sheet.withLock { $0 }
@@ -161,7 +172,8 @@ final class SubmissionGrading: SheetMaker {
         _ submission: Submission, by rules: Examiner.Rules,
         didUpdate: @escaping @Sendable ([String: TestResult]) -> Void
     ) throws -> (verdicts: [String: TestResult], notes: [String]) {
-        let (exam, seeds) = (exam, options.seeds)
+        let exam = exam
+        let seeds = options.seeds
         let isGivenUp: @Sendable () -> Bool = { Interruption.isAsked }
         var notes: [String] = []
         if isFast == true,

@@ -91,9 +91,15 @@ private struct Row: Encodable {
     let isExplained: Bool
 
     init(_ verdict: MutantResult, isExplained: Bool) {
-        (file, line, function) = (verdict.mutant.file, verdict.mutant.line, verdict.mutant.function)
-        (self.operator, original, mutated) = (verdict.mutant.kind, verdict.mutant.original, verdict.mutant.mutated)
-        (test, seed, property) = (verdict.killer?.test, verdict.killer?.seed, verdict.killer?.property)
+        file = verdict.mutant.file
+        line = verdict.mutant.line
+        function = verdict.mutant.function
+        self.operator = verdict.mutant.kind
+        original = verdict.mutant.original
+        mutated = verdict.mutant.mutated
+        test = verdict.killer?.test
+        seed = verdict.killer?.seed
+        property = verdict.killer?.property
         isReached = verdict.isReached
         self.isExplained = verdict.killer == nil && isExplained
     }

@@ -27,7 +27,10 @@ final class TestSequence {
         _ tests: [String], in bundle: String, seeds: Int, environment: [String: String],
         didEnd: @escaping (TestSequence) throws -> Void
     ) {
-        (waiting, grader, self.seeds, self.didEnd) = (tests[...], Grader(bundle: bundle), seeds, didEnd)
+        waiting = tests[...]
+        grader = Grader(bundle: bundle)
+        self.seeds = seeds
+        self.didEnd = didEnd
         self.environment = environment.merging([
             "LAB_SEEDS": "\(seeds)", "LAB_FAILURES": "1", "LAB_RERUNS": "0", "LAB_WATCHDOG": "3",
             "SWIFT_BACKTRACE": "enable=no",
@@ -64,7 +67,10 @@ final class TestSequence {
             return false
         }
         let tests = waiting.prefix(run.map { 3 * $0.tests.count } ?? 1)
-        (waiting, results, offset, lastResultTime) = (waiting.dropFirst(tests.count), [], 0, Date())
+        waiting = waiting.dropFirst(tests.count)
+        results = []
+        offset = 0
+        lastResultTime = Date()
         run = try grader.start(Array(tests), environment: environment)
         return true
     }
@@ -75,7 +81,10 @@ final class TestSequence {
             return MutantResult.Killer(
                 test: failed.test, seed: failed.seed, property: failed.finding?.kind ?? "unknown")
         }
-        if !fresh.isEmpty { (results, lastResultTime) = (results + fresh, Date()) }
+        if !fresh.isEmpty {
+            results = results + fresh
+            lastResultTime = Date()
+        }
         let end: String
         if isOver {
             // A process that was killed from outside gives no information about the mutant.

@@ -34,7 +34,8 @@ struct RubricCheck {
         var counts: [Substring: Int] = [:]
         return rubric.requirements.flatMap { requirement -> [String] in
             counts[requirement.part, default: 0] += 1
-            let (number, expected) = (requirement.number, "\(requirement.part).\(counts[requirement.part, default: 0])")
+            let number = requirement.number
+            let expected = "\(requirement.part).\(counts[requirement.part, default: 0])"
             return [
                 number == expected ? nil : "\(number) should have the number \(expected).",
                 requirement.sentence.hasSuffix(".") && !requirement.sentence.contains(". ")

@@ -8,7 +8,8 @@ func benchExplore(_ arguments: inout Arguments) throws {
     let sample = try arguments.number("--sample", in: 1...1000) ?? .max
     let whole = try arguments.option("--all-of")
     let methods = try SearchMethod.all(named: arguments.option("--methods"))
-    let (json, plot) = (try arguments.option("--json"), try arguments.option("--svg"))
+    let json = try arguments.option("--json")
+    let plot = try arguments.option("--svg")
     let isResuming = arguments.flag("--resume")
     let folders = try arguments.rest()
     guard !folders.isEmpty else {

@@ -7,7 +7,10 @@ struct SearchTable {
     private let results: [SearchResult]
     private let methods: [SearchMethod]
 
-    init(_ results: [SearchResult], methods: [SearchMethod]) { (self.results, self.methods) = (results, methods) }
+    init(_ results: [SearchResult], methods: [SearchMethod]) {
+        self.results = results
+        self.methods = methods
+    }
 
     /// In Markdown. A median is over all bugs, so a bug that was missed counts as the slowest.
     var text: String {
@@ -27,7 +30,8 @@ struct SearchTable {
 
     /// A plot of the percentage of bugs found against processor time, on a logarithmic axis.
     var svg: String {
-        let (shortest, longest) = (0.01, Double(results.first?.budget ?? 1))
+        let shortest = 0.01
+        let longest = Double(results.first?.budget ?? 1)
         func x(_ time: Double) -> Int {
             60 + Int(560 * log(min(max(time, shortest), longest) / shortest) / log(longest / shortest))
         }

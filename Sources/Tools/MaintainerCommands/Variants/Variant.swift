@@ -72,9 +72,11 @@ struct Variant {
         baseLab = fields["On"].flatMap { LabName.lab(of: $0) == $0 ? $0 : nil }
         baseName = baseLab == nil ? fields["On"] : nil
         if let bug = fields["Bug"], fields["Rule"] != nil, let test = fields["Expect"], fields["Pass"] == nil {
-            (description, promise) = (bug, .caught(by: test))
+            description = bug
+            promise = .caught(by: test)
         } else if let shape = fields["Shape"], fields["Pass"] != nil, let lab = fields["Lab"], fields["Expect"] == nil {
-            (description, promise) = (shape, .passes(lab: lab))
+            description = shape
+            promise = .passes(lab: lab)
         } else {
             throw CommandError(
                 "\(file.path) must begin with the lines 'Bug: …', 'Rule: …' and 'Expect: Target.Class/method', or, if "

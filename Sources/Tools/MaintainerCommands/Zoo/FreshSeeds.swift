@@ -18,7 +18,8 @@ struct FreshSeeds {
         /// A short search does not finish a round, so the seed also chooses which test is first.
         init(of tests: [String], from seed: UInt64) {
             let first = tests.isEmpty ? 0 : Int(seed % UInt64(tests.count))
-            (self.tests, self.seed) = (Array(tests[first...] + tests[..<first]), seed)
+            self.tests = Array(tests[first...] + tests[..<first])
+            self.seed = seed
         }
 
         mutating func take(_ count: Int, isSearch: Bool) -> Batch {

@@ -22,9 +22,12 @@ struct ShrunkRun: Codable {
             guard let failed else { throw CommandError("\(killer.test) passes when it is run again.") }
             let run = try failed.shrink(share: Evidence.shareOfShrinking).run
             let path = try failed.save(run, to: VariantBuilder.home + "/shrunk.json")
-            (before, after, seconds) = (failed.original.eventCount, run.outcome.eventCount, failed.spent)
+            before = failed.original.eventCount
+            after = run.outcome.eventCount
+            seconds = failed.spent
             let result = Diagnosis(try Evidence(about: run, savedIn: path, failed, needsRecord: false))
-            (diagnosis, isMarked) = (result.text, result.isMarked)
+            diagnosis = result.text
+            isMarked = result.isMarked
         } catch {
             problem = (error as? CommandError)?.message ?? "\(error)"
         }

@@ -55,7 +55,8 @@ struct VariantResult: Codable {
         expectedTest = variant.expectedTest
         self.seconds = seconds
         let runs = Dictionary(grouping: outcome.results, by: \.test)
-        (tests, self.runs) = (runs.count, outcome.results.count)
+        tests = runs.count
+        self.runs = outcome.results.count
         seeds = runs.values.map(\.count).max() ?? 0
         let found = runs.compactMap { test, runs in
             let findings = runs.map { run in

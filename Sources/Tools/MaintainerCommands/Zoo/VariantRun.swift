@@ -16,7 +16,9 @@ final class VariantRun {
 
     /// Prepares the run without starting a process.
     init(_ job: Planter.Job, in planted: Planter.Planted) {
-        (variant, tree, self.planted) = (job.variant, job.tree, planted)
+        variant = job.variant
+        tree = job.tree
+        self.planted = planted
         grader = Grader(bundle: planted.program.path, lab: variant.lab)
     }
 

@@ -21,7 +21,9 @@ struct VariantRunner {
     ///   - isShrinking: whether the run that killed a bug is made as small as possible.
     init(configuration: String, isAfresh: Bool, isQuick: Bool, isShrinking: Bool) {
         records = VariantResultCache(configuration: configuration, isQuick: isQuick, isShrinking: isShrinking)
-        (self.configuration, self.isAfresh, self.isQuick) = (configuration, isAfresh, isQuick)
+        self.configuration = configuration
+        self.isAfresh = isAfresh
+        self.isQuick = isQuick
         self.isShrinking = isShrinking
         confirmer = configuration == "release" ? VariantBuilder(configuration: "debug") : nil
     }
@@ -113,7 +115,8 @@ struct VariantRunner {
             }
             guard let result else { continue }
             try records.keep(result, of: variantRun.variant)
-            (running[number], ended[number]) = (nil, (result, false))
+            running[number] = nil
+            ended[number] = (result, false)
         }
         while let (result, isKept) = ended.removeValue(forKey: reported + 1) {
             reported += 1

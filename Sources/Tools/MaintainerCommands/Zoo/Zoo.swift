@@ -12,7 +12,8 @@ func zoo(_ arguments: inout Arguments) throws {
     let isShrinking = arguments.flag("--shrink")
     let isRelease = arguments.flag("--release")
     let isChecking = arguments.flag("--check")
-    let (minutes, seed) = (try arguments.minutes("--minutes"), try FailedRun.seed(in: arguments.option("--seed")))
+    let minutes = try arguments.minutes("--minutes")
+    let seed = try FailedRun.seed(in: arguments.option("--seed"))
     guard minutes != nil || seed == nil else { throw CommandError("--seed needs --minutes.", status: 2) }
     let reports = try arguments.option("--reports")
     let destination = try arguments.option("--to")
@@ -35,7 +36,8 @@ func zoo(_ arguments: inout Arguments) throws {
     var runner = VariantRunner(
         configuration: isRelease ? "release" : "debug", isAfresh: isAfresh, isQuick: isQuick, isShrinking: isShrinking)
     var results: [VariantResult] = []
-    var (kept, isInterrupted) = (0, false)
+    var kept = 0
+    var isInterrupted = false
     func report(_ result: VariantResult, isKept: Bool) {
         results.append(result)
         if isKept { kept += 1 }

@@ -7,7 +7,10 @@ struct BarChart {
     }
 
     private static let series: [(name: String, colour: String)] = [("Quorum", "#2471a3"), ("etcd", "#999999")]
-    private static let (left, top, barLength, groupHeight): (Int, Int, Double, Int) = (270, 44, 360, 52)
+    private static let left: Int = 270
+    private static let top: Int = 44
+    private static let barLength: Double = 360
+    private static let groupHeight: Int = 52
 
     let groups: [Group]
 
@@ -25,12 +28,14 @@ struct BarChart {
     }
 
     private func shapes(of index: Int) -> [String] {
-        let (largest, top) = (groups.flatMap(\.values).max() ?? 1, Self.top + Self.groupHeight * index)
+        let largest = groups.flatMap(\.values).max() ?? 1
+        let top = Self.top + Self.groupHeight * index
         let label = #"<text x="\#(Self.left - 10)" y="\#(top + 23)" text-anchor="end">\#(groups[index].name)</text>"#
         return [label]
             + zip(Self.series, groups[index].values).enumerated().map { row, bar in
                 let ((name, colour), value) = bar
-                let (y, width) = (top + 19 * row, Int(Self.barLength * value / largest))
+                let y = top + 19 * row
+                let width = Int(Self.barLength * value / largest)
                 return #"<rect x="\#(Self.left)" y="\#(y)" width="\#(width)" height="17" fill="\#(colour)"/>"#
                     + #"<text x="\#(Self.left + width + 6)" y="\#(y + 13)">\#(name) \#(fixed(value, 0))</text>"#
             }

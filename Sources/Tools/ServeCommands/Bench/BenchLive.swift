@@ -34,7 +34,8 @@ struct BenchedLab {
         let lab = try ServedLab(named: name)
         var settings = ServerSettings(lab: name, options: lab.defaults.merging(options) { $1 })
         // A slow request should show in the percentiles, not end the benchmark.
-        (settings.delay, settings.timeout) = (delay, .seconds(15))
+        settings.delay = delay
+        settings.timeout = .seconds(15)
         return try LocalCluster.temporary(program: ServerProgram.prepare(lab), settings: settings, body)
     }
 }
@@ -51,10 +52,12 @@ func fixed(_ value: Double, _ digits: Int) -> String { String(format: "%.\(digit
 /// largest of its samples.
 private func measureSteadiness(writes: Int) throws {
     reportRow(["Writes to 1,000 keys", "Largest server, MB", "Largest journal, MB"], isHead: true)
-    let (rows, samples) = (5, 20)
+    let rows = 5
+    let samples = 20
     try LivePlan.baseline().withCluster { cluster in
         for row in 1...rows {
-            var (memory, disk) = (0.0, 0)
+            var memory = 0.0
+            var disk = 0
             for _ in 0..<samples {
                 try Interruption.check()
                 try cluster.run(ClientLoop(clients: 64, keys: 1000), requests: writes / rows / samples)

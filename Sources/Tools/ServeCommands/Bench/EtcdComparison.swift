@@ -79,7 +79,8 @@ struct EtcdComparison {
     private func sample(_ cluster: any BenchedCluster, _ load: ClientLoop, _ seconds: Int) throws -> Sample {
         try Interruption.check()
         let address = cluster.addresses[try cluster.waitForLeader()]
-        let (elections, cpu) = (cluster.elections, cluster.cpuSeconds)
+        let elections = cluster.elections
+        let cpu = cluster.cpuSeconds
         let result = try load.run(cluster.driver, at: address, for: .seconds(seconds))
         return Sample(
             result: result, cpuSeconds: cluster.cpuSeconds - cpu, megabytes: cluster.megabytes,

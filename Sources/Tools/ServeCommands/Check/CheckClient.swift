@@ -18,7 +18,11 @@ final class CheckClient {
 
     /// - Parameter origin: the `uptime()` at which the history starts.
     init(number: Int, of count: Int, addresses: [Address], timeout: Duration, origin: UInt64) {
-        (self.number, step, self.addresses, self.timeout, self.origin) = (number, count, addresses, timeout, origin)
+        self.number = number
+        step = count
+        self.addresses = addresses
+        self.timeout = timeout
+        self.origin = origin
     }
 
     /// The keys in use so far. Two are added each second, which keeps values short and lets old keys reveal data loss.

@@ -6,7 +6,8 @@ import Synchronization
 struct LiveCheck {
     /// The numbers of clients that connect directly to the servers and through the gateway. The gateway's clerks
     /// survive server crashes, and so experience lost replies.
-    private static let (directClients, gatewayClients): (Int, Int) = (8, 4)
+    private static let directClients: Int = 8
+    private static let gatewayClients: Int = 4
     /// How long a healed cluster may take to answer a read.
     private static let recoveryTime: Duration = .seconds(60)
 
@@ -16,7 +17,8 @@ struct LiveCheck {
 
     /// - Returns: the status of `labs check`.
     func run(_ program: String, _ settings: ServerSettings, servers: Int) throws -> Int32 {
-        let (history, page) = ("\(folder)/history.jsonl", "\(folder)/history.html")
+        let history = "\(folder)/history.jsonl"
+        let page = "\(folder)/history.html"
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         for file in [history, page] { try? FileManager.default.removeItem(atPath: file) }
         var clients: [CheckClient] = []
@@ -55,7 +57,8 @@ struct LiveCheck {
     /// - Parameter clients: receives the clients, so that their history survives an error.
     private func exercise(_ cluster: LocalCluster, clients: inout [CheckClient]) throws {
         let gateway = try cluster.startGateway(timeout: .seconds(10))
-        let (origin, end) = (uptime(), uptime(after: duration))
+        let origin = uptime()
+        let end = uptime(after: duration)
         let count = Self.directClients + Self.gatewayClients
         clients = (0..<count).map { number in
             // The client's timeout outlasts any server pause and any period in which its clerk is disconnected.

@@ -5,7 +5,9 @@ import Foundation
 
 /// The comparison as an HTML page: the violated requirements, two bars for each metric, and the likely causes.
 struct ComparePage {
-    private static let (width, labels, bar) = (890.0, 360.0, 13.0)
+    private static let width = 890.0
+    private static let labels = 360.0
+    private static let bar = 13.0
 
     private let report: CompareReport
 

@@ -15,7 +15,8 @@ struct CompareTable {
 
     /// - Returns: nil unless every metric's name has the form `row: column`.
     init?(_ comparison: Comparison) {
-        var (columns, rows): ([String], [Line]) = ([], [])
+        var columns: [String] = []
+        var rows: [Line] = []
         for row in comparison.rows {
             let parts = row.name.split(separator: ": ", maxSplits: 1).map(String.init)
             guard parts.count == 2 else { return nil }
@@ -27,7 +28,8 @@ struct CompareTable {
             }
         }
         guard !rows.isEmpty else { return nil }
-        (self.columns, self.rows) = (columns, rows)
+        self.columns = columns
+        self.rows = rows
     }
 
     /// A cell: the learner's value, and the other's.

@@ -67,7 +67,9 @@ struct Measuring {
     private let note: ProgressNote
 
     init(_ bundle: String, _ other: String, _ options: CompareOptions, _ note: ProgressNote) {
-        (bundles, self.options, self.note) = ((bundle, other), options, note)
+        bundles = (bundle, other)
+        self.options = options
+        self.note = note
     }
 
     /// A comparison for each kind of cluster that the lab's tests use.

@@ -70,7 +70,10 @@ package struct Diagnosis {
         }
     }
 
-    private init(unknown reason: String) { (step, text) = (nil, "No step is marked: \(reason)") }
+    private init(unknown reason: String) {
+        step = nil
+        text = "No step is marked: \(reason)"
+    }
 
     private init(_ step: Step, in run: RecordedRun, because reason: String) {
         let arrivals = run.events.filter { $0.kind == .receive && $0.time == step.time && $0.machine == step.machine }

@@ -24,7 +24,8 @@ final class ExperimentPool: Sendable {
         func makeWorkers(_ bundle: String) -> [Worker] {
             (0..<max(1, processes)).map { _ in Worker(bundle: bundle, test: test, environment: environment) }
         }
-        (self.test, workers) = (test, makeWorkers(bundle))
+        self.test = test
+        workers = makeWorkers(bundle)
         self.fast = fast.map { ($0, makeWorkers($0.bundle)) }
     }
 
@@ -105,7 +106,9 @@ private final class Worker: @unchecked Sendable {
     private var searched = 0
 
     init(bundle: String, test: String, environment: [String: String]) {
-        (self.bundle, self.test, self.environment) = (bundle, test, environment)
+        self.bundle = bundle
+        self.test = test
+        self.environment = environment
     }
 
     deinit { running.map(end) }
@@ -124,7 +127,8 @@ private final class Worker: @unchecked Sendable {
     }
 
     private func start() throws -> Running {
-        let (orders, outcomes) = (Pipe(), Pipe())
+        let orders = Pipe()
+        let outcomes = Pipe()
         let process = Process()
         process.executableURL = URL(fileURLWithPath: bundle)
         process.arguments = [test]
@@ -137,7 +141,8 @@ private final class Worker: @unchecked Sendable {
         process.standardOutput = FileHandle.nullDevice
         process.standardError = outcomes
         try process.run()
-        (unread, searched) = (Data(), 0)
+        unread = Data()
+        searched = 0
         return Running(
             process: process, orders: orders.fileHandleForWriting, outcomes: outcomes.fileHandleForReading)
     }
@@ -146,7 +151,10 @@ private final class Worker: @unchecked Sendable {
     private func line(from running: Running) -> Data? {
         while true {
             if let end = endOfLine {
-                defer { (unread, searched) = (Data(unread[(end + 1)...]), 0) }
+                defer {
+                    unread = Data(unread[(end + 1)...])
+                    searched = 0
+                }
                 return unread[..<end]
             }
             searched = unread.count

@@ -70,17 +70,24 @@ package final class FailedRun {
         of test: String, _ experiment: Experiment, named file: String? = nil, profile: Profile = .chosen,
         seconds: Double, in bundle: String, environment: [String: String] = [:], _ note: ProgressNote
     ) throws {
-        (self.test, self.profile, self.seconds) = (test, profile, seconds)
-        (self.bundle, self.environment, self.note) = (bundle, environment, note)
+        self.test = test
+        self.profile = profile
+        self.seconds = seconds
+        self.bundle = bundle
+        self.environment = environment
+        self.note = note
         let origin = file ?? "seed 0x\(String(experiment.seed, radix: 16))"
         name = "\(test), \(origin)"
         note.say("running \(test)")
         pool = ExperimentPool(bundle: bundle, test: test, profile: profile, environment: environment)
         var first = experiment
-        (first.wantsScript, first.isSeries) = (true, experiment.plan == ChoicePlan())
+        first.wantsScript = true
+        first.isSeries = experiment.plan == ChoicePlan()
         original = try pool.run([first])[0]
         seed = original.seed ?? experiment.seed
-        (timeOfRuns, totals, fewestSteps) = (original.processorTime ?? 0, (1, original.steps), original.steps)
+        timeOfRuns = original.processorTime ?? 0
+        totals = (1, original.steps)
+        fewestSteps = original.steps
         guard let failure = original.failure else {
             print("\(test) passes with \(origin): there is no failure to analyze.")
             return nil

@@ -37,7 +37,8 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
 extension FailedRun {
     /// Describes the failure and the result of shrinking its run.
     func summary(of shrunk: Shrunk) -> [String] {
-        let (outcome, script) = (shrunk.run.outcome, shrunk.run.script)
+        let outcome = shrunk.run.outcome
+        let script = shrunk.run.script
         let found = outcome.failure ?? failure
         let size =
             outcome.eventCount < original.eventCount

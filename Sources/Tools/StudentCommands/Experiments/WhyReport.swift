@@ -10,7 +10,10 @@ struct WhyReport {
     private let evidence: Evidence
     private let diagnosis: Diagnosis
 
-    init(_ evidence: Evidence) { (self.evidence, diagnosis) = (evidence, Diagnosis(evidence)) }
+    init(_ evidence: Evidence) {
+        self.evidence = evidence
+        diagnosis = Diagnosis(evidence)
+    }
 
     var lines: [String] {
         Array([Terminal.paragraph(diagnosis.text), events, bars].filter { !$0.isEmpty }.joined(separator: [""]))
@@ -26,10 +29,12 @@ struct WhyReport {
         var filter = RecordFilter()
         filter.last = 0
         let heading = text.lines(filter)
-        (filter.times, filter.last) = (time...time, Self.eventsShown)
+        filter.times = time...time
+        filter.last = Self.eventsShown
         filter.machines = diagnosis.step.map { [$0.machine] } ?? []
         let step = text.lines(filter).dropFirst(heading.count).map { diagnosis.isMarked ? "  > \($0)" : "    \($0)" }
-        (filter.times, filter.machines) = (0...max(time, 1) - 1, [])
+        filter.times = 0...max(time, 1) - 1
+        filter.machines = []
         filter.levels.remove(.messages)
         return (time > 0 ? text.lines(filter) : heading).map { "    \($0)" } + step
     }

@@ -39,7 +39,10 @@ package final class Explorer: Sendable {
         tests: [String], in bundle: String, environment: [String: String] = [:],
         corpora: [String: Corpus] = [:], fast: FastGraders? = nil
     ) {
-        (self.tests, self.bundle, self.environment, self.fast) = (tests, bundle, environment, fast)
+        self.tests = tests
+        self.bundle = bundle
+        self.environment = environment
+        self.fast = fast
         progress = Mutex(Progress(corpora: corpora))
     }
 
@@ -52,7 +55,10 @@ package final class Explorer: Sendable {
             do {
                 while try makeRun(in: pools, until: isEnough) {}
             } catch {
-                progress.withLock { ($0.problem, $0.isOver) = (error, true) }
+                progress.withLock {
+                    $0.problem = error
+                    $0.isOver = true
+                }
             }
         }
         return try progress.withLock { progress in
@@ -69,7 +75,8 @@ package final class Explorer: Sendable {
                 tests.indices.min { progress.times[tests[$0], default: 0] < progress.times[tests[$1], default: 0] } ?? 0
             return (index, progress.corpora[tests[index], default: Corpus()].next())
         }
-        let (test, outcome) = (tests[index], try pools[index].run([experiment])[0])
+        let test = tests[index]
+        let outcome = try pools[index].run([experiment])[0]
         return progress.withLock { progress in
             guard !progress.isOver else { return false }
             progress.runs += 1

@@ -36,7 +36,9 @@ struct ViolationReport {
     }
 
     private func smallestRun(of violation: Explorer.Violation, seconds: Double) throws -> (RunFile, remark: String) {
-        let (test, experiment, profile) = (violation.test, violation.experiment, violation.profile)
+        let test = violation.test
+        let experiment = violation.experiment
+        let profile = violation.profile
         // A process that dies cannot report its choices.
         guard violation.steps > 0,
             let failed = try FailedRun(of: test, experiment, profile: profile, seconds: seconds, in: bundle, note)
@@ -47,7 +49,8 @@ struct ViolationReport {
             return (file, "")
         }
         let shrunk = try failed.shrink()
-        let (before, after) = (failed.original.eventCount, shrunk.run.outcome.eventCount)
+        let before = failed.original.eventCount
+        let after = shrunk.run.outcome.eventCount
         let size = after < before ? "shrunk from \(before) to \(after) events" : "with \(after) events"
         return (failed.file(of: shrunk.run), ", \(size)\(shrunk.isComplete ? "" : " (labs shrink may remove more)"),")
     }

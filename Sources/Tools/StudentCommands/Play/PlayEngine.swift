@@ -25,7 +25,10 @@ package final class PlayEngine: @unchecked Sendable {
     /// A description of the original test's failure, determined after the first build.
     package var outlook: String? { lock.withLock { firstOutlook } }
 
-    init(_ game: MovesFile, graders: String?) { (file, self.graders) = (game, graders) }
+    init(_ game: MovesFile, graders: String?) {
+        file = game
+        self.graders = graders
+    }
 
     /// Plays a new cluster in a program that is built already.
     package convenience init(_ game: MovesFile, program: String, variables: [String: String]) {
@@ -73,12 +76,14 @@ package final class PlayEngine: @unchecked Sendable {
             try refuse(["--seed": seed != nil], for: "a run file")
             let run = try RunFile(named: name)
             start = PlayStart(lab: name, seed: run.seedNumber, profile: run.profile(insteadOf: .chosen))
-            (start.test, start.choices) = (run.test, run.choices)
+            start.test = run.test
+            start.choices = run.choices
         } else if seed == nil {
             throw CommandError("\(name) is neither a lab nor a file. If it is a test, add its --seed.", status: 2)
         }
         try refuse(["--servers": servers != nil], for: "a test")
-        (start.test, start.at) = (start.test ?? name, at)
+        start.test = start.test ?? name
+        start.at = at
         self.init(MovesFile(start: start), graders: graders)
         findsMoment = true
     }
@@ -105,7 +110,8 @@ package final class PlayEngine: @unchecked Sendable {
             request.findsMoment = findsMoment
             do {
                 let reply = try send(request)
-                (start, firstOutlook) = (reply.start, reply.outlook)
+                start = reply.start
+                firstOutlook = reply.outlook
                 if let askedServers, askedServers > 1, reply.view.machines.count(where: \.isServer) == 1 {
                     throw CommandError("\(start.lab) always has one server. Leave out --servers.", status: 2)
                 }
@@ -137,7 +143,8 @@ package final class PlayEngine: @unchecked Sendable {
     package func play(_ moves: [String], wantsRecord: Bool = true, wantsEveryView: Bool = false) throws -> PlayReply {
         try lock.withLock {
             var request = PlayRequest(MovesFile(start: file.start, moves: moves))
-            (request.wantsRecord, request.wantsEveryView) = (wantsRecord, wantsEveryView)
+            request.wantsRecord = wantsRecord
+            request.wantsEveryView = wantsEveryView
             do {
                 return try send(request)
             } catch let death as PlayProcess.Death {
@@ -156,7 +163,8 @@ package final class PlayEngine: @unchecked Sendable {
                     : "crashed the whole process. Typical causes are an index out of range and unwrapping nil."
                 let when = made.map { "In move \($0.count + 1), '\(moves[$0.count])'," } ?? "Before the first move,"
                 let report = "\(when) the code under test \(cause)\n\n\(death.output)"
-                (reply.failure, reply.offers) = (.init(kind: isBlocked ? "blocked" : "crashed", report: report), [])
+                reply.failure = .init(kind: isBlocked ? "blocked" : "crashed", report: report)
+                reply.offers = []
                 return reply
             }
         }

@@ -24,7 +24,9 @@ final class PlayProcess {
     private var fatal: (game: MovesFile, death: Death)?
 
     init(bundle: String, test: String, variables: [String: String] = [:]) {
-        (self.bundle, self.test, self.variables) = (bundle, test, variables)
+        self.bundle = bundle
+        self.test = test
+        self.variables = variables
         // Writing to a process that has just died must not end this one.
         signal(SIGPIPE, SIG_IGN)
     }
@@ -39,7 +41,8 @@ final class PlayProcess {
         // Only the output of this request can explain a crash.
         truncate(log.path, 0)
         try? requests.write(contentsOf: JSONEncoder().encode(request) + Data("\n".utf8))
-        var (line, move): (Data, Int?) = (Data(), nil)
+        var line: Data = Data()
+        var move: Int? = nil
         while case let more = replies.availableData, !more.isEmpty {
             let parts = more.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             for part in parts.dropLast() {
@@ -64,11 +67,14 @@ final class PlayProcess {
     }
 
     private func start() throws -> (process: Process, requests: FileHandle, replies: FileHandle, log: URL) {
-        let (process, input, output) = (Process(), Pipe(), Pipe())
+        let process = Process()
+        let input = Pipe()
+        let output = Pipe()
         let log = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).txt")
         let errors = FileHandle(
             fileDescriptor: open(log.path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND, 0o600), closeOnDealloc: true)
-        (process.executableURL, process.arguments) = (URL(fileURLWithPath: bundle), [test])
+        process.executableURL = URL(fileURLWithPath: bundle)
+        process.arguments = [test]
         let unused = ["LAB_REPLAY", "LAB_RESULTS", "LAB_TRACE", "LAB_PICTURES", "LAB_EVENTS"]
         process.environment = ProcessInfo.processInfo.environment.filter { !unused.contains($0.key) }
             .merging(["LAB_PLAYING": "1", "LAB_JOBS": "1", "LAB_SEEDS": "1"]) { $1 }.merging(variables) { $1 }
@@ -80,7 +86,9 @@ final class PlayProcess {
                 "\(developer)/Library/Frameworks:\(developer)/Library/PrivateFrameworks"
             process.environment?["DYLD_LIBRARY_PATH"] = "\(developer)/usr/lib"
         #endif
-        (process.standardInput, process.standardOutput, process.standardError) = (input, output, errors)
+        process.standardInput = input
+        process.standardOutput = output
+        process.standardError = errors
         try process.run()
         let started = (process, input.fileHandleForWriting, output.fileHandleForReading, log)
         running = started

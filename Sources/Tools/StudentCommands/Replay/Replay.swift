@@ -54,8 +54,10 @@ private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
 /// As many of the last events before a given time as fit on the screen.
 private func screenful(of text: ColumnText, _ filter: RecordFilter, until time: UInt64?, height: Int) -> [String] {
     var filter = filter
-    (filter.times, filter.last) = (0...(time ?? .max), height)
-    var (count, lines) = (height, text.lines(filter))
+    filter.times = 0...(time ?? .max)
+    filter.last = height
+    var count = height
+    var lines = text.lines(filter)
     // An event can take several lines.
     while lines.count > height, count > 1 {
         count = max(1, min(count - 1, count * height / lines.count))

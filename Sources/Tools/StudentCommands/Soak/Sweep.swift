@@ -68,7 +68,9 @@ final class Sweep: Sendable {
     ///   - folder: where each distinct failure is kept.
     ///   - note: shows the progress.
     init(bundle: String, tests: [String], keepingIn folder: String, _ note: ProgressNote) {
-        (self.bundle, self.tests, self.note) = (bundle, tests, note)
+        self.bundle = bundle
+        self.tests = tests
+        self.note = note
         var failures = KeptFailures(in: folder)
         failures.origin = (.chosen, .current)
         state = Mutex(State(tallies: tests.map { Tally(test: $0) }, failures: failures))

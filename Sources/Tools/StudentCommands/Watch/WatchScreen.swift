@@ -15,14 +15,18 @@ struct WatchScreen {
     private var start = Date()
     private static let isOnTerminal = isatty(STDOUT_FILENO) == 1
 
-    init(lab: String, seeds: Int) { (self.lab, self.seeds) = (lab, seeds) }
+    init(lab: String, seeds: Int) {
+        self.lab = lab
+        self.seeds = seeds
+    }
 
     /// Whether each test has run since the last save, and none failed.
     var haveAllPassed: Bool { !tests.isEmpty && Set(results.map(\.test)).count == tests.count && failures.isEmpty }
 
     /// Called when a file is saved.
     mutating func begin() {
-        (results, start) = ([], Date())
+        results = []
+        start = Date()
         draw(["\(lab)   building ..."])
     }
 
@@ -66,7 +70,8 @@ struct WatchScreen {
 
     private var text: [String] {
         let isComplete = Set(results.map(\.test)).count == tests.count
-        let (totals, failures) = (Totals(results, seeds: seeds, isComplete: isComplete), failures)
+        let totals = Totals(results, seeds: seeds, isComplete: isComplete)
+        let failures = failures
         let passed = totals.total.passed
         var lines = [
             "\(lab)   \(counted(totals.total.earned, "point")) so far   \(passed) passed, \(failures.count) failed, "

@@ -63,7 +63,8 @@ final class FalseLeaderTests: XCTestCase {
     }
 
     func testARepeatedTimeoutNowIsNoHeartbeat() throws {
-        var (story, hints) = (try story(), [String]())
+        var story = try story()
+        var hints = [String]()
         story.takeHints { hints.append($0) }
         for _ in 0..<5 { try story.step(1, term: 1, vote: 0, handling: .answer(from: 0, term: 1)) }
         try story.step(1, .candidate, term: 2, vote: 1, handling: .answer(from: 0, term: 1))
@@ -72,7 +73,8 @@ final class FalseLeaderTests: XCTestCase {
 
     /// The request's other fields may mark it as something other than a heartbeat.
     func testDifferentRequestOfHeartbeatTypeIsOnlyAHint() throws {
-        var (story, hints) = (try story(), [String]())
+        var story = try story()
+        var hints = [String]()
         story.takeHints { hints.append($0) }
         try story.step(1, .candidate, term: 2, vote: 1)
         try story.step(0, term: 2, vote: 1, handling: .vote(from: 1, term: 2))

@@ -44,7 +44,8 @@ final class HarmOnlyTests: XCTestCase {
     }
 
     func testHarmOnlyIgnoresReportedAndThrownPrecursors() {
-        let (precursor, harm) = (LabFailure(.votedTwice, message: ""), LabFailure(.twoLeaders, message: ""))
+        let precursor = LabFailure(.votedTwice, message: "")
+        let harm = LabFailure(.twoLeaders, message: "")
         let ways: [@Sendable (World) throws -> Void] = [
             { $0.fail(precursor) }, { $0.violate(precursor) }, { try $0.report(precursor) },
         ]

@@ -7,7 +7,8 @@ import XCTest
 /// After a minor violation, the invariants raise no false alarm and still detect safety violations.
 final class SlipTests: XCTestCase {
     func testACommitIndexThatDecreasedStillProtectsItsEntries() throws {
-        var (story, slips) = (Story(), [LabFailure.Kind]())
+        var story = Story()
+        var slips = [LabFailure.Kind]()
         story.tolerateSlips { slips.append($0.kind) }
         try story.elect(0, voters: [1], term: 1)
         try story.step(0, .leader, term: 1, vote: 0, log: [1, 1])
@@ -20,7 +21,8 @@ final class SlipTests: XCTestCase {
     }
 
     func testLeftoverVotedForDoesNotCountAsVote() throws {
-        var (story, slips) = (Story(), [LabFailure]())
+        var story = Story()
+        var slips = [LabFailure]()
         story.tolerateSlips { slips.append($0) }
         try story.elect(0, voters: [1, 2], term: 1)
         try story.step(2, .candidate, term: 2, vote: 2)

@@ -156,11 +156,14 @@ extension Explanation {
                 Entry(client: client, input: history[place].input, output: nil, call: limit, end: nil)
             }
             var alone = history[last]
-            (alone.client, alone.call, alone.end) = (possible.count, limit, limit)
+            alone.client = possible.count
+            alone.call = limit
+            alone.end = limit
             guard case .linearizable = try? check(relaxed + [alone], model, budget: 100_000) else { return false }
             return true
         }
-        var (low, high) = (0, later.count)
+        var low = 0
+        var high = later.count
         guard isExplained(by: high) else { return nil }
         while low < high {
             let middle = (low + high) / 2

@@ -32,7 +32,8 @@ extension Explanation {
     private func boxes(_ places: [Int], _ scale: TextScale) -> [TextRow] {
         var rows: [TextRow] = []
         for (number, place) in places.enumerated() {
-            let (client, end) = (history[place].client, history[place].end)
+            let client = history[place].client
+            let end = history[place].end
             let span = scale.column(history[place].call)...(end.map(scale.column) ?? scale.width - 1)
             // A client's operations share one row, unless there are more events than columns.
             let free = rows.firstIndex { $0.client == client && $0.isFree(span) }

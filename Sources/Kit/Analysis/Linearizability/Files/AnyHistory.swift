@@ -26,7 +26,10 @@ package struct AnyHistory: Sendable {
     package init(_ bytes: [UInt8], options: ReadingOptions) throws(HistoryFileError) {
         let file = try FileOperations(reading: bytes, options)
         content = try file.content()
-        (model, times, skipped, warnings) = (file.model, file.times, file.skipped, file.warnings)
+        model = file.model
+        times = file.times
+        skipped = file.skipped
+        warnings = file.warnings
     }
 }
 

@@ -16,7 +16,8 @@ extension FileOperations {
     }
 
     private func registers() throws(HistoryFileError) -> AnyHistory.Content {
-        var (keys, values) = (Numbering<ByteString>(), Numbering<ByteString>())
+        var keys = Numbering<ByteString>()
+        var values = Numbering<ByteString>()
         func number(_ value: Datum) -> Int { values.number(of: ByteString(value.edn)) }
         _ = number(options.initialValue)
         var history: [ClientOperation<RegisterMap.Input, RegisterMap.Output>] = []
@@ -31,10 +32,13 @@ extension FileOperations {
                 }
                 request = .compareAndSet(old: number(old), new: number(new))
                 output = if case .bool(let hasMatched) = operation.result { .matched(hasMatched) } else { nil }
-            case .write: (request, output) = (.write(number(operation.argument)), operation.result.map { _ in .done })
+            case .write:
+                request = .write(number(operation.argument))
+                output = operation.result.map { _ in .done }
             default:
                 if options.nilReads == .unknown, operation.result?.isNull == true { continue }
-                (request, output) = (.read, operation.result.map { .value(number($0)) })
+                request = .read
+                output = operation.result.map { .value(number($0)) }
             }
             let key = operation.key.map { keys.number(of: ByteString($0.edn)) }
             history.append(operation.entry(RegisterMap.Input(key: key, request: request), output))

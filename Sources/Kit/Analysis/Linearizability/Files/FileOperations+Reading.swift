@@ -9,7 +9,8 @@ extension FileOperations {
         switch Notation(bytes) {
         case .json: self = try Self.json(scanner, options)
         case .edn:
-            var (parser, history) = (EDNParser(scanner), JepsenHistory(options))
+            var parser = EDNParser(scanner)
+            var history = JepsenHistory(options)
             try parser.forEachRecord { record throws(HistoryFileError) in try history.add(try JepsenEvent(record)) }
             self = try history.finish()
         case .text:
@@ -33,7 +34,9 @@ extension FileOperations {
     private enum JSONFormat { case operations, events, log }
 
     private static func json(_ scanner: ByteScanner, _ options: ReadingOptions) throws(HistoryFileError) -> Self {
-        var (parser, operations, history) = (JSONParser(scanner), OperationLines(options), JepsenHistory(options))
+        var parser = JSONParser(scanner)
+        var operations = OperationLines(options)
+        var history = JepsenHistory(options)
         var format: JSONFormat?
         try parser.forEachRecord { record throws(HistoryFileError) in
             switch format ?? Self.format(of: record) {

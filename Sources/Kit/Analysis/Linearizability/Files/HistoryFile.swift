@@ -57,7 +57,8 @@ public enum HistoryFile: Sendable {
         _ operation: ClientOperation<RegisterMap.Input, RegisterMap.Output>, _ integers: [Int?]
     ) -> JepsenRegisterLog.Entry? {
         guard operation.input.key == nil else { return nil }
-        var (input, output) = (operation.input.request, operation.output)
+        var input = operation.input.request
+        var output = operation.output
         switch input {
         case .read:
             guard case .value(let index?) = output else { break }

@@ -13,7 +13,8 @@ struct OperationLines {
             throw record.error("'client' must be an integer of at most 64 bits; number the clients.")
         }
         let function = try FileOperation.Function(try record.required("op"), line: record.line)
-        let (call, end) = (try record.required("call"), try record.field("end") ?? .null)
+        let call = try record.required("call")
+        let end = try record.field("end") ?? .null
         // Without this check, locks that are told apart by "name" would be read as one.
         if function.model == .lock, record.has("name"), !record.has("key") {
             throw record.error("locks are distinguished by 'key'; rename 'name' to 'key'.")
@@ -31,7 +32,9 @@ struct OperationLines {
             line: record.line, client: client, function: function, key: key?.isNull == false ? key : nil,
             argument: argument, result: try result(of: record, function, hasReturned: !end.isNull), call: 0)
         switch (call, end) {
-        case (.integer(let call), .integer(let end)): (operation.call, operation.end) = (call, end)
+        case (.integer(let call), .integer(let end)):
+            operation.call = call
+            operation.end = end
         case (.integer(let call), .null): operation.call = call
         default:
             fractions[file.operations.count] = (

@@ -45,6 +45,8 @@ public struct ParsedHistory: Sendable {
         let file = try FileOperations(reading: bytes, options)
         content = try file.publicContent()
         model = file.model.flatMap { FileModel(rawValue: $0.rawValue) }
-        (times, skipped, warnings) = (file.times, file.skipped, file.warnings)
+        times = file.times
+        skipped = file.skipped
+        warnings = file.warnings
     }
 }

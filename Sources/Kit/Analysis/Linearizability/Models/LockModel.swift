@@ -62,7 +62,8 @@ extension LockModel: DirectModel {
     /// delay each operation until it returns. If it does not fit then, one of the other kind must come first, and the
     /// best choice is the one that returns soonest (earliest deadline first).
     package func decide(_ operations: [ClientOperation<Input, Output>]) -> Decision {
-        let (acquires, releases) = (Waiting(operations, isAcquire: true), Waiting(operations, isAcquire: false))
+        let acquires = Waiting(operations, isAcquire: true)
+        let releases = Waiting(operations, isAcquire: false)
         // Acquires and releases alternate, so the next operation must come from `waiting[order.count % 2]`.
         var waiting: [Waiting] = [acquires, releases]
         var order: [Int] = []

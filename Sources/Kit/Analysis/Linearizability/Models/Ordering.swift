@@ -5,7 +5,8 @@ func returns<Input, Output>(of operations: [ClientOperation<Input, Output>]) -> 
 
 /// The first index for which a condition holds, or the end of the range. It must hold for all later indexes too.
 func partitionPoint(in range: Range<Int>, where holds: (Int) -> Bool) -> Int {
-    var (low, high) = (range.lowerBound, range.upperBound)
+    var low = range.lowerBound
+    var high = range.upperBound
     while low < high {
         let middle = (low + high) / 2
         if holds(middle) { high = middle } else { low = middle + 1 }

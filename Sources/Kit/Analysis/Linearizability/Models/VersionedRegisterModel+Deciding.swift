@@ -52,7 +52,8 @@ private struct Versions {
     private var times: [Int] = []
 
     init(_ operations: [VersionedRegisterModel.Entry], certain: [Int]) {
-        (self.operations, self.certain) = (operations, certain)
+        self.operations = operations
+        self.certain = certain
         // Each put creates at most one version, so higher ones cannot exist.
         var facts = Array(repeating: Facts(), count: operations.count + 2)
         for place in certain {

@@ -36,7 +36,9 @@ private struct Blocks {
     private var last: [Int]
 
     init(_ history: TextHistory, _ epochs: Epochs, certain: Int) {
-        (self.history, self.epochs, self.certain) = (history, epochs, certain)
+        self.history = history
+        self.epochs = epochs
+        self.certain = certain
         lastReads = Array(repeating: -1, count: epochs.count)
         blockOf = Array(repeating: -1, count: history.operations.count)
         first = Array(repeating: .max, count: epochs.count)
@@ -97,18 +99,21 @@ private struct Blocks {
 
     /// Finds two operations that are ordered against real time, and the operations that force that order.
     func suspects(in order: [Int]) -> [Int] {
-        var (earliest, earliestEnd) = (-1, Int.max)
+        var earliest = -1
+        var earliestEnd = Int.max
         for place in order.reversed() {
             if history.calls[place] > earliestEnd { return suspects(place, earliest) }
             if history.rankOf[place] < certain, let end = history.ends[place], end < earliestEnd {
-                (earliest, earliestEnd) = (place, end)
+                earliest = place
+                earliestEnd = end
             }
         }
         return []
     }
 
     private func suspects(_ early: Int, _ late: Int) -> [Int] {
-        let (a, b) = (blockOf[early], blockOf[late])
+        let a = blockOf[early]
+        let b = blockOf[late]
         var suspects = [early, late]
         for block in [a, b] where block < epochs.count {
             suspects += history.ranked[..<certain].filter {

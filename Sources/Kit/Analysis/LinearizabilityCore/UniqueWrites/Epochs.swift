@@ -28,7 +28,8 @@ struct Epochs {
         /// The number of updates that make up the first `length` bytes; nil if that prefix ends inside an update.
         func updates(within length: Int) -> Int? {
             guard length > 0 else { return 0 }
-            var (low, high) = (0, ends.count)
+            var low = 0
+            var high = ends.count
             while low < high {
                 let middle = (low + high) / 2
                 if ends[middle] < length { low = middle + 1 } else { high = middle }
@@ -78,7 +79,8 @@ struct Epochs {
         let update = history.updates[token.number]
         guard case .write(let text) = history.operations[update] else { return 0 }
         if epochOf[update] < 0 {
-            (epochOf[update], positionOf[update]) = (epochs.count, 2)
+            epochOf[update] = epochs.count
+            positionOf[update] = 2
             epochs.append(Epoch(value: text, ends: [token.end]))
         }
         return epochOf[update]
@@ -95,12 +97,16 @@ struct Epochs {
                 guard case .append = history.operations[update] else { return [read] }
                 guard epochOf[update] < 0 else { return [read] + others(epochOf[update]) }
                 epochs[number].ends.append(token.end)
-                (epochOf[update], positionOf[update]) = (number, 2 * epochs[number].ends.count)
+                epochOf[update] = number
+                positionOf[update] = 2 * epochs[number].ends.count
                 offset = token.end
             }
             return nil
         }
-        if reads == nil { (epochs[number].value, epochs[number].longestRead) = (value, read) }
+        if reads == nil {
+            epochs[number].value = value
+            epochs[number].longestRead = read
+        }
         return reads
     }
 

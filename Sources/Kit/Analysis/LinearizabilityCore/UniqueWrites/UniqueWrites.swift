@@ -18,14 +18,16 @@ private func firstRefutation(_ history: TextHistory, _ epochs: Epochs, _ suspect
     func returns(of suspects: [Int]) -> Int { suspects.map { history.rankOf[$0] }.max()! + 1 }
     var suspects = suspects
     var longest: [Int] = []
-    var (explained, unexplained) = (0, returns(of: suspects))
+    var explained = 0
+    var unexplained = returns(of: suspects)
     // The answer is usually at or just before that bound, so step back exponentially and then bisect.
     var step = 1
     while unexplained - explained > 1 {
         let count = max(unexplained - step, (explained + unexplained) / 2)
         let arrangement = Arrangement(history, epochs, certain: count)
         if arrangement.suspects.isEmpty {
-            (explained, longest) = (count, arrangement.order)
+            explained = count
+            longest = arrangement.order
         } else {
             suspects = arrangement.suspects
             unexplained = returns(of: suspects)
@@ -61,7 +63,8 @@ struct TextHistory {
     /// - Returns: nil if a token isn't unique, or a value could be made of tokens in two ways.
     init?(_ history: [ClientOperation<TextOperation, Never>]) {
         operations = history.map(\.input)
-        (calls, ends) = (history.map(\.call), history.map(\.end))
+        calls = history.map(\.call)
+        ends = history.map(\.end)
         emptyWrites = Self.firstEmptyWrites(operations, calls: calls, ends: ends)
         for place in emptyWrites { operations[place] = .read("") }
         var texts: [String] = []
@@ -80,7 +83,8 @@ struct TextHistory {
             }
         }
         guard let tokens = TokenTable(texts, areJoined: hasAppends) else { return nil }
-        (self.tokens, self.updates) = (tokens, updates)
+        self.tokens = tokens
+        self.updates = updates
         (called, ranked) = Self.sorted(calls: calls, ends: ends)
         var rankOf = Array(repeating: Int.max, count: history.count)
         for (rank, place) in ranked.enumerated() { rankOf[place] = rank }

@@ -114,7 +114,8 @@ package struct Causes: Sendable {
             RecordEvent(record[starts[index]..<starts[index + 1] - 1], line: index + 1)
         }
         func count(until time: Int) -> Int {
-            var (low, high) = (0, starts.count - 1)
+            var low = 0
+            var high = starts.count - 1
             while low < high {
                 let middle = (low + high) / 2
                 if Int(event(middle)?.time ?? 0) <= time { low = middle + 1 } else { high = middle }

@@ -65,7 +65,8 @@ extension Step {
         let sending = run.events[(request ?? message).sending].time
         let delay = time - sending > Self.longDelay ? ", sent at \(secondsText(sending)) s" : ""
         let question = message.isReply ? ", to \(request?.words(isShort: true) ?? message.rpc)" : ""
-        let (contents, peer) = (message.words(isShort: event.kind != .receive) + question + delay, peer ?? "")
+        let contents = message.words(isShort: event.kind != .receive) + question + delay
+        let peer = peer ?? ""
         switch (event.kind, event["why"]?.text) {
         case (.held, _):
             return "the test holds \(machine)'s \(message.isReply ? "reply" : "request") to \(peer): \(contents)"

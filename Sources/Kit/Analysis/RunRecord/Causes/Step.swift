@@ -122,7 +122,8 @@ struct StepBuilder {
     private mutating func add(message event: RecordEvent) {
         guard let message = run.message(of: event) else { return }
         if event["why"] == .text("unanswered"), let handler = receivers[message.id] {
-            (steps[handler].isUnanswered, steps[handler].isStillOpen) = (true, false)
+            steps[handler].isUnanswered = true
+            steps[handler].isStillOpen = false
         }
         // The network does not record a reply once it has found that the reply cannot arrive.
         if event["why"] == .text("unreachable") {

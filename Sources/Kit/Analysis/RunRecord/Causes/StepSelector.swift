@@ -31,13 +31,17 @@ struct StepSelector {
     ///   - isAtStep: whether a particular step caused the failure. False for a stall.
     ///   - limit: the most steps to choose, apart from the evidence.
     init(_ run: RecordedRun, failure: RecordValue, isAtStep: Bool, limit: Int) {
-        (self.run, self.failure, self.limit) = (run, failure, limit)
+        self.run = run
+        self.failure = failure
+        self.limit = limit
         steps = StepBuilder(run).steps
-        (exact, shapes) = (steps.map { $0.signature(isExact: true) }, steps.map { $0.signature(isExact: false) })
+        exact = steps.map { $0.signature(isExact: true) }
+        shapes = steps.map { $0.signature(isExact: false) }
         machines = Set(failure["on"]?.list?.compactMap(\.text) ?? [])
         frequencies = Dictionary(shapes.map { ($0, 1) }, uniquingKeysWith: +)
         let groups = Dictionary(run.servers.map { ($0.name, $0.group) }) { first, _ in first }
-        (self.groups, involvesClient) = (groups, machines.contains { groups[$0] == nil })
+        self.groups = groups
+        involvesClient = machines.contains { groups[$0] == nil }
         if machines.isEmpty { machines = Set(steps.map(\.machine)) }
         if isAtStep { findViolation() }
         if violation.isEmpty { addStall() } else { addMessageChain() }
@@ -73,7 +77,9 @@ struct StepSelector {
     /// Chooses some of the candidates, in their order. Copies of chosen steps are skipped.
     /// - Parameter alike: how many may have the same shape.
     private mutating func add(_ candidates: [Int], atMost count: Int, alike: Int = .max) {
-        var (added, shown, counts) = (0, Set(chosen.map { exact[$0] }), [Int: Int]())
+        var added = 0
+        var shown = Set(chosen.map { exact[$0] })
+        var counts = [Int: Int]()
         for step in candidates where counts[shapes[step], default: 0] < alike {
             guard added < count, chosen.count < limit else { return }
             guard chosen.contains(step) || shown.insert(exact[step]).inserted else { continue }

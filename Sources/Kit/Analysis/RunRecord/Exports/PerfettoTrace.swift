@@ -40,7 +40,8 @@ package struct PerfettoTrace {
     // MARK: - Events
 
     private mutating func addEvent(_ index: Int) {
-        let (event, start) = (run.events[index], slices.starts[index])
+        let event = run.events[index]
+        let start = slices.starts[index]
         let machine = event.machine ?? "the network"
         let thread = thread(of: machine)
         guard let name = name(of: event) else { return }

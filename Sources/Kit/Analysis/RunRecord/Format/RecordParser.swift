@@ -16,7 +16,10 @@ struct RecordParser {
         }
     }
 
-    private init(bytes: UnsafePointer<UInt8>, count: Int) { (self.bytes, self.count) = (bytes, count) }
+    private init(bytes: UnsafePointer<UInt8>, count: Int) {
+        self.bytes = bytes
+        self.count = count
+    }
 
     private var next: UInt8? { offset < count ? bytes[offset] : nil }
 
@@ -88,7 +91,9 @@ struct RecordParser {
 
     private mutating func string() -> String? {
         guard take("\"") else { return nil }
-        let (start, quote, backslash) = (offset, UInt8(ascii: "\""), UInt8(ascii: "\\"))
+        let start = offset
+        let quote = UInt8(ascii: "\"")
+        let backslash = UInt8(ascii: "\\")
         while offset < count, bytes[offset] != quote, bytes[offset] != backslash { offset += 1 }
         if take("\"") { return text(from: start, to: offset - 1) }
         var text = Array(UnsafeBufferPointer(start: bytes + start, count: offset - start))

@@ -55,8 +55,14 @@ package struct ResultLine: Codable, Sendable {
             kind: String, nodes: [Int], term: Int?, index: Int?, virtualTime: Double, section: String?, message: String,
             question: String?
         ) {
-            (self.kind, self.nodes, self.term, self.index) = (kind, nodes, term, index)
-            (self.virtualTime, self.section, self.message, self.question) = (virtualTime, section, message, question)
+            self.kind = kind
+            self.nodes = nodes
+            self.term = term
+            self.index = index
+            self.virtualTime = virtualTime
+            self.section = section
+            self.message = message
+            self.question = question
         }
     }
 
@@ -64,10 +70,19 @@ package struct ResultLine: Codable, Sendable {
         test: String, seed: UInt64, passed: Bool, points: Int, virtualSeconds: Double, servers: Int, rpcs: Int,
         bytes: Int, commits: Int, digest: String, wallMilliseconds: Double, failure: Failure?, proof: String?
     ) {
-        (self.test, self.seed, self.passed, self.points) = (test, seed, passed, points)
-        (self.virtualSeconds, self.servers, self.rpcs, self.bytes) = (virtualSeconds, servers, rpcs, bytes)
-        (self.commits, self.digest, self.wallMilliseconds) = (commits, digest, wallMilliseconds)
-        (self.failure, self.proof) = (failure, proof)
+        self.test = test
+        self.seed = seed
+        self.passed = passed
+        self.points = points
+        self.virtualSeconds = virtualSeconds
+        self.servers = servers
+        self.rpcs = rpcs
+        self.bytes = bytes
+        self.commits = commits
+        self.digest = digest
+        self.wallMilliseconds = wallMilliseconds
+        self.failure = failure
+        self.proof = proof
     }
 
     /// Whether the run counts towards its test's points.

@@ -12,13 +12,15 @@ package enum SideBySide {
     /// - Returns: the lines of both. The verdict is that of the first run that failed.
     /// - Throws: `RecordedRun.Malformed` if either input is not a valid record.
     package static func record(of first: [UInt8], and second: [UInt8], marked mark: String) throws -> [UInt8] {
-        var (one, other) = (try events(of: first), try events(of: second).map { marked($0, mark) })
+        var one = try events(of: first)
+        var other = try events(of: second).map { marked($0, mark) }
         let header = one.removeFirst()
         other.removeFirst()
         let verdicts = (takeVerdict(&one), takeVerdict(&other))
         let text = JSONText(capacity: first.count + second.count)
         append(Self.header(header, mark), to: text)
-        var (index, otherIndex) = (0, 0)
+        var index = 0
+        var otherIndex = 0
         while index < one.count || otherIndex < other.count {
             let isFirst = otherIndex == other.count || (index < one.count && one[index].time <= other[otherIndex].time)
             append(isFirst ? one[index].fields : other[otherIndex].fields, to: text)

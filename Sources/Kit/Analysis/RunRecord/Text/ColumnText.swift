@@ -16,7 +16,9 @@ package struct ColumnText {
     ///   - isColoured: whether to use ANSI colours.
     ///   - machines: the servers that have a column; all if it is empty.
     package init(_ run: RecordedRun, width: Int, isColoured: Bool, only machines: Set<String> = []) {
-        (self.run, self.width, self.isColoured) = (run, max(width, 40), isColoured)
+        self.run = run
+        self.width = max(width, 40)
+        self.isColoured = isColoured
         columns = run.servers.map(\.name).filter { machines.isEmpty || machines.contains($0) }
     }
 

@@ -51,7 +51,9 @@ struct EventWords {
     }
 
     private init(_ level: RecordLevel, _ text: String, _ weight: Weight) {
-        (self.level, self.text, self.weight) = (level, text, weight)
+        self.level = level
+        self.text = text
+        self.weight = weight
     }
 
     private static func links(_ event: RecordEvent) -> String {
@@ -105,11 +107,13 @@ struct EventWords {
     private static func change(_ name: String, _ value: RecordValue) -> String {
         switch name {
         case "log":
-            let (start, all) = (value["from"]?.number ?? 1, value["terms"]?.list ?? [])
+            let start = value["from"]?.number ?? 1
+            let all = value["terms"]?.list ?? []
             if all.isEmpty { return start == 1 ? "" : "log ends at \(start - 1)" }
             // Entries that a snapshot has replaced are recorded with term 0, because their terms are unknown.
             let terms = Array(all.drop { $0 == .number(0) })
-            let (from, last) = (start + all.count - terms.count, start + all.count - 1)
+            let from = start + all.count - terms.count
+            let last = start + all.count - 1
             if terms.isEmpty { return "" }
             return "log \(last == from ? "\(from)" : "\(from)-\(last)") of term \(RecordValue.list(terms).brief)"
         case "commitIndex": return "commits \(value.brief)"

@@ -27,14 +27,17 @@ struct ScoreAdjuster {
         _ student: String, rows: [Adjustments.Row], time: Timestamp?, isMarkedLate: Bool, policy: LatePolicy,
         zone: TimeZone?
     ) throws {
-        (self.student, self.rows, self.policy) = (student, rows, policy)
+        self.student = student
+        self.rows = rows
+        self.policy = policy
         let terms = [policy.deadline?.description, policy.penalty?.description, zone?.identifier]
         inputs = [
             Self.adjustmentsInput: rows.map { "\($0.change)" }.joined(separator: ", "),
             "the deadline or the late policy": (terms + [policy.grace, policy.limit].map { $0?.description })
                 .map { $0 ?? "-" }.joined(separator: ", "),
         ].merging(time.map { ["the submission time": $0.description] } ?? [:], uniquingKeysWith: +)
-        var (time, deadline) = (time, policy.deadline)
+        var time = time
+        var deadline = policy.deadline
         for row in rows {
             switch row.change {
             case .extended(let minutes):
@@ -98,7 +101,8 @@ struct ScoreAdjuster {
         for row in rows { if case .points(let points) = row.change { add(points, "Points", row.reason) } }
         if let row = rows.first(where: { $0.change == .excused }) {
             outcome.steps.append(.init(text: "Excused", reason: row.reason))
-            (outcome.result, outcome.isExcused) = (nil, true)
+            outcome.result = nil
+            outcome.isExcused = true
         }
         return outcome
     }

@@ -43,9 +43,11 @@ package struct ClassList {
             throw Refusal(directory, "is not a folder: unpack it, and name the folder that holds the submissions.")
         }
         let own = own.map { Disk.resolved(Array($0.utf8)) }
-        var (items, authors): ([Item], [String: Author]) = ([], [:])
+        var items: [Item] = []
+        var authors: [String: Author] = [:]
         for bytes in Disk.names(in: root) ?? [] {
-            let (name, path) = (Disk.name(bytes), root + [UInt8(ascii: "/")] + bytes)
+            let name = Disk.name(bytes)
+            let path = root + [UInt8(ascii: "/")] + bytes
             if name == GradescopeMetadata.fileName {
                 authors = try Self.authors(in: "\(directory)/\(name)")
                 skipped.append("\(name.debugDescription) is Gradescope's list of authors.")

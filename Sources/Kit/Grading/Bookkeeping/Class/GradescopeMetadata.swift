@@ -6,12 +6,17 @@ enum GradescopeMetadata {
 
     /// The authors, by the name of each submission's folder.
     static func authors(in lines: [String]) -> [String: Author] {
-        var (people, times): ([String: [[String: String]]], [String: String]) = ([:], [:])
-        var (submission, isInSubmitters) = ("", false)
-        let (heading, field, detail) = (/(\S.*):\s*/, #/  :?(\w+):(.*)/#, /\s+(- )?:?(\w+):(.*)/)
+        var people: [String: [[String: String]]] = [:]
+        var times: [String: String] = [:]
+        var submission = ""
+        var isInSubmitters = false
+        let heading = /(\S.*):\s*/
+        let field = #/  :?(\w+):(.*)/#
+        let detail = /\s+(- )?:?(\w+):(.*)/
         for line in lines {
             if let match = line.wholeMatch(of: heading) {
-                (submission, isInSubmitters) = (unquoted(match.1), false)
+                submission = unquoted(match.1)
+                isInSubmitters = false
             } else if let match = line.wholeMatch(of: field) {
                 // Earlier attempts, under `history`, have submitters and times too. Those are indented further.
                 isInSubmitters = match.1 == "submitters"

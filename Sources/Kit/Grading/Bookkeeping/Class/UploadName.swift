@@ -19,7 +19,9 @@ struct UploadName {
         if name.contains("_attempt_"), let match = name.wholeMatch(of: blackboard) {
             // ASSIGNMENT_USER_attempt_TIME_FILE. Both the assignment and the user may have underscores.
             let attempt = "\(match.2)-\(match.3)"
-            (prefix, own, isReceipt) = ("\(match.1)_attempt_\(attempt)", String(match.4 ?? ""), match.5 != nil)
+            prefix = "\(match.1)_attempt_\(attempt)"
+            own = String(match.4 ?? "")
+            isReceipt = match.5 != nil
             author = Author(
                 students: [[.id(String(match.1))]], system: .blackboard, attempt: attempt,
                 time: "\(match.2) \(match.3.replacing("-", with: ":"))")
@@ -27,31 +29,36 @@ struct UploadName {
             let match = name.wholeMatch(of: /(.*?)_([0-9]+)_assignsubmission_[a-z]+_?(.*)/)
         {
             // NAME_NUMBER_assignsubmission_PLUGIN_FILE.
-            (prefix, own) = ("\(match.1)_\(match.2)_assignsubmission_file", String(match.3))
+            prefix = "\(match.1)_\(match.2)_assignsubmission_file"
+            own = String(match.3)
             author = Author(students: [[.moodle(String(match.2)), .name(String(match.1))]], system: .moodle)
         } else if name.contains(" - "), let match = name.wholeMatch(of: brightspace) {
             // USER-ASSIGNMENT - NAME - TIME - FILE. No roster has the user's number.
-            (prefix, own) = (String(match.1), String(match.5 ?? ""))
+            prefix = String(match.1)
+            own = String(match.5 ?? "")
             let time = Timestamp(String(match.4))?.description
             author = Author(
                 students: [[.brightspace(String(match.2)), .name(String(match.3))]], system: .brightspace,
                 attempt: time, time: time)
         } else if name.contains("@"), let match = name.wholeMatch(of: /(([^@ ]+@[^_ ]+)_([0-9]{1,6}))(?:_(.+))?/) {
             // EMAIL_VERSION_FILE.
-            (prefix, own) = (String(match.1), String(match.4 ?? ""))
+            prefix = String(match.1)
+            own = String(match.4 ?? "")
             author = Author(
                 students: [[.id(String(match.2))]], system: .autolab,
                 attempt: String(repeating: "0", count: 6 - match.3.count) + match.3)
         } else if name.contains("anon_"),
             let match = name.wholeMatch(of: /((?:LATE_)?anon_[A-Za-z0-9]+)_[0-9]+_(.+)/)
         {
-            (prefix, own) = (String(match.1), String(match.2))
+            prefix = String(match.1)
+            own = String(match.2)
             author = Author(students: [[]], system: .canvas, isLate: name.hasPrefix("LATE_"), upload: name)
         } else if name.contains("_"),
             let match = name.wholeMatch(of: /((.+?)(_LATE|_late)?_([0-9]+))_(?:[0-9]+_(.+)|((?:text|link)\.html))/)
         {
             // NAME_USER_ATTACHMENT_FILE.
-            (prefix, own) = (String(match.1), String(match.5 ?? match.6 ?? ""))
+            prefix = String(match.1)
+            own = String(match.5 ?? match.6 ?? "")
             author = Author(
                 students: [[.canvas(String(match.4)), .name(String(match.2))]], system: .canvas,
                 isLate: match.3 != nil, upload: match.5 == nil ? nil : name)

@@ -41,7 +41,8 @@ extension ClassGrades {
     /// A warning for each exported file that lacks the latest changes.
     private func staleLines(exported: [String]) -> [String] {
         all.filter { changes[$0.assignment.key]?.isEmpty == false }.flatMap { grades in
-            let (key, title) = (grades.assignment.key, grades.assignment.title)
+            let key = grades.assignment.key
+            let title = grades.assignment.title
             let lacksGrades = !exported.contains(key) && folder.ownFile("gradebook.csv") != nil
             let lacksFeedback =
                 folder.state.contents["feedback.zip"] == key && folder.ownFile("feedback.zip") != nil

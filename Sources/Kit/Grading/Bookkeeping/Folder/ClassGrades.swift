@@ -136,7 +136,8 @@ package struct ClassGrades {
     /// The rules from the course file. If that file is missing or lacks the assignment, the stored rules apply until
     /// the assignment is graded again.
     private mutating func rules(of assignment: Assignment, _ submissions: [Submitted]) -> CourseRules {
-        let (course, last) = (options.course, folder.state.lists[assignment.key]?.rules)
+        let course = options.course
+        let last = folder.state.lists[assignment.key]?.rules
         let cap = folder.facts(of: assignment).options[ClassOptions.capOption]?.first.flatMap { Int($0) }
         let rules = CourseRules(
             course, for: assignment, records: submissions.compactMap(\.record), cap: cap, last: last)
@@ -177,7 +178,8 @@ package struct ClassGrades {
     }
 
     private mutating func noteWhatIsMissing(in grades: AssignmentGrades, isPending: Bool) {
-        let (title, records) = (grades.assignment.title, grades.records)
+        let title = grades.assignment.title
+        let records = grades.records
         let start = "kept: \(title) is from an earlier version, which did not store"
         if let earlier = grades.facts.earlier {
             notes.append(

@@ -17,8 +17,12 @@ package struct GradeRecord: Codable, Equatable, Sendable {
         let rules: String
 
         package init(submission: String, tests: String, kit: String, seeds: String, limits: String, rules: String) {
-            (self.submission, self.tests, self.kit) = (submission, tests, kit)
-            (self.seeds, self.limits, self.rules) = (seeds, limits, rules)
+            self.submission = submission
+            self.tests = tests
+            self.kit = kit
+            self.seeds = seeds
+            self.limits = limits
+            self.rules = rules
         }
 
         static let submissionInput: String = "the submission"
@@ -94,8 +98,11 @@ extension ScoreSheet {
         var sheet = self
         let verdicts = other.lines.compactMap { line in line.verdict.map { (line.test.name, $0) } }
         sheet.enter(Dictionary(verdicts) { first, _ in first })
-        (sheet.obstacle, sheet.notes, sheet.isComplete) = (other.obstacle, other.notes, other.isComplete)
-        (sheet.kit, sheet.descriptions) = (other.kit, other.descriptions)
+        sheet.obstacle = other.obstacle
+        sheet.notes = other.notes
+        sheet.isComplete = other.isComplete
+        sheet.kit = other.kit
+        sheet.descriptions = other.descriptions
         return sheet
     }
 }

@@ -36,7 +36,8 @@ extension GradesFolder {
     /// Marks the records of submissions that were removed from the class folder. They are kept, but yield no grade.
     package func retire(allBut names: Set<String>, of assignment: Assignment) throws {
         for var record in records(of: assignment) where !names.contains(record.sheet.name) {
-            (record.removed, record.checked) = (true, Date().timeIntervalSince1970)
+            record.removed = true
+            record.checked = Date().timeIntervalSince1970
             try keep(record, archiving: false)
         }
     }
@@ -94,7 +95,8 @@ extension GradesFolder {
         // Keep the listed grades of both folders, so that any change to them is reported.
         guard let list = other.state.lists[assignment.key] else { return }
         guard var known = state.lists[assignment.key] else { return state.lists[assignment.key] = list }
-        let (names, students) = (Set(known.submissions), Set(known.grades.map(\.student)))
+        let names = Set(known.submissions)
+        let students = Set(known.grades.map(\.student))
         guard !known.hasRoster, !list.hasRoster else { return }
         known.grades += list.grades.filter { names.isDisjoint(with: $0.submissions) && !students.contains($0.student) }
         known.submissions = names.union(list.submissions).sorted()

@@ -148,7 +148,8 @@ package final class GradesFolder {
     func keep(_ record: GradeRecord, archiving: Bool) throws {
         // Save the old grades before replacing a record, so that the changes can still be listed after an interruption.
         if !isSaved { try save() }
-        let (key, name) = (record.assignment.key, record.sheet.name)
+        let key = record.assignment.key
+        let name = record.sheet.name
         if keysAtTop.isEmpty { keysAtTop = [key] }
         let old = stored[key]?[name]
         let file = old?.file ?? (keysAtTop == [key] ? "" : "\(key)/") + Self.fileName(name)
@@ -173,7 +174,8 @@ package final class GradesFolder {
 
     /// Copies the report of an older record, whose format is not known.
     func copyReport(of record: GradeRecord, from other: GradesFolder) throws {
-        let (key, name) = (record.assignment.key, record.sheet.name)
+        let key = record.assignment.key
+        let name = record.sheet.name
         guard let source = other.stored[key]?[name]?.file, let target = stored[key]?[name]?.file else { return }
         for suffix in Self.reportSuffixes {
             unlink("\(path)/reports/\(target)\(suffix)")
@@ -191,7 +193,8 @@ package final class GradesFolder {
 
     /// Writes a generated table. If the previous one was edited by hand, archives it and reports the edits.
     func writeTable(_ text: String, as name: String) throws {
-        let (target, copy) = ("\(path)/\(name).csv", "\(path)/history/\(name).last")
+        let target = "\(path)/\(name).csv"
+        let copy = "\(path)/history/\(name).last"
         let written = FileManager.default.contents(atPath: copy)
         if let found = FileManager.default.contents(atPath: target), found != written, found != Data(text.utf8) {
             let kept = try archive(found, as: name, suffix: ".csv")

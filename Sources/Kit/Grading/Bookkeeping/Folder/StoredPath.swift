@@ -7,7 +7,8 @@ struct StoredPath: Codable, Equatable {
     private let relative: String
 
     init(_ path: String, from folder: String) {
-        let (file, base) = (Self.standardized(path), Self.standardized(folder).split(separator: "/"))
+        let file = Self.standardized(path)
+        let base = Self.standardized(folder).split(separator: "/")
         let names = file.split(separator: "/")
         let common = zip(names, base).prefix { $0 == $1 }.count
         absolute = file
@@ -17,7 +18,8 @@ struct StoredPath: Codable, Equatable {
     /// Where the file is now, or where it should be if it is missing.
     /// - Throws: `ClassProblem` if the two paths lead to files with different contents.
     func resolved(from folder: String) throws -> String {
-        let (moved, manager) = (Self.standardized("\(Self.standardized(folder))/\(relative)"), FileManager.default)
+        let moved = Self.standardized("\(Self.standardized(folder))/\(relative)")
+        let manager = FileManager.default
         guard moved != absolute, relative.hasPrefix("../"), manager.fileExists(atPath: absolute) else { return moved }
         guard manager.fileExists(atPath: moved), !manager.contentsEqual(atPath: moved, andPath: absolute) else {
             return absolute

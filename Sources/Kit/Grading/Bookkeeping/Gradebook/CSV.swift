@@ -28,8 +28,12 @@ enum CSV {
 
     /// - Parameter text: with LF as its line ending.
     static func rows(of text: String, separator: Unicode.Scalar) -> [Row] {
-        var (rows, row, cell) = ([Row](), Row(line: 1, cells: []), "")
-        var (line, isQuoted, wasQuoted) = (1, false, false)
+        var rows = [Row]()
+        var row = Row(line: 1, cells: [])
+        var cell = ""
+        var line = 1
+        var isQuoted = false
+        var wasQuoted = false
         for scalar in text.unicodeScalars + ["\n"] {
             if scalar == "\n" { line += 1 }
             let followsQuote = wasQuoted
@@ -61,7 +65,8 @@ enum CSV {
     /// semicolons, a cell can also begin after a semicolon or a line break.
     private static func cell(_ text: String) -> String {
         if text.hasPrefix("-"), text.wholeMatch(of: /-[0-9.]*/) != nil { return text }
-        var (safe, couldBeginCell) = (String.UnicodeScalarView(), true)
+        var safe = String.UnicodeScalarView()
+        var couldBeginCell = true
         for scalar in text.unicodeScalars {
             if couldBeginCell, "=+-@\t\r".unicodeScalars.contains(scalar) { safe.append("'") }
             safe += scalar == "\"" ? [scalar, scalar] : [scalar]

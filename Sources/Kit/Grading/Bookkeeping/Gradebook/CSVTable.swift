@@ -37,7 +37,9 @@ struct CSVTable: Codable, Equatable {
         // A spreadsheet's table may begin in a later column.
         let margin = all.map { $0.cells.prefix(while: \.isEmpty).count }.min() ?? 0
         let header = Array(all[0].cells.dropFirst(margin).reversed().drop(while: \.isEmpty).reversed())
-        (self.path, self.header, titles) = (path, header, header.map(\.letters))
+        self.path = path
+        self.header = header
+        titles = header.map(\.letters)
         rows = try all.filter { $0.cells != all[0].cells }.map { row in
             let cells = Array(row.cells.dropFirst(margin))
             guard cells.dropFirst(header.count).allSatisfy(\.isEmpty) else {

@@ -21,7 +21,8 @@ enum FeedbackArchive {
         -> (archive: Data, count: Int, report: [String])
     {
         let byName = Dictionary(sheets.map { ($0.name, $0) }) { first, _ in first }
-        var (files, report): ([String: Data], Set<String>) = ([:], [])
+        var files: [String: Data] = [:]
+        var report: Set<String> = []
         var numbers: [String: Set<String>] = [:]
         for (index, own) in match.submissions {
             guard let number = match.roster.students[index].value(.canvas) else { continue }

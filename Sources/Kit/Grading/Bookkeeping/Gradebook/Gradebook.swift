@@ -70,7 +70,8 @@ struct Gradebook {
     mutating func fill(log: inout ExportLog, overwriting: [Assignment]) throws -> [String: [String]] {
         var lines: [String: [String]] = [:]
         for own in columns {
-            let (assignment, maxima) = (own.grades.assignment, own.grades.maxima)
+            let assignment = own.grades.assignment
+            let maxima = own.grades.maxima
             guard maxima.count < 2 else {
                 throw ClassProblem(
                     sentence: "the sheets of \(assignment.title) have different maxima, \(maxima), so they cannot "

@@ -27,7 +27,8 @@ struct GradebookExport {
     mutating func fill(
         _ column: GradeColumn, with outcomes: [Int: Outcome], maximum: Int, log: inout ExportLog, overwrites: Bool
     ) -> [String] {
-        var (filled, report) = (Filled(column: column, maximum: maximum), [String]())
+        var filled = Filled(column: column, maximum: maximum)
+        var report = [String]()
         let scale = maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1
         for (index, student) in roster.students.enumerated() {
             let cell = column.cell(of: student, log: &log)

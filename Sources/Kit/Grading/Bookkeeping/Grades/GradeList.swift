@@ -33,14 +33,16 @@ struct GradeList: Codable {
     /// Each student whose grade differs from that in an earlier list.
     func changes(since before: GradeList) -> [Change] {
         var pairs: [(old: ListedGrade?, new: ListedGrade?)] = []
-        var (olds, news) = (before.grades, grades)
+        var olds = before.grades
+        var news = grades
         // Pair students by name, then by ID. If either list has no roster, also try the account in the download.
         let keys: [(ListedGrade) -> String?] = [
             \.student, \.studentID,
             { hasRoster && before.hasRoster ? nil : $0.account },
         ]
         for key in keys {
-            let (left, right) = (Dictionary(grouping: olds, by: key), Dictionary(grouping: news, by: key))
+            let left = Dictionary(grouping: olds, by: key)
+            let right = Dictionary(grouping: news, by: key)
             let paired = Set(left.keys.filter { $0 != nil && left[$0]?.count == right[$0]?.count })
             for key in paired { pairs += zip(left[key] ?? [], right[key] ?? []).map { ($0, $1) } }
             olds.removeAll { paired.contains(key($0)) }

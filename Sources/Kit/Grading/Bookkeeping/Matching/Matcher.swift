@@ -33,7 +33,9 @@ struct Matcher {
 
     /// - Parameter title: the assignment's title, such as `Lab2A`.
     init(_ roster: Roster, authors: [Author], title: String) {
-        (self.roster, self.title, systems) = (roster, title, Set(authors.compactMap(\.system)))
+        self.roster = roster
+        self.title = title
+        systems = Set(authors.compactMap(\.system))
         func names(_ system: CourseSystem, _ separator: Character, _ kinds: [Roster.Kind]) -> PrefixedNames {
             let names = authors.filter { $0.system == system }.compactMap { $0.students.first?.first?.text }
             return PrefixedNames(names, separator: separator) { !roster.find($0, as: kinds + [.team]).isEmpty }
@@ -136,7 +138,8 @@ struct Matcher {
     /// Moodle uses the group's ID.
     private func numbered(_ number: String, as kind: Roster.Kind, label: String, by system: String) -> Match {
         guard roster.kinds.contains(kind) else { return named(label) }
-        let (owners, team) = (roster.find(number, as: [kind]), roster.team(label))
+        let owners = roster.find(number, as: [kind])
+        let team = roster.team(label)
         let evidence = "\(system)'s number \(number)"
         guard owners.count < 2 else { return ambiguous(owners, evidence) }
         let namesakes = roster.find(label, as: [.name])
@@ -166,7 +169,8 @@ struct Matcher {
 
     private func fromBlackboard(_ stem: String, assignment: String?) -> Match {
         let splits = blackboard.splits(of: stem)
-        let (kinds, inferred) = (Self.userKinds(of: roster), blackboard.user(in: stem, title: title))
+        let kinds = Self.userKinds(of: roster)
+        let inferred = blackboard.user(in: stem, title: title)
         let received = splits.last { $0.prefix.letters == assignment?.letters }
         let stated = received ?? splits.last { assignments.contains($0.prefix.letters) }
         // The start of a user name can be mistaken for the end of an assignment's title, as in `Lab 2_a_doe`.
@@ -201,7 +205,9 @@ struct Matcher {
     }
 
     private func fromGradescope(_ keys: [Author.Key]) -> Match {
-        var (name, sid, matches): (String, String?, [Match]) = ("", nil, [])
+        var name: String = ""
+        var sid: String? = nil
+        var matches: [Match] = []
         for key in keys {
             guard case .id(let id) = key else {
                 name = key.text
@@ -263,7 +269,8 @@ struct Matcher {
 
     /// The one student with an ID, or the members of the team of that name.
     private func student(_ id: String, as kinds: [Roster.Kind], _ what: String) -> Match {
-        let (owners, members) = (roster.find(id, as: kinds), roster.team(id).members)
+        let owners = roster.find(id, as: kinds)
+        let members = roster.team(id).members
         let evidence = "\(what) \(id.debugDescription)"
         if owners.isEmpty {
             return members.isEmpty ? Match(status: .unknown, evidence: "no student has \(evidence)") : team(id)
@@ -280,7 +287,8 @@ struct Matcher {
     }
 
     private func team(_ name: String) -> Match {
-        let (team, evidence) = (roster.team(name), "the team name \(name.debugDescription)")
+        let team = roster.team(name)
+        let evidence = "the team name \(name.debugDescription)"
         return team.isUnique
             ? Match(status: .team, candidates: team.members, evidence: evidence) : ambiguous(team.members, evidence)
     }

@@ -50,7 +50,9 @@ struct MatchingFile {
         -> (students: [String: [Int]], report: [String])
     {
         let names = Names(all)
-        var (students, report, mistakes): ([String: [Int]], [String], [String]) = ([:], [], [])
+        var students: [String: [Int]] = [:]
+        var report: [String] = []
+        var mistakes: [String] = []
         for row in rows where row.isCorrection && row.belongs(to: assignment) {
             let place = "\(path):\(row.line): "
             guard let name = names[row.submission] else {

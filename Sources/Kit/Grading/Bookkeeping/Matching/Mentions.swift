@@ -39,7 +39,8 @@ struct Mentions {
         var found: [Mention] = []
         var weaker: [Mention] = []
         for start in words.indices {
-            var (text, letters) = ("", "")
+            var text = ""
+            var letters = ""
             for word in words[start...].prefix(Self.longest) {
                 text += text.isEmpty ? word : " " + word
                 letters += word

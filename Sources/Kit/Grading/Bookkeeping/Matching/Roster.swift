@@ -123,7 +123,8 @@ package struct Roster {
                 sentence: "\(path):\(row.line): a spreadsheet has rounded the ID \(id): export the roster again.")
         }
         func cell(_ names: String...) -> String { names.compactMap(index).first.map { row.cells[$0] } ?? "" }
-        let (first, last) = (cell("firstname", "givenname"), cell("lastname", "surname", "familyname"))
+        let first = cell("firstname", "givenname")
+        let last = cell("lastname", "surname", "familyname")
         let name = values.first { $0.0 == .name }?.1 ?? "\(first) \(last)".trimmed
         // Skip rows without a student, such as Canvas's row of posting policies.
         if ids.isEmpty, name.isEmpty {
@@ -201,7 +202,8 @@ package struct Roster {
     /// The students that the instructor means by an ID, a name or a team's name.
     /// - Throws: `ClassProblem` if that is unknown or ambiguous. The caller completes its sentence.
     func students(called text: String) throws(ClassProblem) -> [Int] {
-        let (all, team) = (candidates(for: text), team(text))
+        let all = candidates(for: text)
+        let team = team(text)
         let isTeam =
             team.isUnique && !all.isEmpty && find(text, as: Kind.ids + [.canvas, .moodle, .name, .shown]).isEmpty
         if all.count == 1 || isTeam && all == team.members { return all }

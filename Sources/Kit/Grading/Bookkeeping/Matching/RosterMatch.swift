@@ -23,7 +23,8 @@ struct RosterMatch {
         let matcher = Matcher(roster, authors: all.map(\.author), title: title)
         matches = matcher.matches(of: all)
         doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
-        var (found, doubted): ([Int: [Submitted]], Set<Int>) = ([:], [])
+        var found: [Int: [Submitted]] = [:]
+        var doubted: Set<Int> = []
         var lines: [Matcher.Match.Status: [String]] = [:]
         for submission in all {
             let corrected = corrections[submission.name].map {
@@ -63,7 +64,9 @@ struct RosterMatch {
 
     /// Without a roster, each author that the download names is a student.
     init(withoutRoster all: [Submitted]) {
-        var (students, indices, found): ([Roster.Student], [String: Int], [Int: [Submitted]]) = ([], [:], [:])
+        var students: [Roster.Student] = []
+        var indices: [String: Int] = [:]
+        var found: [Int: [Submitted]] = [:]
         for submission in all {
             for keys in submission.author.students {
                 let identity = keys.first.map { "\($0)" } ?? submission.name

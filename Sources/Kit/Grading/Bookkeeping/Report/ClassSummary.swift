@@ -51,13 +51,15 @@ struct ClassSummary {
 
     init(title: String, records unsorted: [GradeRecord]) {
         let records = unsorted.sorted { $0.sheet.name < $1.sheet.name }
-        (self.title, sheets) = (title, records.map(\.sheet))
+        self.title = title
+        sheets = records.map(\.sheet)
         let graded = sheets.enumerated().filter { $0.element.status == .graded }
         scores = graded.compactMap(\.element.percentage).sorted()
         warnings = HiddenTestWarning.all(in: sheets)
         parts = Set(sheets.flatMap { $0.lines.map(\.test.part) }).sorted()
 
-        var (findings, tests): ([String: Mistake], [String: Test]) = ([:], [:])
+        var findings: [String: Mistake] = [:]
+        var tests: [String: Test] = [:]
         for (index, sheet) in graded {
             for line in sheet.lines {
                 var test = tests[line.test.name] ?? Test(test: line.test)

@@ -12,7 +12,8 @@ package struct JPlagExport {
     /// - Parameter skeleton: the kit's `Labs` folder.
     /// - Throws: `Refusal` if the folder is in use, because JPlag would compare what an earlier export left there.
     package init(_ folder: String, labs: [String], skeleton: String) throws {
-        (self.folder, self.labs) = (folder, labs)
+        self.folder = folder
+        self.labs = labs
         let manager = FileManager.default
         guard !manager.fileExists(atPath: folder) || (try? manager.contentsOfDirectory(atPath: folder)) == [] else {
             throw Refusal(folder, "is not an empty folder: delete it, or name a new one.")

@@ -55,7 +55,9 @@ struct JPlagLexer {
     private mutating func string(depth: Int) -> ArraySlice<UInt8>? {
         let hashes = String(repeating: "#", count: rest.prefix(20).prefix { $0 == UInt8(ascii: "#") }.count)
         guard depth < 20, let quotes = ["\"\"\"", "\""].first(where: { skip(hashes + $0) }) else { return nil }
-        let (start, close, escape) = (rest, quotes + hashes, "\\" + hashes)
+        let start = rest
+        let close = quotes + hashes
+        let escape = "\\" + hashes
         var brackets = 0
         while let byte = rest.first, brackets > 0 || quotes != "\"" || byte != UInt8(ascii: "\n") {
             if brackets > 0 {

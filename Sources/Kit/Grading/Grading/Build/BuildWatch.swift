@@ -16,7 +16,9 @@ struct BuildWatch {
     ///   - megabytes: how much it may add.
     ///   - processes: how many it may have at a time.
     init(folder: String, megabytes: Int = 512, processes: Int = 64) {
-        (self.folder, self.megabytes, self.processes) = (folder, megabytes, processes)
+        self.folder = folder
+        self.megabytes = megabytes
+        self.processes = processes
         kilobytesBefore = Self.kilobytes(in: folder)
     }
 

@@ -31,7 +31,8 @@ enum Mirror {
             differs = true
         }
         for name in names {
-            let (old, new) = ("\(target)/\(name)", "\(source)/\(name)")
+            let old = "\(target)/\(name)"
+            let new = "\(source)/\(name)"
             if isFolder(new) {
                 if !isFolder(old) { try? files.removeItem(atPath: old) }
                 if try update(old, new, "\(prefix)\(name)/", isWanted) { differs = true }

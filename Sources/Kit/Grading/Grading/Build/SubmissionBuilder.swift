@@ -77,7 +77,11 @@ package final class SubmissionBuilder {
         kit: String, home: String, labs: [String], asked: [String], hidden: [String] = [], isolated: String? = nil
     ) throws {
         self.asked = Set(asked).sorted()
-        (self.kit, self.home, self.labs, self.hidden, self.isolated) = (kit, home, labs, hidden, isolated)
+        self.kit = kit
+        self.home = home
+        self.labs = labs
+        self.hidden = hidden
+        self.isolated = isolated
         try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
         lock = open("\(home)/lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard lock >= 0 else { throw Problem(sentence: "\(home) can't be written: name another folder with --home.") }

@@ -13,7 +13,8 @@ extension Exam {
         try? FileManager.default.removeItem(atPath: file)
         let listed = try Tool.run([bundle, "--list-tests"], environment: ["SWIFT_DETERMINISTIC_HASHING": "1"])
         let names = listed.output.split(separator: "\n").map(String.init).filter { $0.contains("/") }
-        var (missing, output) = (names, listed.output)
+        var missing = names
+        var output = listed.output
         var found: [String: SurveyLine] = [:]
         // An ungraded test may end the process, so rerun the remaining tests until no more of them report their points.
         while !missing.isEmpty {

@@ -67,7 +67,8 @@ struct OpenFile {
         guard fstat(number, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
             throw Refusal(shown, Self.unreadable)
         }
-        (size, self.shown) = (Int(status.st_size), shown)
+        size = Int(status.st_size)
+        self.shown = shown
     }
 
     /// A temporary file without a name, which is gone when it is closed.
@@ -82,7 +83,8 @@ struct OpenFile {
             throw SubmissionBuilder.Problem(
                 sentence: "cannot write to \(NSTemporaryDirectory()): free some space there.")
         }
-        (size, self.shown) = (data.count, shown)
+        size = data.count
+        self.shown = shown
     }
 
     var damaged: Refusal { Refusal(shown, "is damaged or was cut off: submit it again.") }

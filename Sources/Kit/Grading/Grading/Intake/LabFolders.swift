@@ -18,7 +18,8 @@ package struct LabFolders: Sendable {
     }
 
     init(wanted: [String], skeleton: [String: Set<String>]) {
-        (self.wanted, self.skeleton) = (wanted, skeleton)
+        self.wanted = wanted
+        self.skeleton = skeleton
         labsByKey = Dictionary((skeleton.keys + wanted).map { (Self.key($0), $0) }) { first, _ in first }
     }
 

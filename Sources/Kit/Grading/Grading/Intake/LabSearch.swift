@@ -20,7 +20,10 @@ struct LabSearch {
     private(set) var notes: [String] = []
     private var unreadableArchives: [Refusal] = []
 
-    init(_ listing: Listing, for labs: LabFolders) { (self.listing, self.labs) = (listing, labs) }
+    init(_ listing: Listing, for labs: LabFolders) {
+        self.listing = listing
+        self.labs = labs
+    }
 
     /// - Parameter areEqual: whether two folders hold the same source.
     /// - Returns: the folder of each lab that was found. There is at least one.

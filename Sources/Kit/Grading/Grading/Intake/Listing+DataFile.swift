@@ -5,7 +5,8 @@ extension Listing {
     /// - Throws: `Refusal` if there is none, or if there are different ones.
     func contents(ofOnly name: String) throws -> Data {
         // Course systems and browsers add to a name, as in `puzzles-1.json` and `puzzles (2).json`.
-        let (stem, ending) = (String(name.prefix { $0 != "." }), String(name.drop { $0 != "." }))
+        let stem = String(name.prefix { $0 != "." })
+        let ending = String(name.drop { $0 != "." })
         var found: [File] {
             files.filter { $0.name.lowercased().contains(stem) && $0.name.lowercased().hasSuffix(ending) }
         }

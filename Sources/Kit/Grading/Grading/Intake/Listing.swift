@@ -118,7 +118,8 @@ final class Listing {
         try count(path)
         guard let names = Disk.names(in: diskPath) else { throw Refusal(shown, OpenFile.unreadable) }
         for name in names {
-            let (components, child) = (Self.components(of: Disk.name(name)), diskPath + [UInt8(ascii: "/")] + name)
+            let components = Self.components(of: Disk.name(name))
+            let child = diskPath + [UInt8(ascii: "/")] + name
             if components.isEmpty || components.contains(where: Self.isIgnored) { continue }
             guard let status = Disk.status(of: child) else { throw Refusal(shown, OpenFile.unreadable) }
             try add(onDisk: child, status, as: path + components)

@@ -40,13 +40,15 @@ package struct Submission: Sendable {
 
     private init(_ folders: [String: LabSearch.Candidate], limits: IntakeLimits) throws {
         var refusals: [Refusal] = []
-        var (count, bytes) = (0, 0)
+        var count = 0
+        var bytes = 0
         for (lab, folder) in folders.sorted(by: { $0.key < $1.key }) {
             for file in folder.files {
                 do {
                     let inside = Array(file.path.dropFirst(folder.path.count))
                     guard let path = try path(of: file, inside: inside, limits: limits) else { continue }
-                    (count, bytes) = (count + 1, bytes + file.size)
+                    count = count + 1
+                    bytes = bytes + file.size
                     if count <= limits.files, bytes <= limits.bytes { try add(file, as: "\(lab)/\(path)") }
                 } catch let refusal as Refusal {
                     if refusals.count < 20, !refusals.contains(refusal) { refusals.append(refusal) }

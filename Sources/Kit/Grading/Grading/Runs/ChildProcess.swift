@@ -78,7 +78,8 @@ package final class ChildProcess {
     }
 
     private func wait(options: Int32) -> Bool {
-        var (status, usage) = (Int32(0), rusage())
+        var status = Int32(0)
+        var usage = rusage()
         guard wait4(pid, &status, options, &usage) == pid else { return false }
         // WIFEXITED, WEXITSTATUS and WTERMSIG are macros, which Swift does not import.
         ending = status & 0x7f == 0 ? .status((status >> 8) & 0xff) : .signal(status & 0x7f)

@@ -46,9 +46,10 @@ package struct Conversation {
     package init(_ command: [String], environment: [String: String], order: Data) throws {
         // Otherwise a child that closes descriptor 3 would kill this process with SIGPIPE.
         signal(SIGPIPE, SIG_IGN)
-        let (devNull, orders, reports, errors) = (
-            try Descriptor.devNull(), try Descriptor.pipe(), try Descriptor.pipe(), try Descriptor.pipe()
-        )
+        let devNull = try Descriptor.devNull()
+        let orders = try Descriptor.pipe()
+        let reports = try Descriptor.pipe()
+        let errors = try Descriptor.pipe()
         for end in [orders.write, reports.read, errors.read] { end.makeNonBlocking() }
         // The graders reopen this pipe as /proc/self/fd/4, and the sandbox may run them as another user.
         fchmod(reports.write.number, 0o666)

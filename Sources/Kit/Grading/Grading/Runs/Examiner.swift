@@ -116,7 +116,9 @@ package final class Examiner: Sendable {
     private func finish(_ test: String, _ ledger: Ledger, _ outcome: Conversation.Transcript, lane: Int) throws
         -> TestResult
     {
-        var (ledger, outcome, left) = (ledger, outcome, seeds[...])
+        var ledger = ledger
+        var outcome = outcome
+        var left = seeds[...]
         var verdict = TestResult(passes: 0, seeds: 0, nil)
         while true {
             let reached = runs(of: test, among: left, in: ledger)
@@ -125,7 +127,8 @@ package final class Examiner: Sendable {
             if isDecided || outcome.reason != nil || reached.count == left.count {
                 return verdict + TestResult(test, seeds: Array(left), ledger, outcome)
             }
-            (verdict, left) = (now, left.dropFirst(reached.count))
+            verdict = now
+            left = left.dropFirst(reached.count)
             (ledger, outcome) = try runProcess([test], seeds: Array(left), lane: lane)
         }
     }

@@ -15,7 +15,8 @@ package enum Repetition {
         let chosen = Set(passed.shuffled().prefix(sample).map(\.name))
         let tests = passed.filter { chosen.contains($0.name) }
         var rules = rules
-        (rules.jobs, rules.testsPerProcess) = (1, sample)
+        rules.jobs = 1
+        rules.testsPerProcess = sample
         let again = try Examiner(Exam(tests: tests), seeds: [seed], rules: rules, isGivenUp: isGivenUp).hold().verdicts
         return tests.compactMap { test in
             guard let first = verdicts[test.name], let second = again[test.name] else { return nil }

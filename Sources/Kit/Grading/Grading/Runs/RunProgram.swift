@@ -6,6 +6,7 @@ package struct RunProgram: Sendable {
     package let guest: String?
 
     package init(bundle: String, guest: String? = nil) {
-        (self.bundle, self.guest) = (bundle, guest)
+        self.bundle = bundle
+        self.guest = guest
     }
 }

@@ -18,7 +18,8 @@ enum Tool {
         patience: Duration = .seconds(120), isGivenUp: () -> Bool = { false },
         isTooMuch: (ChildProcess) -> Bool = { _ in false }, watch: ((_ output: String) -> Void)? = nil
     ) throws -> (ending: ChildProcess.Ending?, output: String, peakMegabytes: Int) {
-        let (devNull, output) = (try Descriptor.devNull(), try Descriptor.pipe())
+        let devNull = try Descriptor.devNull()
+        let output = try Descriptor.pipe()
         output.read.makeNonBlocking()
         let inherited = ProcessInfo.processInfo.environment.filter {
             // swiftly finds its toolchains through variables of its own.

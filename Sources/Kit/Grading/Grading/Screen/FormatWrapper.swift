@@ -28,7 +28,9 @@ struct FormatWrapper {
             if let name = node.declaredName { declared.append(name) }
         }
         guard declared.count(where: { [format, values].contains($0) }) == 2 else { return nil }
-        (self.function, self.format, self.values) = (function, format, values)
+        self.function = function
+        self.format = format
+        self.values = values
     }
 
     /// Whether a call's arguments are exactly the two parameters.

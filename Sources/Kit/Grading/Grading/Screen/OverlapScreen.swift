@@ -58,7 +58,10 @@ private struct Context {
     /// The expression behind each opened existential (`any P`), by the identity that the compiler gave it.
     private(set) var opened: [String: SyntaxTree.Node] = [:]
 
-    init(captured: Set<String>, noncopyable: [String]) { (self.captured, self.noncopyable) = (captured, noncopyable) }
+    init(captured: Set<String>, noncopyable: [String]) {
+        self.captured = captured
+        self.noncopyable = noncopyable
+    }
 
     mutating func enter(_ node: SyntaxTree.Node) {
         guard node.kind == "open_existential_expr", let value = node["opaque_value"] as? SyntaxTree.Node,

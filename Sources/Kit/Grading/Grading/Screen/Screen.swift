@@ -9,7 +9,8 @@ package struct Screen: Sendable {
     /// - Parameter namesOfGraders: the names that a submission must not declare as public, from
     ///   `names(ofGraders:besides:)`.
     package init(policy: ScreenPolicy, namesOfGraders: Set<String>) {
-        (self.policy, self.namesOfGraders) = (policy, namesOfGraders)
+        self.policy = policy
+        self.namesOfGraders = namesOfGraders
     }
 
     /// The names that the graders' source uses, except those that every submission is meant to declare.

@@ -19,7 +19,8 @@ extension SyntaxTree {
         guard !offsets.isEmpty else { return [] }
         // The end of the word, because a `#` at its beginning may close a raw string.
         let shift = max(word.utf8.count - Self.marker.count, 1)
-        var (marked, markers) = (text, [Int]())
+        var marked = text
+        var markers = [Int]()
         for (count, offset) in offsets.enumerated() {
             let start = offset + shift + count * (shift + Self.marker.count - word.utf8.count)
             marked.replaceSubrange(start..<start + word.utf8.count - shift, with: Self.marker)

@@ -40,7 +40,10 @@ struct SyntaxTree: @unchecked Sendable {
     private static func repaired(_ json: some StringProtocol) -> [UInt8] {
         let json = Array(json.replacingOccurrences(of: #","":"#, with: ",").utf8)
         let attributed = Array(#"{"_kind":"type_attributed""#.utf8)
-        var (closed, open, isText, isEscaped): ([UInt8], [Bool], Bool, Bool) = ([], [], false, false)
+        var closed: [UInt8] = []
+        var open: [Bool] = []
+        var isText: Bool = false
+        var isEscaped: Bool = false
         for (index, byte) in json.enumerated() {
             closed.append(byte)
             if isText {
@@ -61,7 +64,10 @@ struct SyntaxTree: @unchecked Sendable {
         return closed
     }
 
-    init(text: [UInt8], items: [Node]) { (self.text, self.items) = (text, items) }
+    init(text: [UInt8], items: [Node]) {
+        self.text = text
+        self.items = items
+    }
 
     /// Type-checks a lab. These trees also have the type of each expression, and the declaration that each name refers
     /// to.

@@ -11,7 +11,8 @@ package enum HiddenTests: String, CaseIterable, Codable, Sendable {
 extension ScoreSheet {
     /// The sheet without the details of hidden tests that `hiddenTests` withholds.
     package var forStudents: ScoreSheet {
-        var (sheet, counts) = (self, [String: Int]())
+        var sheet = self
+        var counts = [String: Int]()
         sheet.lines = lines.map { line in
             guard line.test.isHidden else { return line }
             counts[line.test.part, default: 0] += 1

@@ -42,7 +42,8 @@ package enum JSONSheet {
     }
 
     static func render(_ sheet: ScoreSheet) throws -> Data {
-        var (refused, errors): ([String]?, [String]?) = (nil, nil)
+        var refused: [String]? = nil
+        var errors: [String]? = nil
         switch sheet.obstacle {
         case .refused(let reasons): refused = reasons
         case .doesNotBuild(let sentence, let lines): errors = [sentence] + lines

@@ -67,7 +67,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         self.seeds = seeds
         self.hiddenTests = hiddenTests
         self.notes = notes
-        (profileVersion, self.safetyCap) = (profile.label, safetyCap)
+        profileVersion = profile.label
+        self.safetyCap = safetyCap
     }
 
     /// Adds results, and keeps those of the other tests.

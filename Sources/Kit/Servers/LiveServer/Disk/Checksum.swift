@@ -13,7 +13,8 @@ enum Checksum {
     static func of(_ bytes: ArraySlice<UInt8>, after previous: Int = 0) -> Int {
         table.withUnsafeBufferPointer { table in
             bytes.withUnsafeBytes { bytes in
-                var (crc, offset) = (~UInt32(previous), 0)
+                var crc = ~UInt32(previous)
+                var offset = 0
                 while offset + 8 <= bytes.count {
                     let word = bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian ^ UInt64(crc)
                     crc = 0

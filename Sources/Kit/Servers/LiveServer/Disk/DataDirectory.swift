@@ -56,7 +56,8 @@ final class DataDirectory: FileLayer {
         if descriptor < 0, errno == ENOENT { return nil }
         try require(descriptor >= 0, "open", name)
         defer { close(descriptor) }
-        var (bytes, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 1 << 20))
+        var bytes = [UInt8]()
+        var buffer = [UInt8](repeating: 0, count: 1 << 20)
         var status = stat()
         if fstat(descriptor, &status) == 0 { bytes.reserveCapacity(Int(status.st_size)) }
         while true {

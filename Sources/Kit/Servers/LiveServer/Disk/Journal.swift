@@ -5,7 +5,8 @@ final class Journal {
     private static let magic: [UInt8] = Array("QUORUMDB".utf8)
     private static let version: Int = 1
     private static let emptyBlocks: [[UInt8]] = [[], [], []]
-    private static let (name, ownerName): (String, String) = ("journal", "owner")
+    private static let name: String = "journal"
+    private static let ownerName: String = "owner"
     private static let newName: String = ServerSettings.unfinishedJournal
     static let fileNames: [String] = [name, ownerName, newName]
 
@@ -13,7 +14,8 @@ final class Journal {
     private let owner: String
     private let slack: Int
     /// Where the last record ends, and where the zeros after it end.
-    private var (size, paddedSize): (Int, Int) = (0, 0)
+    private var size: Int = 0
+    private var paddedSize: Int = 0
     private(set) var blocks: [[UInt8]] = emptyBlocks
     /// The size of the torn tail that was dropped at the start.
     private(set) var droppedBytes: Int = 0
@@ -24,7 +26,9 @@ final class Journal {
     ///   - slack: the file is compacted when it would exceed twice its contents by this many bytes. It grows by a
     ///     sixteenth of that at a time.
     init(in files: any FileLayer, owner: String, slack: Int = 4 << 20) throws {
-        (self.files, self.owner, self.slack) = (files, owner, slack)
+        self.files = files
+        self.owner = owner
+        self.slack = slack
         let wasUsed = try files.read(Self.ownerName) != nil
         if var file = try files.read(Self.name) {
             // No record ends in a zero.
@@ -65,7 +69,8 @@ final class Journal {
         var start = Self.magic
         start.append(number: Self.version, width: 4)
         try files.create(Self.newName)
-        (size, paddedSize) = (start.count, 0)
+        size = start.count
+        paddedSize = 0
         do {
             try files.append(start[...])
             try append([ArraySlice(owner.utf8)])

@@ -23,7 +23,9 @@ final class Connection: EventSource {
     var onClose: (() -> Void)?
 
     init(_ socket: Socket, on loop: EventLoop, budget: BufferBudget? = nil) {
-        (self.socket, self.loop, self.budget) = (socket, loop, budget)
+        self.socket = socket
+        self.loop = loop
+        self.budget = budget
         loop.add(self)
     }
 
@@ -42,13 +44,18 @@ final class Connection: EventSource {
     /// Like `finish()`, but first drains the input. Closing with unread input would reset the connection, and the other
     /// side might never see the error that explains why.
     func finishAfterDraining() {
-        (isClosing, isDraining) = (true, !hasEnded)
+        isClosing = true
+        isDraining = !hasEnded
         loop.after(.seconds(1), close)
     }
 
     func close() {
         let onClose = onClose
-        (socket, input, output, onInput, self.onClose) = (nil, ByteQueue(), OutputQueue(), nil, nil)
+        socket = nil
+        input = ByteQueue()
+        output = OutputQueue()
+        onInput = nil
+        self.onClose = nil
         updateBudget()
         onClose?()
     }
@@ -72,7 +79,8 @@ final class Connection: EventSource {
         defer { updateBudget() }
         hasEnded = reading == .ended
         guard isClosing else { return onInput?() ?? () }
-        (input, isDraining) = (ByteQueue(), isDraining && !hasEnded)
+        input = ByteQueue()
+        isDraining = isDraining && !hasEnded
     }
 
     func flush() {

@@ -27,15 +27,21 @@ enum Frame: Equatable {
         var head: [UInt8]
         let tail: [UInt8]
         switch self {
-        case .handshake(let body): (head, tail) = ([1], body)
-        case .refusal(let reason): (head, tail) = ([2], Array(reason.utf8))
+        case .handshake(let body):
+            head = [1]
+            tail = body
+        case .refusal(let reason):
+            head = [2]
+            tail = Array(reason.utf8)
         case .request(let id, let method, let arguments):
-            (head, tail) = ([3], arguments)
+            head = [3]
+            tail = arguments
             head.append(number: id, width: Self.idWidth)
             head.append(number: method.utf8.count, width: 2)
             head += method.utf8
         case .reply(let id, let result):
-            (head, tail) = ([result == nil ? 5 : 4], result ?? [])
+            head = [result == nil ? 5 : 4]
+            tail = result ?? []
             head.append(number: id, width: Self.idWidth)
         }
         var length: [UInt8] = []

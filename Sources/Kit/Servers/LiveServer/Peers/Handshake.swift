@@ -19,12 +19,15 @@ struct Handshake {
 
     /// The callee's side.
     init(_ settings: ServerSettings) {
-        (self.settings, awaited) = (settings, .hello)
+        self.settings = settings
+        awaited = .hello
     }
 
     /// The caller's side, which starts by sending `hello`.
     init(_ settings: ServerSettings, calling peer: Int) {
-        (self.settings, self.peer, awaited) = (settings, peer, .challenge)
+        self.settings = settings
+        self.peer = peer
+        awaited = .challenge
         transcript = [Self.version, UInt8(settings.id), UInt8(peer)] + clusterHash + Self.nonce()
     }
 
@@ -37,11 +40,14 @@ struct Handshake {
         case .hello:
             try checkHello(message)
             let nonce = Self.nonce()
-            (peer, transcript, awaited) = (Int(message[1]), message + nonce, .callerProof)
+            peer = Int(message[1])
+            transcript = message + nonce
+            awaited = .callerProof
             return nonce
         case .challenge:
             guard message.count == Self.nonceSize else { throw ProtocolError("the handshake is malformed") }
-            (transcript, awaited) = (transcript + message, .calleeProof)
+            transcript = transcript + message
+            awaited = .calleeProof
             return proof(of: "caller")
         case .callerProof:
             try check(message, from: "caller")

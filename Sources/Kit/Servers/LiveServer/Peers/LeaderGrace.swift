@@ -18,11 +18,13 @@ final class LeaderGrace {
     private var silentFrom: UInt64 = 0
 
     init(loop: EventLoop, disk: GroupCommit) {
-        (self.loop, self.disk) = (loop, disk)
+        self.loop = loop
+        self.disk = disk
     }
 
     func noteRequest(on connection: Connection?) {
-        (leader, silentFrom) = (connection, uptime(after: Self.silence))
+        leader = connection
+        silentFrom = uptime(after: Self.silence)
     }
 
     /// Waits while the leader is connected but silent, for a time that grows with the size of the state. Killing a

@@ -63,7 +63,8 @@ final class PeerChannel {
         case .handshake(let message):
             if let answer = try handshake.receive(message) { connection.send(Frame.handshake(answer).bytes) }
             guard handshake.isDone else { return }
-            (connection.inputLimit, connection.budget) = (Limits.frameSize + 4, nil)
+            connection.inputLimit = Limits.frameSize + 4
+            connection.budget = nil
             onReady(handshake.peer)
         case .request, .reply:
             guard handshake.isDone else { throw ProtocolError("a message arrived before the handshake") }

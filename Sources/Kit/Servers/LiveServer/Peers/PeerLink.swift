@@ -19,7 +19,9 @@ final class PeerLink {
     private var lastWarning: String = ""
 
     init(to peer: Int, settings: ServerSettings, loop: EventLoop) {
-        (self.peer, self.settings, self.loop) = (peer, settings, loop)
+        self.peer = peer
+        self.settings = settings
+        self.loop = loop
         connect()
     }
 

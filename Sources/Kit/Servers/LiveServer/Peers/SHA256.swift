@@ -20,7 +20,8 @@ enum SHA256 {
         var padded: [UInt8] = message + [0x80]
         while padded.count % 64 != 56 { padded.append(0) }
         padded.append(number: 8 * message.count, width: 8)
-        var (state, rest) = (initialState, padded[...])
+        var state = initialState
+        var rest = padded[...]
         while let block = rest.take(64) { state = compress(block, into: state) }
         return state.reduce(into: []) { $0.append(number: Int($1), width: 4) }
     }
@@ -38,10 +39,12 @@ enum SHA256 {
         func rotations(_ word: UInt32, _ counts: UInt32...) -> UInt32 {
             counts.reduce(0) { $0 ^ (word >> $1 | word << (32 - $1)) }
         }
-        var (words, rest) = ([UInt32](), block)
+        var words = [UInt32]()
+        var rest = block
         while let word = rest.takeNumber(width: 4) { words.append(UInt32(word)) }
         for index in 16..<64 {
-            let (early, late) = (words[index - 15], words[index - 2])
+            let early = words[index - 15]
+            let late = words[index - 2]
             let mixed: UInt32 = (rotations(early, 7, 18) ^ early >> 3) &+ (rotations(late, 17, 19) ^ late >> 10)
             words.append(words[index - 16] &+ words[index - 7] &+ mixed)
         }

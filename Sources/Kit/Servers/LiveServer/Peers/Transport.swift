@@ -30,7 +30,9 @@ final class Transport: @unchecked Sendable {
     private var lastWarning: UInt64?
 
     init(settings: ServerSettings, loop: EventLoop, disk: GroupCommit) {
-        (self.settings, self.loop, self.disk) = (settings, loop, disk)
+        self.settings = settings
+        self.loop = loop
+        self.disk = disk
         grace = LeaderGrace(loop: loop, disk: disk)
         links = settings.addresses.indices.map {
             $0 == settings.id ? nil : PeerLink(to: $0, settings: settings, loop: loop)
@@ -44,7 +46,9 @@ final class Transport: @unchecked Sendable {
         callCount += 1
         // The callee recognizes a server's call by its even ID.
         let id = 2 * callCount + (isFromClerk ? 1 : 0)
-        let (link, method, waiter) = (links[address], handlers.name(of: type), Waiter(on: loop))
+        let link = links[address]
+        let method = handlers.name(of: type)
+        let waiter = Waiter(on: loop)
         // A clerk represents a remote client, so it has the same delay to the local server as to the others.
         let delay = link != nil || isFromClerk ? settings.delay : .zero
         let deliver = { [self] in
@@ -111,7 +115,8 @@ final class Transport: @unchecked Sendable {
     ) {
         nonisolated(unsafe) let (connection, reply) = (connection, reply)
         loop.executor.start { [self] _ in
-            let (handler, rejection) = (handlers[method], Rejection())
+            let handler = handlers[method]
+            let rejection = Rejection()
             let result = await Self.$rejection.withValue(rejection) { await handler?(arguments) }
             if let reason = rejection.reason { close(connection, because: reason) }
             disk.whenDurable { self.after(delay) { reply(result) } }

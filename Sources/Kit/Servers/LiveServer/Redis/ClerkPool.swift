@@ -11,7 +11,9 @@ final class ClerkPool: @unchecked Sendable {
     private var idle: [Service.Client] = []
 
     init(loop: EventLoop, timeout: Duration, makeClerk: @escaping () -> Service.Client) {
-        (self.loop, self.timeout, self.makeClerk) = (loop, timeout, makeClerk)
+        self.loop = loop
+        self.timeout = timeout
+        self.makeClerk = makeClerk
     }
 
     func run(

@@ -1,11 +1,14 @@
 /// Splits a line into words as Redis does. Within double quotes, a backslash starts an escape such as `\n` or `\x41`.
 /// Within single quotes, it escapes only the quote.
 enum InlineCommand {
-    private static let (double, single, backslash): (UInt8, UInt8, UInt8) = (0x22, 0x27, 0x5C)
+    private static let double: UInt8 = 0x22
+    private static let single: UInt8 = 0x27
+    private static let backslash: UInt8 = 0x5C
     private static let escapes: [Unicode.Scalar: UInt8] = ["n": 10, "r": 13, "t": 9, "b": 8, "a": 7]
 
     static func words(in line: ArraySlice<UInt8>) throws(ProtocolError) -> [[UInt8]] {
-        var (rest, words) = (line.drop(while: isSpace), [[UInt8]]())
+        var rest = line.drop(while: isSpace)
+        var words = [[UInt8]]()
         while !rest.isEmpty {
             var word: [UInt8] = []
             while let byte = rest.popFirst(), !isSpace(byte) {

@@ -20,8 +20,12 @@ final class RedisSession {
         _ connection: Connection, store: RedisStore, onEnd: @escaping () -> Void,
         onAuthentication: @escaping () -> Void
     ) {
-        (self.connection, self.store, self.onEnd, self.onAuthentication) = (connection, store, onEnd, onAuthentication)
-        (id, isAuthenticated) = (store.newClientID(), !store.needsPassword)
+        self.connection = connection
+        self.store = store
+        self.onEnd = onEnd
+        self.onAuthentication = onAuthentication
+        id = store.newClientID()
+        isAuthenticated = !store.needsPassword
         // The connection keeps this session alive until it closes.
         connection.onInput = { self.proceed() }
         connection.onClose = { if !self.isBusy { onEnd() } }
@@ -106,7 +110,8 @@ final class RedisSession {
         let asked = arguments.first.map { Int(Self.keyword($0)) } ?? version
         guard let asked, asked == 2 || asked == 3 else { return .error("NOPROTO unsupported protocol version") }
         var options = arguments.dropFirst()
-        var (credentials, name): ([[UInt8]]?, [UInt8]?) = (nil, nil)
+        var credentials: [[UInt8]]? = nil
+        var name: [UInt8]? = nil
         while let option = options.popFirst() {
             switch (Self.keyword(option), options.count) {
             case ("AUTH", 2...): credentials = [options.removeFirst(), options.removeFirst()]

@@ -15,7 +15,10 @@ final class RedisStore {
     private var lastClientID: Int = 0
 
     init(settings: ServerSettings, clerks: ClerkPool, disk: GroupCommit, status: @escaping () -> Service.Status) {
-        (self.settings, self.clerks, self.disk, self.status) = (settings, clerks, disk, status)
+        self.settings = settings
+        self.clerks = clerks
+        self.disk = disk
+        self.status = status
     }
 
     var needsPassword: Bool { settings.password != nil }
@@ -37,7 +40,8 @@ final class RedisStore {
                 return value.isEmpty ? .null : .string(value.latin1)
             }
         case ("SET", 2), ("APPEND", 2):
-            let (key, value) = (String(latin1: arguments[0]), String(latin1: arguments[1]))
+            let key = String(latin1: arguments[0])
+            let value = String(latin1: arguments[1])
             let needsLength = name == "APPEND" && settings.answersAppendWithLength
             clerks.run(reply: reply) { clerk in
                 try await (name == "SET" ? clerk.put : clerk.append)(key, value)

@@ -32,7 +32,8 @@ public final class ChoiceBook: @unchecked Sendable {
         var usual: SeededGenerator
 
         init(scripted: [UInt64], usual: SeededGenerator) {
-            (self.scripted, self.usual) = (scripted, usual)
+            self.scripted = scripted
+            self.usual = usual
         }
 
         func next() -> UInt64 {
@@ -66,7 +67,9 @@ public final class ChoiceBook: @unchecked Sendable {
     ///   - plan: the source of the choices.
     ///   - isKept: whether to record the choices for `script`.
     public init(seed: UInt64, plan: ChoicePlan, isKept: Bool) {
-        (self.seed, self.plan, self.isKept) = (seed, plan, isKept)
+        self.seed = seed
+        self.plan = plan
+        self.isKept = isKept
         losses = SeededGenerator(seed: plan.turn?.seed ?? 0, purpose: "losses")
     }
 
@@ -173,7 +176,10 @@ public struct Spare: Codable, Sendable, Equatable {
     /// - Parameters:
     ///   - count: how many times the test performs the action.
     ///   - most: the largest amount that can be omitted each time.
-    public init(count: Int, most: UInt64) { (self.count, self.most) = (count, most) }
+    public init(count: Int, most: UInt64) {
+        self.count = count
+        self.most = most
+    }
 }
 
 /// Random delays for the timers that are pending when a run diverges.

@@ -18,7 +18,10 @@ public struct ChoicePlan: Codable, Hashable, Sendable {
         ///   - lateness: the maximum delay of pending timers, in nanoseconds.
         ///   - loss: the additional probability that a message is lost.
         public init(step: Int, seed: UInt64, lateness: UInt64 = 0, loss: Double = 0) {
-            (self.step, self.seed, self.lateness, self.loss) = (step, seed, lateness, loss)
+            self.step = step
+            self.seed = seed
+            self.lateness = lateness
+            self.loss = loss
         }
     }
 
@@ -32,6 +35,7 @@ public struct ChoicePlan: Codable, Hashable, Sendable {
     ///   - script: fixed choices, or nil if the seed makes them.
     ///   - turn: the point from which choices are redrawn.
     public init(script: ChoiceScript? = nil, turn: Turn? = nil) {
-        (self.script, self.turn) = (script, turn)
+        self.script = script
+        self.turn = turn
     }
 }

@@ -58,21 +58,25 @@ extension ChoiceScript: Codable {
 
     private static func list(in text: String) -> [UInt64]? {
         var list: [UInt64] = []
-        var (number, hasDigits) = (UInt64(0), false)
+        var number = UInt64(0)
+        var hasDigits = false
         for byte in Array(text.utf8) + [UInt8(ascii: " ")] {
             switch byte {
             case UInt8(ascii: "0")...UInt8(ascii: "9"):
                 let (tens, isTooLarge) = number.multipliedReportingOverflow(by: 10)
                 let (sum, isStillTooLarge) = tens.addingReportingOverflow(UInt64(byte - UInt8(ascii: "0")))
                 guard !isTooLarge, !isStillTooLarge else { return nil }
-                (number, hasDigits) = (sum, true)
+                number = sum
+                hasDigits = true
             case UInt8(ascii: ":"):
                 guard hasDigits, number >= list.count, number < longest else { return nil }
                 list.append(contentsOf: repeatElement(0, count: Int(number) - list.count))
-                (number, hasDigits) = (0, false)
+                number = 0
+                hasDigits = false
             case UInt8(ascii: " "):
                 if hasDigits { list.append(number) }
-                (number, hasDigits) = (0, false)
+                number = 0
+                hasDigits = false
             default: return nil
             }
         }

@@ -126,7 +126,9 @@ public struct ChoiceTopic: Hashable, Sendable {
     ///   - first: the machine involved.
     ///   - second: the second machine involved.
     public init(_ word: String, _ first: Int? = nil, _ second: Int? = nil) {
-        (self.word, self.first, self.second) = (word, first, second)
+        self.word = word
+        self.first = first
+        self.second = second
     }
 
     /// The default topic. Choices with the same number of alternatives then share one list.

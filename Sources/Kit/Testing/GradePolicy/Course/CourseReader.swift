@@ -60,7 +60,8 @@ package struct CourseReader {
         course.format = course.format ?? 1
         course.profile = reader.profile.flatMap { Profile($0, at: course.defaultRevision) }
         if let lab = course.labs?.first(where: { !course.effectiveProfile.has(part: $0) }) {
-            let (old, new) = (course.effectiveProfile, Profile(course.effectiveProfile.name))
+            let old = course.effectiveProfile
+            let new = Profile(course.effectiveProfile.name)
             reader.lineNumber = reader.lines["profile"] ?? reader.lines["labs", default: 1]
             throw reader.problem("the profile \(old.label) has no tests of \(lab). Write profile = \(new.label).")
         }
@@ -68,7 +69,8 @@ package struct CourseReader {
     }
 
     private init(file: String, catalogue: TestCatalogue) {
-        (self.file, self.catalogue) = (file, catalogue)
+        self.file = file
+        self.catalogue = catalogue
     }
 
     private mutating func read(_ line: String) throws(Course.Problem) {
@@ -186,7 +188,8 @@ package struct CourseReader {
         let words = words(value.text)
         guard !words.isEmpty else { throw problem("'labs' names no lab. Add one, or delete the line.") }
         if [["all"], ["all", "labs"]].contains(words.map { $0.lowercased() }) { return nil }
-        var (names, count): ([String], Int) = ([], mistakes.count)
+        var names: [String] = []
+        let count: Int = mistakes.count
         for word in words.prefix(100) {
             guard let name = lab(word) else {
                 if word.hasSuffix("5840") {

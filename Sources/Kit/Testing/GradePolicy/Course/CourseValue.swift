@@ -12,10 +12,12 @@ package struct CourseValue {
     package init(_ raw: String, isProse: Bool) {
         if let first = raw.first, let closing = Self.quotes[first] {
             for end in raw.indices.dropFirst() where raw[end] == closing {
-                let (inside, rest) = (raw[..<end].dropFirst(), raw[end...].dropFirst().trimmed)
+                let inside = raw[..<end].dropFirst()
+                let rest = raw[end...].dropFirst().trimmed
                 // Each item of a list may have its own quotation marks.
                 guard rest.first.map("#;".contains) ?? true, isProse || !inside.contains(closing) else { continue }
-                (text, afterSemicolon) = (inside.trimmed, nil)
+                text = inside.trimmed
+                afterSemicolon = nil
                 return
             }
         }

@@ -15,7 +15,8 @@ package struct LatePolicy: Codable, Equatable, Sendable {
             let form = /-?([0-9.,]+) *(%|percent|points?|pts?) *(?:(?:per|a|an|each|\/) *(day|hour))?/
             guard let match = text.lowercased().wholeMatch(of: form), let amount = decimal(String(match.1))
             else { return nil }
-            (self.amount, isPercentage) = (amount, ["%", "percent"].contains(match.2))
+            self.amount = amount
+            isPercentage = ["%", "percent"].contains(match.2)
             period = match.3.map(String.init)
             if isPercentage, amount > 100 { return nil }
         }
@@ -44,7 +45,8 @@ package struct LatePolicy: Codable, Equatable, Sendable {
         var policy = self
         policy.deadline = deadline ?? other?.deadline
         policy.penalty = penalty ?? other?.penalty
-        (policy.grace, policy.limit) = (grace ?? other?.grace, limit ?? other?.limit)
+        policy.grace = grace ?? other?.grace
+        policy.limit = limit ?? other?.limit
         return policy
     }
 
@@ -54,14 +56,16 @@ package struct LatePolicy: Codable, Equatable, Sendable {
 
     /// Reads a length of time, such as `2 days`, `48h` or `1 day 12 hours`.
     package static func minutes(_ text: String) -> Int? {
-        var (rest, total) = (text.lowercased().trimmingPrefix("+"), 0.0)
+        var rest = text.lowercased().trimmingPrefix("+")
+        var total = 0.0
         if rest == "0" { return 0 }
         repeat {
             guard let match = rest.prefixMatch(of: /([0-9.,]+)\s*([a-z]+?)s?(?:[\s,]+|$|(?=[0-9]))/),
                 let count = decimal(String(match.1)),
                 let unit = units.first(where: { $0.name.hasPrefix(match.2 == "hr" ? "h" : match.2) })
             else { return nil }
-            (rest, total) = (rest[match.range.upperBound...], total + count * Double(unit.minutes))
+            rest = rest[match.range.upperBound...]
+            total = total + count * Double(unit.minutes)
         } while !rest.isEmpty
         return total <= 1000 * 24 * 60 ? Int(total.rounded()) : nil
     }

@@ -22,7 +22,8 @@ package struct TestCatalogue {
 
     /// - Parameter hidden: folders of hidden tests outside the kit.
     package init(kit: String, hidden: [String] = []) {
-        (self.kit, self.hidden) = (kit, hidden)
+        self.kit = kit
+        self.hidden = hidden
         let pairs = Self.contents("\(kit)/Tests").flatMap { lab -> [(String, String)] in
             guard let track = LabName(startOf: lab)?.track else { return [] }
             return Self.contents("\(kit)/Tests/\(lab)").compactMap { LabName(track.rawValue + $0) }
@@ -102,7 +103,9 @@ package struct TestCatalogue {
     }
 
     private static func tests(in file: String, target: String, isHidden: Bool) -> [Test] {
-        var (tests, type, comment) = ([Test](), "", [String]())
+        var tests = [Test]()
+        var type = ""
+        var comment = [String]()
         for bytes in FileManager.default.contents(atPath: file).map([UInt8].init)?.lines ?? [] {
             let line = String(decoding: bytes, as: UTF8.self)
             let words = line.split(separator: " ", maxSplits: 3).map { $0.prefix(while: isInName) }

@@ -29,7 +29,8 @@ package struct Timestamp: Codable, Equatable, Sendable, CustomStringConvertible 
         else { return nil }
         let midnight = Int(date.timeIntervalSince1970) / 60
         guard !rest.isEmpty else {
-            (minutes, offset) = (midnight + 24 * 60 - 1, nil)
+            minutes = midnight + 24 * 60 - 1
+            offset = nil
             return
         }
         let clock =
@@ -38,12 +39,14 @@ package struct Timestamp: Codable, Equatable, Sendable, CustomStringConvertible 
             minute < 60, (match.3 == nil ? 0...23 : 1...12).contains(hour)
         else { return nil }
         if let half = match.3 { hour = hour % 12 + (half == "p" ? 12 : 0) }
-        (minutes, offset) = (midnight + hour * 60 + minute, Self.offset(match.4))
+        minutes = midnight + hour * 60 + minute
+        offset = Self.offset(match.4)
         if offset == nil, !match.4.isEmpty { return nil }
     }
 
     package init(_ date: Date) {
-        (minutes, offset) = (Int(date.timeIntervalSince1970) / 60, 0)
+        minutes = Int(date.timeIntervalSince1970) / 60
+        offset = 0
     }
 
     private static func day(in text: String) -> (DateComponents, rest: Substring)? {

@@ -203,7 +203,8 @@ enum FatalEnding {
 
     private typealias Fork = @convention(c) () -> pid_t
     /// Swift imports neither function. `_Fork` takes no locks, so a signal handler may call it, but macOS lacks it.
-    private static let (fork, forkInHandler) = (function("fork"), quorum_is_portable() ? nil : function("_Fork"))
+    private static let fork = function("fork")
+    private static let forkInHandler = quorum_is_portable() ? nil : function("_Fork")
 
     private static func function(_ name: String) -> Fork? {
         dlsym(dlopen(nil, RTLD_NOW), name).map { unsafeBitCast($0, to: Fork.self) }

@@ -3,7 +3,8 @@ import Simulation
 extension ChoiceBook.Name {
     /// Describes the choice, such as "how long S0's message to S1 takes".
     func words(_ names: MachineNames) -> String {
-        let (first, second) = (topic.first.map { names[$0] } ?? "", topic.second.map { names[$0] } ?? "")
+        let first = topic.first.map { names[$0] } ?? ""
+        let second = topic.second.map { names[$0] } ?? ""
         switch (purpose, topic.word) {
         case ("scheduler", "job"): return "which of \(first)'s tasks runs first"
         case ("scheduler", _): return "which machine runs first"

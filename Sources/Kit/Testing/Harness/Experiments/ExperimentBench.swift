@@ -21,7 +21,8 @@ struct ExperimentBench {
             guard let experiment = try? JSONDecoder().decode(Experiment.self, from: order) else { return }
             var result = run(experiment)
             let now = clock()
-            (result.processorTime, spent) = (Double(now - spent) / Double(CLOCKS_PER_SEC), now)
+            result.processorTime = Double(now - spent) / Double(CLOCKS_PER_SEC)
+            spent = now
             guard let outcome = try? JSONEncoder().encode(result) else { return }
             // Lab code may have left an unfinished line on this stream.
             try? FileHandle.standardError.write(contentsOf: Data("\n".utf8) + outcome + Data("\n".utf8))

@@ -52,7 +52,8 @@ extension Outcome.Failure {
         // Like the test's own expectations, a monitor's time bound is valid only if the whole test runs.
         let isInvariant = failure.isOfRule && (failure.severity != .liveness || failure.isMisbehaviour)
         self.init(rule: failure.kind.rawValue, place: place, message: failure.message, isOfRule: isInvariant)
-        (isSlip, isUnsafe) = (failure.severity.isSlip, failure.severity == .safety)
+        isSlip = failure.severity.isSlip
+        isUnsafe = failure.severity == .safety
     }
 }
 

@@ -25,7 +25,8 @@ struct FailureBudget {
     mutating func isSpent(after result: RunResult) -> Bool {
         // A non-fatal finding does not count, because another seed may reveal a more serious failure.
         guard result.wasEnded, !(isScoring && result.earnsPoints) else { return false }
-        (steps, failures) = (steps + result.steps, failures + 1)
+        steps = steps + result.steps
+        failures = failures + 1
         isUnsafe = isUnsafe || result.finding?.citation.severity == .safety
         guard let mostFailures else { return steps >= Self.mostSteps }
         return failures >= mostFailures && (!looksForHarm || isUnsafe || steps >= Self.mostSteps)

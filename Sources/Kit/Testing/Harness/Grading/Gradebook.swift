@@ -31,7 +31,10 @@ struct Gradebook: Sendable {
         private(set) var beginning: Beginning?
 
         init(test: String, points: Int, isMITs: Bool = false, position: Int? = nil) {
-            (self.test, self.points, self.isMITs, self.position) = (test, points, isMITs, position)
+            self.test = test
+            self.points = points
+            self.isMITs = isMITs
+            self.position = position
         }
 
         /// The part of the course that it belongs to, such as `Lab2A`.
@@ -60,7 +63,8 @@ struct Gradebook: Sendable {
             guard result.failure != nil, result.steps < list[index].steps, citation == result.finding?.citation else {
                 return
             }
-            (list[index].seed, list[index].steps) = (result.seed, result.steps)
+            list[index].seed = result.seed
+            list[index].steps = result.steps
         }
     }
 

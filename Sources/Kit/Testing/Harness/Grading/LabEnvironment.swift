@@ -150,7 +150,8 @@ struct LabEnvironment: Sendable {
         if let remark = remark(onDeterministicHashing: quorum_hashing_is_deterministic()) { note(remark) }
         if quorum_is_portable(), CrashNote.inherited == nil { note(remarkOnStaticVariables) }
         return demand {
-            let (variables, order) = (ProcessInfo.processInfo.environment, try RunOrder.take())
+            let variables = ProcessInfo.processInfo.environment
+            let order = try RunOrder.take()
             // A process that grades a submission applies the course itself.
             let course = try Course(ofKit: kit, override: order == nil ? variables[Course.variable] : "none")
             return try LabEnvironment(variables, order: order, course: course)

@@ -114,7 +114,8 @@ open class LabTestCase: XCTestCase {
     ) {
         assertions.isGrading = true
         defer { assertions.isGrading = false }
-        let (test, environment) = (testName, LabEnvironment.current)
+        let test = testName
+        let environment = LabEnvironment.current
         let rubric = (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric
         if let file = environment.survey {
             Logbook.prepare()
@@ -228,7 +229,9 @@ open class LabTestCase: XCTestCase {
                 // Run the seed again, because the first run was not recorded and may have been in a worker process.
                 var again = run(result.seed, true)
                 guard let warning = again.warnings.first(where: { $0.citation == citation }) else { continue }
-                (again.failure, again.citation, again.warnings) = (warning.failure, citation, [])
+                again.failure = warning.failure
+                again.citation = citation
+                again.warnings = []
                 print("\n" + Report.failed([], first: again, test: test, verb: "has a warning", causes: again.causes()))
             }
         }

@@ -31,7 +31,8 @@ enum Repetitions {
 
     /// Each distinct request, in the order in which it was first sent.
     private static func requests(in events: [TraceEvent]) -> [Request] {
-        var (all, indices): ([Request], [String: Int]) = ([], [:])
+        var all: [Request] = []
+        var indices: [String: Int] = [:]
         for event in events {
             let isReply = event.kind.code == TraceKind.replyArrived.code
             guard isReply || requests.contains(event.kind.code), let detail = event.detail,

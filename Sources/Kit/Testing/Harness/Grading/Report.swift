@@ -183,7 +183,8 @@ enum Report {
 
     /// Describes a secondary finding, such as a warning.
     static func words(for finding: Finding) -> String {
-        let (failure, number) = (finding.failure, finding.citation.requirement.map { ", \($0)" } ?? "")
+        let failure = finding.failure
+        let number = finding.citation.requirement.map { ", \($0)" } ?? ""
         let time = decimal(failure.virtualTime, 3)
         return "\(failure.kind.rawValue) (\(failure.severity.rawValue)\(number)) at \(time) s: \(failure.message)"
     }

@@ -58,6 +58,7 @@ extension ResultLine.Failure {
             virtualTime: failure.virtualTime, section: failure.section, message: failure.message,
             question: failure.question)
         severity = finding.citation.severity
-        (requirement, requirementText) = (finding.citation.requirement, finding.citation.sentence)
+        requirement = finding.citation.requirement
+        requirementText = finding.citation.sentence
     }
 }

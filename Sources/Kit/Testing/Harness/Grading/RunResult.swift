@@ -100,7 +100,9 @@ extension RunResult {
 
     /// Adds the costs of another run of the same search.
     mutating func addCosts(of other: RunResult) {
-        (steps, rpcs, bytes) = (steps + other.steps, rpcs + other.rpcs, bytes + other.bytes)
+        steps = steps + other.steps
+        rpcs = rpcs + other.rpcs
+        bytes = bytes + other.bytes
         commits += other.commits
         virtualSeconds += other.virtualSeconds
         wallMilliseconds += other.wallMilliseconds
@@ -134,7 +136,8 @@ extension RunResult {
                 runs.\(outcome)
                 """)
         failure.virtualTime = min(virtualSeconds, second.virtualSeconds)
-        (result.failure, result.citation) = (failure, nil)
+        result.failure = failure
+        result.citation = nil
         result.sequel = nil
         return result
     }

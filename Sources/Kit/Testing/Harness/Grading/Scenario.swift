@@ -58,7 +58,8 @@ package struct Scenario<Subject: Cluster>: Sendable {
         if let audit, let bounds = world.findings.bounds { Survey.audit(bounds, judge: judge, to: audit) }
         var result = RunResult(
             seed: seed, failure: failure?.failure, world: world, cluster.figures, wall: clock.now - start)
-        (result.citation, result.warnings) = (failure?.citation, warnings)
+        result.citation = failure?.citation
+        result.warnings = warnings
         result.excuse = world.findings.excuses.first.map(judge.cite)
         if showsVariables, let failure = result.failure {
             // Rerun to capture the variables at an earlier failure. A stall needs no rerun, because it lasts until the

@@ -40,7 +40,9 @@ struct ScoreRelay {
     ///   - session: identifies the `swift test` that started the runners.
     ///   - file: where they keep the score.
     init(target: String, among targets: Set<String>, session: String, file: URL) {
-        (self.target, self.targets, self.file) = (target, targets, file)
+        self.target = target
+        self.targets = targets
+        self.file = file
         // `swift test --parallel` starts many runners at once, each with one test.
         let data = targets == [target] ? nil : try? Data(contentsOf: file)
         let stored = data.flatMap { try? JSONDecoder().decode(Progress.self, from: $0) }

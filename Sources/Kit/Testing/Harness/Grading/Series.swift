@@ -30,7 +30,9 @@ package struct Series {
     package let scenario: (UInt64) -> any Runnable
 
     package init(steps: Int = 0, retries: Bool, scenario: @escaping (UInt64) -> any Runnable) {
-        (self.steps, self.retries, self.scenario) = (steps, retries, scenario)
+        self.steps = steps
+        self.retries = retries
+        self.scenario = scenario
     }
 
     /// The runs of a test whose cluster cannot be created.
@@ -74,7 +76,8 @@ package struct Series {
             }
             return result
         }
-        var (seeds, count) = (SeededGenerator(seed: seed, purpose: "series"), 1)
+        var seeds = SeededGenerator(seed: seed, purpose: "series")
+        var count = 1
         while result.failure == nil,
             result.steps < steps || retries && count < Self.attempts && result.marks.values.contains(false)
         {

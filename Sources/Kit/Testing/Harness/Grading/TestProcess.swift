@@ -21,7 +21,9 @@ struct TestProcess: Equatable {
 
     init(program: String?, arguments: ArraySlice<String>) {
         guard program?.hasSuffix("/xctest") == true else {
-            (self.program, bundle, filter) = (program, nil, arguments.first?.components(separatedBy: ",") ?? [])
+            self.program = program
+            bundle = nil
+            filter = arguments.first?.components(separatedBy: ",") ?? []
             return
         }
         bundle = arguments.last.flatMap { URL(fileURLWithPath: $0).pathExtension == "xctest" ? $0 : nil }

@@ -37,17 +37,20 @@ struct Workers {
         guard environment.jobs > 1, !tests.contains(test), let program = TestProcess.current.program else { return }
         end()
         let following = SelectedTests.following(test).filter(SelectedTests.isGrader)
-        let (runsNow, runsLater) = (environment.seeds.count - 1, environment.seeds.count * following.count)
+        let runsNow = environment.seeds.count - 1
+        let runsLater = environment.seeds.count * following.count
         let work = runsNow * steps + runsLater * Self.estimatedStepsPerRun
         let count = min(environment.jobs, runsNow + runsLater, work / Self.minimumStepsPerWorker)
         for number in stride(from: 1, to: count, by: 1) {
             tests = [test] + following
-            let (process, pipe) = (Process(), Pipe())
+            let process = Process()
+            let pipe = Pipe()
             process.executableURL = URL(fileURLWithPath: program)
             process.arguments = TestProcess.current.arguments(running: tests)
             process.environment = ProcessInfo.processInfo.environment
                 .merging([Share.variable: "\(number)/\(count)", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
-            (process.standardInput, process.standardOutput) = (FileHandle.nullDevice, FileHandle.nullDevice)
+            process.standardInput = FileHandle.nullDevice
+            process.standardOutput = FileHandle.nullDevice
             process.standardError = pipe
             guard (try? process.run()) != nil else { return end() }
             workers.append(Worker(process: process, lines: LineReader(pipe.fileHandleForReading)))
@@ -65,7 +68,8 @@ struct Workers {
         let worker = Share.number(ofSeed: index, test: position, seeds: seeds.count, among: workers.count + 1) - 1
         guard worker >= 0 else { return nil }
         while let line = nextLine(of: worker) {
-            let (given, wanted) = ((tests.firstIndex(of: line.test) ?? -1, line.seed), (position, seeds[index]))
+            let given = (tests.firstIndex(of: line.test) ?? -1, line.seed)
+            let wanted = (position, seeds[index])
             if given == wanted { return line.passed ? RunResult(pass: line) : nil }
             if given > wanted {
                 // The worker has given up on this test.
@@ -88,7 +92,8 @@ struct Workers {
     /// Ends the workers that are still running.
     mutating func end() {
         for worker in workers where worker.process.isRunning { kill(worker.process.processIdentifier, SIGKILL) }
-        (workers, tests) = ([], [])
+        workers = []
+        tests = []
     }
 
     /// Performs this worker's share of a test's runs, and reports each on standard error. The stream closes when the

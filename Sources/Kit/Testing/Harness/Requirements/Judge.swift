@@ -15,7 +15,10 @@ package struct Judge: Sendable {
 
     /// - Parameter test: `Target.Class/method`.
     package init(test: String, rubric: Rubric, profile: Profile) {
-        (name, self.test, self.rubric, self.profile) = (test, TestName(test), rubric, profile)
+        name = test
+        self.test = TestName(test)
+        self.rubric = rubric
+        self.profile = profile
         position = rubric.position(of: self.test)
     }
 
@@ -86,7 +89,8 @@ package struct Finding: Sendable {
     package let citation: Citation
 
     init(_ failure: LabFailure, _ citation: Citation) {
-        (self.failure, self.citation) = (failure, citation)
+        self.failure = failure
+        self.citation = citation
     }
 
     init(_ failure: LabFailure, breaking requirement: Requirement?) {

@@ -108,7 +108,8 @@ private struct PageData: Encodable {
     let origin: String?
 
     init<Object: Model>(_ explanation: Explanation<Object>) {
-        let (history, model) = (explanation.history, explanation.model)
+        let history = explanation.history
+        let model = explanation.model
         let partitions = history.map { model.partition(of: $0.input) }
         let keys = Set(partitions).sorted()
         let numbers = Dictionary(uniqueKeysWithValues: keys.enumerated().map { ($1, $0) })
@@ -124,12 +125,19 @@ private struct PageData: Encodable {
         switch explanation.verdict {
         case .linearizable(let found):
             orders = found.keys.sorted().map { found[$0]! }
-            (core, stuck, failing) = ([], nil, nil)
+            core = []
+            stuck = nil
+            failing = nil
         case .notLinearizable(let evidence):
             orders = [evidence.longestPrefix]
-            (core, stuck, failing) = (evidence.core, evidence.stuck, numbers[evidence.partition])
+            core = evidence.core
+            stuck = evidence.stuck
+            failing = numbers[evidence.partition]
         case .undecided:
-            (orders, core, stuck, failing) = ([], [], nil, nil)
+            orders = []
+            core = []
+            stuck = nil
+            failing = nil
         }
         after = orders.flatMap { order in
             var state = model.initialState

@@ -69,7 +69,8 @@ extension FileOperation {
                 throw error(
                     "this read of key \(quoted(invoked.edn)) returns key \(quoted(readKey.edn)); make the two agree.")
             }
-            (key, result) = (readKey, value)
+            key = readKey
+            result = value
         } else if function.isRead, result == nil, argument.isNull {
             // A read that never returned says nothing, so any key will do.
             key = .null

@@ -31,7 +31,10 @@ package struct JepsenEvent {
             throw HistoryFileError(
                 line: line, reason: "the type \(quoted(type.edn)) is unknown; use invoke, ok, fail or info.")
         }
-        (self.line, self.process, self.kind, self.function) = (line, number, kind, function)
+        self.line = line
+        self.process = number
+        self.kind = kind
+        self.function = function
     }
 
     /// The process ID for an event without a `:process`.

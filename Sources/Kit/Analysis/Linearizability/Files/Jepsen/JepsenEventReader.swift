@@ -43,7 +43,8 @@ extension JepsenEventReader {
         let lines = AnyIterator<ByteScanner> {
             while start < bytes.count {
                 let range = start..<(bytes[start...].firstIndex(of: .ascii("\n")) ?? bytes.count)
-                (start, number) = (range.upperBound + 1, number + 1)
+                start = range.upperBound + 1
+                number = number + 1
                 if bytes[range].allSatisfy(\.isSpace) { continue }
                 return ByteScanner(bytes, range: range, line: number, limits: limits)
             }
@@ -51,7 +52,8 @@ extension JepsenEventReader {
         }
         // The analysis at the end of a log repeats operations, without a logger's name.
         let isLog = lines.contains { JepsenLogLine($0)?.isLogged == true }
-        (start, number) = (0, 0)
+        start = 0
+        number = 0
         var hasEvents = false
         for scanner in lines {
             if let line = JepsenLogLine(scanner), line.isLogged == isLog {

@@ -109,7 +109,10 @@ struct JepsenHistory: JepsenEventReader {
         for (index, outcome) in outcomes.enumerated() where !outcome.hasFailed {
             var operation = file.operations[index]
             if let crash = outcome.crash { operation.client = newNumbers[crash] }
-            if hasOwnLines { (operation.call, operation.end) = (operation.line, operation.end.map { lines[$0 - 1] }) }
+            if hasOwnLines {
+                operation.call = operation.line
+                operation.end = operation.end.map { lines[$0 - 1] }
+            }
             file.operations[kept] = operation
             kept += 1
         }

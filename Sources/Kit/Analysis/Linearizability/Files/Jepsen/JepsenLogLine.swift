@@ -23,7 +23,9 @@ struct JepsenLogLine {
     /// - Returns: nil for an event of the nemesis, whose values need not be EDN.
     func event() throws(HistoryFileError) -> JepsenEvent? {
         var parser = EDNParser(start)
-        let (process, type, function) = (try parser.element(), try parser.element(), try parser.element())
+        let process = try parser.element()
+        let type = try parser.element()
+        let function = try parser.element()
         guard var event = try JepsenEvent(line: start.line, process: process, type: type, function: function) else {
             return nil
         }

@@ -9,7 +9,9 @@ struct Record {
     ///   - line: the line on which it begins.
     init(_ datum: Datum, line: Int) throws(HistoryFileError) {
         switch datum {
-        case .map(let entries), .tagged(_, .map(let entries)): (self.line, self.entries) = (line, entries)
+        case .map(let entries), .tagged(_, .map(let entries)):
+            self.line = line
+            self.entries = entries
         default:
             throw HistoryFileError(
                 line: line, reason: "expected an operation in braces, found \(quoted(datum.edn)); remove it.")

@@ -106,7 +106,8 @@ struct Inflater {
 
     private mutating func symbol(_ code: Code) throws -> Int {
         // The rank of the bits so far among the codes of their length, and the number of shorter codes.
-        var (rank, shorter) = (0, 0)
+        var rank = 0
+        var shorter = 0
         for length in 1...15 {
             rank = try rank << 1 | bit()
             if rank < code.counts[length] { return code.symbols[shorter + rank] }

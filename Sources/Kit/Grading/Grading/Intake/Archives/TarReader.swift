@@ -33,7 +33,9 @@ struct TarReader {
     }
 
     private init(_ file: OpenFile, stream: Descriptor, listing: Listing) {
-        (self.file, self.stream, self.listing) = (file, stream, listing)
+        self.file = file
+        self.stream = stream
+        self.listing = listing
         room = (32 << 20, listing.limits.bytesOfInnerArchive)
     }
 
@@ -44,7 +46,8 @@ struct TarReader {
             throw SubmissionBuilder.Problem(
                 sentence: "reading \(file.shown.debugDescription) needs \(program): install it, or add it to PATH.")
         }
-        let (pipe, nothing) = (try Descriptor.pipe(), try Descriptor.devNull())
+        let pipe = try Descriptor.pipe()
+        let nothing = try Descriptor.devNull()
         let child = try ChildProcess(
             ["prlimit", "--as=\(1 << 30)", "--core=0", decompressor, "-dc"], environment: ["PATH": search],
             descriptors: [file.descriptor.number, pipe.write.number, nothing.number])
@@ -100,7 +103,8 @@ struct TarReader {
 
     /// Each record is `LENGTH KEY=VALUE` and a newline.
     private static func paxRecords(_ body: [UInt8]) -> [String: [UInt8]] {
-        var (records, rest): ([String: [UInt8]], ArraySlice<UInt8>) = ([:], body[...])
+        var records: [String: [UInt8]] = [:]
+        var rest: ArraySlice<UInt8> = body[...]
         while let length = Int(Disk.name(rest.prefix { $0 != 32 })), length > 0 {
             let record = rest.prefix(length).drop { $0 != 32 }.dropFirst().dropLast()
             let key = record.prefix { $0 != UInt8(ascii: "=") }

@@ -15,7 +15,8 @@ package enum ZipWriter {
             (0..<width).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
         }
         func record(_ fields: [UInt8]...) -> [UInt8] { Array(fields.joined()) }
-        var (body, directory): ([UInt8], [UInt8]) = ([], [])
+        var body: [UInt8] = []
+        var directory: [UInt8] = []
         for (path, data) in files.sorted(by: { $0.key < $1.key }) {
             let name = Array(path.utf8)
             // A name outside ASCII is marked as UTF-8. Info-ZIP honours that flag only in a Unix entry, which needs a

@@ -16,7 +16,7 @@ final class ManualTests: XCTestCase {
         XCTAssertLessThanOrEqual(try words(in: ["README.md"]), 700, advice)
         XCTAssertLessThanOrEqual(try words(in: ["HANDOUT.md"]), 2_800, advice)
         let written: [String] = pages.filter { $0 != "commands.md" }.map { "Sources/Docs/\($0)" }
-        XCTAssertLessThanOrEqual(try words(in: written), 22_000, advice)
+        XCTAssertLessThanOrEqual(try words(in: written), 21_000, advice)
     }
 
     func testTheIndexListsEveryPage() throws {

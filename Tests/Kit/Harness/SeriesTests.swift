@@ -16,6 +16,16 @@ final class SeriesTests: XCTestCase {
         return Series(steps: steps, retries: retries) { _ in scenario }
     }
 
+    func testExcuseInLaterRunOfSearchIsShownOnce() {
+        let search = series(steps: 100) { world, run in
+            if run > 1 { world.noteExcuse(LabFailure(.misuse, message: "excused")) }
+            try await world.sleep(for: .seconds(1))
+        }
+        let result = search.run(seed: 1)
+        XCTAssertNil(result.failure)
+        XCTAssertEqual(result.warnings.map { $0.failure.message.hasSuffix("excused") }, [true])
+    }
+
     func testReachedCoverageMarkNeedsNoRetry() {
         let result = series { world, _ in world.mark("it happens").reach() }.run(seed: 1)
         XCTAssertEqual(runs.count, 1)

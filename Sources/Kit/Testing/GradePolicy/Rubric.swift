@@ -56,7 +56,7 @@ package struct Rubric: Codable, Sendable {
 
     /// The requirement to cite when a test has this kind of failure. A requirement that lists the test is preferred to
     /// a general one.
-    /// - Parameter isInvariantViolation: whether an invariant found it, in which case a general requirement comes first.
+    /// - Parameter isInvariantViolation: whether an invariant found it. If so, a general requirement comes first.
     package func requirement(brokenBy kind: String, in test: TestName, isInvariantViolation: Bool) -> Requirement? {
         let candidates = allRequirements.filter { $0.kinds.contains(kind) }
         let own = position(of: test) == nil ? [] : requirements.filter { $0.kinds.contains(kind) }

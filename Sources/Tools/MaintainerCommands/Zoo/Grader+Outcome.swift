@@ -4,7 +4,7 @@ extension Grader {
     /// Runs some tests on all cores.
     /// - Parameter progress: receives the number of results so far, about once a second.
     func outcome(of tests: [String], environment: [String: String], progress: (Int) -> Void = { _ in }) throws
-        -> Outcome
+        -> RunResults
     {
         let cores: Int = ProcessInfo.processInfo.activeProcessorCount
         let runs: [Run] = try start(tests, processes: cores, environment: environment)

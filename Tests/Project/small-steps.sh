@@ -128,4 +128,9 @@ step_reference() {
     holds "labs compare builds only that lab" test "$(for program in "$graders" .build/reference/compared/reference/*.xctest; do
         "$program" --list-tests
     done | grep / | cut -c 1-4 | sort -u)" = Lab2
+    rm -r .build/reference/compared
+    echo "the learner's graders" >"$work/own"
+    cp --remove-destination "$work/own" "$graders"
+    expect 0 "func answer" env LAB_SOLUTION=reference "$products/labs" compare Lab2A --show 2A.2
+    holds "building the reference leaves the learner's graders in place" cmp "$work/own" "$graders"
 }

@@ -53,7 +53,7 @@ extension Rubric {
                 """
                 If a client dies or pauses, and nothing else fails, another client that retries can read and write \
                 its keys within 10 s.
-                """, kinds: [.keysBlocked, .noCommit], isGeneral: true,
+                """, kinds: [.keysBlocked], isGeneral: true,
                 tests: ["testAbandonedTransaction", "testEveryClientCrash", "testBlindPutAfterACrash"]),
             Requirement(
                 "9C.1",

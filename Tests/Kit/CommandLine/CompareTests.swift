@@ -41,7 +41,7 @@ final class CompareTests: XCTestCase {
         }
         let page = ComparePage.section(for: violation)
         XCTAssert(page.contains("<details><summary>A.vote, A.swift:3</summary><pre>secret &lt; 1</pre>"), page)
-        XCTAssert(page.contains("got &lt;b>"), page)
+        XCTAssert(page.contains("got &lt;b&gt;"), page)
     }
 
     func testBugIndexFindsEditedOverloadRegardlessOfComments() {

@@ -110,10 +110,11 @@ final class StudentProcessTests: ProcessTestCase {
                 ),
                 (["testReElection", "--seed", "2", "--html", "both.html"] + same, 0, "both.html"),
                 (["testReElection", "--seed", "2"] + same, 0, "do not diverge"),
-                (["Lab3A", "--show", "2A.2"] + same, 0, "func answer(_ request: RequestVote)"),
+                (["Lab3A", "--show", "2a.2"] + same, 0, "func answer(_ request: RequestVote)"),
                 (["Lab2", "--show", "2A.99"] + same, 2, "no requirement 2A.99"),
                 (["Lab2", "--show", "Kit.1"] + same, 1, "no function"),
                 (["Raft", "--graders", graders], 2, "Lab2"),
+                (["Lab99", "--graders", graders], 2, "there is no lab"),
                 (["Lab2A", "--with", "nowhere", "--graders", graders], 2, "no folder nowhere"),
             ])
         try expect(file: "a.html", contains: "</svg>")

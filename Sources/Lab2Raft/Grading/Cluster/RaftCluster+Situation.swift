@@ -97,8 +97,8 @@ extension RaftCluster {
         let candidacies = servers.compactMap { rules.monitor?.cluster.servers[$0].lastCandidacy }
         guard let last = candidacies.max() else {
             return """
-                Does the election timer fire when no leader sends requests? Does the server then increment its term, \
-                become a candidate and request votes? Does inspect() report the role?
+                Does the election timer fire when no leader of the current term sends requests? Does the server then \
+                increment its term, become a candidate and request votes? Does inspect() report the role?
                 """
         }
         guard world.now - last < .seconds(3) else {

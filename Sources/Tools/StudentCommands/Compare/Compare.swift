@@ -9,7 +9,7 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     let options = try CompareOptions(&arguments)
     let note = ProgressNote()
     defer { note.end() }
-    if options.graders == nil { try TestBundle.check(options.name) }
+    if options.graders == nil || !options.other.hasSuffix(".xctest") { try TestBundle.check(options.name) }
     let labs = TestBundle.labs(of: options.name)
     if options.shown != nil, try !CourseLab.hasReference() {
         throw CommandError("--show needs the reference, which student releases omit.", status: 2)
@@ -75,7 +75,7 @@ private func addLayers(to violations: inout [ViolatedRequirement], _ options: Co
         return try Grader(bundle: bundle).results(of: tests, seeds: max(6, 2 * options.seeds))
     }
     try layers.explain(&violations)
-    // Otherwise `swift test --skip-build` would test the mixed solution.
+    // With swiftbuild, `swift test --skip-build` would otherwise test the mixed solution.
     if hasBuilt { _ = try buildOwn(options, progress) }
 }
 
@@ -129,7 +129,7 @@ struct CompareOptions {
         seed = try arguments.option("--seed")
         html = try arguments.option("--html")
         json = try arguments.option("--json")
-        shown = try arguments.option("--show")
+        shown = try arguments.option("--show")?.uppercased().replacing("KIT.", with: "Kit.")
         guard shown == nil || (seed ?? html ?? json) == nil else {
             throw CommandError("--show only prints code: leave out --seed, --html and --json.", status: 2)
         }

@@ -126,9 +126,10 @@ struct ComparePage {
         let most = max(row.learner ?? 0, row.other ?? 0, .leastNormalMagnitude)
         func bar(_ value: Double?, _ name: String, at top: Double) -> String {
             let length = (Self.width - Self.labels - 90) * (value ?? 0) / most
+            let width: Double = value == nil ? 0 : max(1, length)
             let text = escapedHTML(CompareReport.value(value, row.unit))
             return """
-                <rect class="\(name)" x="\(Self.labels)" y="\(top)" width="\(max(1, length))" height="\(Self.bar - 1)"/>
+                <rect class="\(name)" x="\(Self.labels)" y="\(top)" width="\(width)" height="\(Self.bar - 1)"/>
                 <text x="\(Self.labels + length + 6)" y="\(top + Self.bar - 2)">\(text)</text>
                 """
         }

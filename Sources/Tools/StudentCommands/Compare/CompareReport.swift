@@ -58,8 +58,10 @@ struct CompareReport: Encodable {
         if !violations.isEmpty { lines += ["", "Violated requirements, the most serious first"] }
         lines += violations.flatMap { [""] + $0.lines }
         if hasLayers { lines += [""] + ColumnText.wrapped(Layers.caveat, to: 100) }
-        if let first = violations.first(where: { !$0.links.isEmpty }) {
-            lines += ["", "To see the reference's code: labs compare \(lab) --show \(first.citation.subject)"]
+        let linked: [String] = violations.filter { !$0.links.isEmpty }.map(\.citation.subject)
+        if !linked.isEmpty {
+            lines += ["", "To see the reference's code:"]
+            lines += linked.prefix(3).map { "swift run labs compare \(lab) --show \($0)" }
         }
         for comparison in comparisons { lines += ["", comparison.subject] + text(of: comparison) }
         return (lines + [""] + ColumnText.wrapped(Self.footnote, to: 100)).joined(separator: "\n")

@@ -40,7 +40,7 @@ struct ViolatedRequirement: Encodable {
         }
     }
 
-    var replay: String { "labs replay \(test) --seed 0x\(String(seed, radix: 16))" }
+    var replay: String { "swift run labs replay \(test) --seed 0x\(String(seed, radix: 16))" }
 
     /// The paragraphs below its heading.
     var paragraphs: [(label: String, text: String)] {

@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import GradePolicy
 
@@ -84,7 +85,7 @@ enum TestBundle {
     }
 
     /// Builds a lab's graders with another solution, and caches them until their sources change. The build reuses the
-    /// scratch path of the student's own graders and overwrites those, so a caller that needs both calls this first.
+    /// scratch path of the student's own graders, so a caller that needs both calls this first.
     /// - Parameters:
     ///   - solution: `reference`, the folder of a solution, or graders that are built already.
     ///   - labs: such as `Lab2`; empty if they are not known.
@@ -109,11 +110,29 @@ enum TestBundle {
         if files.fileExists(atPath: bundle) { return bundle }
         var environment = limit(to: labs)
         environment["LAB_SOLUTION"] = try variable(solution)
+        let restore: () -> Void = setOwnGradersAside()
+        defer { restore() }
         let built = try build("the graders with \(solution)", environment: environment, note)
         try? files.removeItem(atPath: kept)
         try files.createDirectory(atPath: kept, withIntermediateDirectories: true)
         try built.copyGraders(to: bundle)
         return bundle
+    }
+
+    /// Keeps `--graders` and `swift test --skip-build` from silently testing another solution.
+    /// - Returns: a function that puts the student's graders back.
+    private static func setOwnGradersAside() -> () -> Void {
+        // swiftbuild's graders are several files, which the next build replaces.
+        guard BuildLayout(.chosen, scratch: scratch).system == .native else { return {} }
+        let path: String = SwiftBuild(subject: "", package: Kit.root, scratch: scratch, isRelease: isRelease).graders
+        let aside: String = "\(path).own"
+        let files: FileManager = .default
+        try? files.removeItem(atPath: aside)
+        try? files.moveItem(atPath: path, toPath: aside)
+        return {
+            try? files.removeItem(atPath: path)
+            try? files.moveItem(atPath: aside, toPath: path)
+        }
     }
 
     /// The value of `LAB_SOLUTION` for a folder, which SwiftPM wants inside the package and relative to it.

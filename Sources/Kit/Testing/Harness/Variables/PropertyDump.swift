@@ -79,6 +79,10 @@ struct PropertyDump {
         if value is NodeClock.Instant, let time = Mirror(reflecting: value).children.first?.value as? UInt64 {
             return "\(VirtualTime(nanoseconds: time))"
         }
+        // Events show a random ID in this form.
+        if let number = value as? any BinaryInteger, let id = UInt64(exactly: number), id > 1 << 53 {
+            return "0x…\(String(id, radix: 16).suffix(4))"
+        }
         let isPlain: Bool = value is any Numeric || value is Bool || value is Duration || value is any RangeExpression
         return isPlain ? "\(value)" : nil
     }

@@ -131,7 +131,7 @@ extension RaftCluster {
     fileprivate func firstNumber(of server: Int) -> UInt64 { UInt64(bitPattern: Int64(inspect(server)!.term)) }
 }
 
-/// Draws its numbers from the node.
+/// A deterministic stub: it uses the node's seeded random generator.
 private actor Dice: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -146,7 +146,7 @@ private actor Dice: Stub {
     }
 }
 
-/// Draws its numbers from the system.
+/// A nondeterministic stub: it uses the system's random generator.
 actor SystemDice: Stub {
     let site: Site
     init(_ site: Site) { self.site = site }
@@ -156,7 +156,7 @@ actor SystemDice: Stub {
     }
 }
 
-/// Sleeps longer in every run of the process.
+/// A nondeterministic stub: a static counter makes it sleep longer in each run.
 private actor RemembersRuns: Stub {
     static let runs = Atomic<Int>(0)
     let site: Site

@@ -45,7 +45,7 @@ final class WorkersTests: XCTestCase {
 
     func testFailedSeedIsRerunToProduceReport() throws {
         let shared = try compareWithOneProcess("testLongRunFails")
-        // The last run makes the record from which the report selects its events.
+        // Seed 3 runs again at the end, to record the events for the failure report.
         XCTAssertEqual(shared.seedsRun, [1, 2, 3, 5, 3])
         XCTAssert(shared.child.output.contains("  Seeds:       1 of 7 failed: 0x3"), shared.child.output)
         try shared.child.assertEndsWithReplay(of: "testLongRunFails", seed: 3)

@@ -264,8 +264,8 @@ extension RaftCluster {
                 try await sleep(for: .milliseconds(pause))
             }
 
-            // MIT's clients do not pause, but most solutions there wait for a heartbeat. Without a pause, a faster Raft
-            // would only make the log longer.
+            // Pause, so that a fast Raft does not build a huge log. MIT's clients need no pause, because most solutions
+            // there replicate only with each heartbeat.
             try await sleep(for: .milliseconds(20 + random(below: 40)))
         }
         return applied

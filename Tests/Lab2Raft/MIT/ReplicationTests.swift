@@ -37,8 +37,8 @@ extension RaftScenarios {
             }
             let sent = cluster.bytesSent - before
 
-            // MIT allows 50,000 bytes for each server, and 50,000 for everything else. The lower bound is what two
-            // followers need at five bits a character.
+            // MIT allows 50,000 bytes for each server, and 50,000 for everything else. The lower bound is one copy for
+            // each follower, compressed to five bits a character.
             let allowed = 2 * 50_000 * 5 / 8...3 * 50_000 + 50_000
             try cluster.expectBytes(sent, within: allowed, to: "replicate ten commands of 5,000 bytes")
         }
@@ -241,7 +241,7 @@ extension RaftScenarios {
             for number in 0..<50 { _ = cluster.submit("lost with the second pair, \(number)", to: second) }
             try await cluster.sleep(for: cluster.electionTimeout / 2)
 
-            // That server joins the first pair. It must be elected, and replace their 50 entries.
+            // The disconnected server joins the first pair. It must be elected, and replace their 50 entries.
             for server in 0..<5 { cluster.disconnect(server) }
             for server in [first, (first + 1) % 5, leftOut] { cluster.connect(server) }
             for number in 0..<50 {

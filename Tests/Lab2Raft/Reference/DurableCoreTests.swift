@@ -60,7 +60,7 @@ final class DurableCoreTests: XCTestCase {
         XCTAssertEqual(platform.saves, 2)
     }
 
-    /// Servers that have lost their disks can elect a leader that lacks committed entries.
+    /// After disks are lost, a leader may lack committed entries. A follower must not let it overwrite them on disk.
     func testCommittedEntriesAreNotOverwrittenOnDisk() {
         let node = Node(platform: MemoryPlatform())
         var durable = DurableCore(me: 0, peerCount: 3, disk: node.disk)

@@ -84,7 +84,7 @@ extension RaftCore {
         return copy.effects.requests.map(\.peer)
     }
 
-    /// Delivers a reply without ending the wait for the request in flight.
+    /// Delivers a reply with a dummy request number, so the leader still considers its latest request in flight.
     mutating func receive(_ reply: AppendEntries.Reply, to request: AppendEntries, from peer: Int) {
         receive(reply, to: request, number: 0, from: peer)
     }
@@ -102,7 +102,7 @@ extension RaftCore {
         receive(AppendEntries.Reply(term: sent ?? term, success: true), to: request, from: peer)
     }
 
-    /// Receives a refusal of a request whose entries followed `previous`.
+    /// Delivers a peer's rejection of an AppendEntries whose `prevLogIndex` was `previous`.
     mutating func receiveRefusal(
         after previous: Int, term conflict: Int? = nil, index: Int, from peer: Int, sentIn sent: Int? = nil
     ) {

@@ -69,8 +69,8 @@ final class LeaderTests: XCTestCase {
         XCTAssertEqual(next.entries.map(\.command), [[2], [3]])
     }
 
-    /// A lost request is not retried at once, and does not block later ones. Its failure does not end the wait for a
-    /// newer heartbeat.
+    /// A lost request is not retried at once, and does not block later ones. When the call fails, a newer heartbeat
+    /// still counts as in flight.
     func testLostRequestDoesNotBlockReplication() {
         var core = RaftCore.leader(term: 5)
         _ = core.append([1])

@@ -121,8 +121,8 @@ struct RandomCluster {
         _ = try change(server) { $0.append(command) }
     }
 
-    /// Queues a request. While faults are on, it may truncate the entries, because a limit on message size must be
-    /// safe.
+    /// Queues a request. While faults are on, its entries are truncated at random, to check that any
+    /// batch size is safe.
     private mutating func send(_ request: Request, to peer: Int) {
         switch request {
         case .vote(let request): messages.append(.voteRequest(request, to: peer))

@@ -57,7 +57,7 @@ final class AdverseClerkTests: LabTestCase {
     /// find the new leader.
     func testClerksLeaveALeaderThatIsCutOff() {
         keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
-            // Each clerk has the servers in a different order, so some of these clerks will try the follower next.
+            // Clerks order the servers differently, so some of the thirty will retry at the minority's follower.
             let clients = (0..<30).map { _ in cluster.makeClient() }
             try await cluster.each(clients) { try await $0.append("k", " \($0.number)") }
 
@@ -219,7 +219,7 @@ extension KVCluster {
         let duration = world.now - start
         let count = requests(by: [client]) - before
         guard duration > limit, servers.status(of: leader)?.isLeader == true else { return }
-        // If the clerk went straight to the leader, then the commits are slow.
+        // Extra requests show that the clerk forgot the leader. Otherwise, blame slow commits.
         let isClerksFault = count > operations
         try world.report(
             LabFailure(

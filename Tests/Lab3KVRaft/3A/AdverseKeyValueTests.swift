@@ -25,7 +25,7 @@ final class AdverseKeyValueTests: LabTestCase {
                 // From now on, a get must return the new value or wait until the network heals.
                 async let read: String = reader.get("k")
                 async let again: Void = writer.append("k", " and more")
-                // The clerk may first have to time out on the other four servers.
+                // Give the reader's clerk time to try the four unreachable servers before the old leader.
                 try await cluster.sleep(for: .milliseconds(800 + cluster.servers.random(below: 300)))
 
                 // The network heals, and both operations must complete. The linearizability check rejects the old
@@ -372,7 +372,7 @@ final class AdverseKeyValueTests: LabTestCase {
             for client in quiet + [slow] { cluster.setTravelTime(nil, of: client) }
             try await first
             try await same
-            // After this, the delayed duplicates no longer match the client's last command.
+            // Issue newer commands, to catch a server that recognises only duplicates of a client's last command.
             try await slow.put("other", "since")
             try await slow.get("k")
 
@@ -388,7 +388,7 @@ final class AdverseKeyValueTests: LabTestCase {
             for key in keys { try await last.put(key, "new") }
             try await cluster.sleep(for: .seconds(3))
             for key in keys { try await last.expect("new", at: key) }
-            // Duplicates of two consecutive writes: the older one must not make the newer one appear new.
+            // Two writes have late duplicates. The first duplicate must not roll the duplicate table back.
             for more in [" one", " two"] {
                 cluster.setTravelTime(.seconds(3), of: slow)
                 async let write: Void = slow.append("k", more)
@@ -478,7 +478,7 @@ final class AdverseKeyValueTests: LabTestCase {
             }
             let duration = cluster.world.now - start
             if duration > limit {
-                // If no clerk had to retry, then no result was missed and the commits are slow.
+                // Retries show that a handler missed a result. Otherwise, blame slow commits.
                 let isMissed = cluster.requests(by: clients) > 2 * rounds * clients.count
                 try cluster.world.report(
                     LabFailure(
@@ -514,8 +514,8 @@ extension KVCluster {
         return false
     }
 
-    /// Figure 8 with three servers. A leader that is cut off appends entries, and commits them when it is elected
-    /// again. The leader in between has meanwhile given one of these indexes to a client's append.
+    /// Figure 8 with three servers. A cut-off leader appends entries, and commits them after its re-election. The
+    /// intervening leader assigns one of the same indexes to a client's append, which must be retried.
     fileprivate func expectRetryWhenOlderEntryCommits(reaching mark: Mark) async throws {
         let writer = makeClient()
         let client = makeClient()
@@ -586,7 +586,7 @@ extension KVCluster {
             setReach(of: client, to: [server])
             _ = Task { try await client.append("gone", "never heard of") }
         }
-        // A clerk may try all other servers first.
+        // Allow time for each clerk to try all the unreachable servers first.
         try await world.wait(within: .seconds(3)) { servers.inspect(server)?.lastIndex ?? 0 >= before + count }
         for client in clients { client.leave() }
     }

@@ -65,7 +65,7 @@ final class AdverseReadTests: LabTestCase {
                 let answers = messages.hold(.replies(from: Set(others), to: [leader]))
                 async let write: Void = early.put("other", "\(round)")
                 try await cluster.sleep(for: .milliseconds(50))
-                // A retry of the write would add an entry that no other server has.
+                // Block the write's retries, which would add an entry that the old leader cannot commit.
                 cluster.setReach(of: early, to: [])
 
                 // The leader is cut off, and the majority overwrites the value.

@@ -130,7 +130,7 @@ final class KeyValueTests: LabTestCase {
             cluster.setReach(of: minorityReader, to: Array(0..<cluster.size))
             try await cluster.sleep(for: cluster.servers.electionTimeout)
             try await cluster.expectAnswers(isWritten: isWritten, isRead: isRead, after: minority)
-            // Only the mit profile reaches this line without an answer to the get.
+            // The `mit` profile does not require an answer to the get, so abandon it if it is still waiting.
             if !isRead.isSet { minorityReader.leave() }
             try await write
             if isRead.isSet { try await read }

@@ -287,8 +287,8 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
                 try await client.put("\(number)", value)
                 try await cluster.sleep(for: .milliseconds(50))
             }
-            // A follower that fell behind needs a snapshot and may still be receiving it in chunks, which would spoil
-            // the count.
+            // Wait for all followers to catch up, so that a snapshot transfer still in progress does not count towards
+            // the traffic limit below.
             let areCaughtUp = try await cluster.world.wait(within: .seconds(5)) {
                 Set((0..<cluster.size).map { cluster.servers.inspect($0)?.commitIndex }).count == 1
             }
@@ -467,8 +467,8 @@ extension KVCluster {
         for server in others { servers.setClockRate(1, of: server) }
     }
 
-    /// Reconnects an old leader that lacks the last entry and may have conflicting ones. The new leader's log has all
-    /// the entries that it needs.
+    /// Reconnects an old leader that lacks the last entry and may have conflicting ones. The new leader must repair
+    /// that log with entries, without sending its snapshot.
     /// - Parameter end: the last log index when all servers last restarted.
     fileprivate func reconnectOldLeader(
         withWrongEntries: Bool, behind end: Int, by client: KVClient<Clerk>, reaching mark: Mark
@@ -485,13 +485,13 @@ extension KVCluster {
         stranded.leave()
         write.cancel()
         try await client.put("k", "in its place")
-        // The next leader knows nothing about the disconnected server, and starts at the end of its own log.
+        // Force an election, so that `nextIndex` for the disconnected server is reset to the end of the log.
         servers.restart(try await servers.checkOneLeader(among: others))
         try await servers.checkOneLeader(among: others)
         let before = servers.bytesSent
         servers.connect(leader)
         try await sleep(for: .seconds(2))
-        // A server that has taken another snapshot in the meantime may have to send it.
+        // Skip the check if a server has compacted further, because sending that snapshot may be necessary.
         guard others.allSatisfy({ servers.inspect($0)?.snapshotIndex ?? .max <= end }) else { return }
         mark.reach()
         try servers.expectBytes(
@@ -522,7 +522,7 @@ extension RaftCluster {
         let limit = Duration.seconds(4)
         world.enforces(limit, .staleSnapshotAccepted)
         guard try await waitsBeforeElections(of: server, count: 2, within: limit).isEmpty else { return }
-        // If elections do start later, then the snapshots are not delaying them and the timeouts are just long.
+        // Wait longer to find the cause: a late election means long timeouts, and none means a timer reset.
         let isHeldUp = try await waitsBeforeElections(of: server, count: 1, within: limit * 3).isEmpty
         try world.report(
             LabFailure(
@@ -571,7 +571,7 @@ extension RaftCluster {
         guard try await world.wait(within: .seconds(2), until: { status(of: behind)?.term ?? 0 > term }) else {
             return messages.endAll()
         }
-        // This makes the same leader win the election for the newest term.
+        // Slow the other servers' clocks, so that the same leader wins the next election.
         for server in [behind, third] { setClockRate(0.05, of: server) }
 
         // The follower rejects several snapshots, and the network holds its replies.

@@ -143,8 +143,8 @@ extension AdverseShardKVTests {
                 var names = cluster[101].names
                 names.remove(at: omitted)
                 try await cluster.administrator.join([101: names])
-                // A group that joins while it is present may keep its servers. In that case, those servers must be
-                // running.
+                // The shard master may ignore the new server list of a group that is already present. If it did, run
+                // the servers of the old list instead.
                 if let kept = cluster.master.configurations.log.latest.groups[101], kept != names {
                     cluster[101].startAll()
                     for (server, name) in cluster[101].names.enumerated() where !kept.contains(name) {
@@ -236,8 +236,7 @@ extension AdverseShardKVTests {
                     stuck.append(client)
                     cluster.setLinksBetween([behind], [client], areUp: false)
                 }
-                // If this server was the leader, a call that is made before the next election could wait on it for the
-                // whole partition.
+                // Wait until another server leads. A call to a cut-off leader could block until the network heals.
                 try await cluster.world.wait(within: .seconds(5)) { ![nil, server].contains(cluster[group].leader) }
 
                 // A shard leaves the group and returns. The values must be right after each move.
@@ -314,7 +313,7 @@ extension AdverseShardKVTests {
                 for group in [100, 101] { try await cluster.administrator.move(shard: shard, to: group) }
             }
             try await cluster.leave(100)
-            // Each move may take 1.5 s.
+            // Wait for both groups to catch up, allowing 1.5 s for each move.
             try await cluster.world.wait(within: .seconds(50)) {
                 [100, 101].allSatisfy { cluster.reached(by: $0) >= cluster.master.latestNumber }
             }
@@ -364,8 +363,7 @@ extension ShardCluster {
     fileprivate func expectConfiguration(despiteStaleMaster server: Int) async throws {
         master.setLinks(of: server, areUp: false)
         defer { master.setLinks(of: server, areUp: true) }
-        // If this server was the leader, a call that is made before the next election could wait on it for the whole
-        // partition.
+        // Restart the server in case it is the leader. A call to a cut-off leader could block until the network heals.
         master.servers.crash(server)
         master.servers.start(server)
         try await administrator.move(shard: shards(of: 101)[0], to: 100)

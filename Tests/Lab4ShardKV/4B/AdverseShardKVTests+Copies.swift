@@ -26,8 +26,8 @@ extension AdverseShardKVTests {
                 try await cluster.sleep(for: .seconds(1))
                 cluster.setLatency(nil, from: [machine], to: servers)
                 try await first
-                // After this, the duplicates match neither the client's last command on this shard nor its last write.
-                // The key's value is also empty, as if it had never been written.
+                // Issue newer commands, to catch a server that recognises only duplicates of a client's last command or
+                // write. The empty value also makes the key look as if it had never been written.
                 try await slow.put("\(key)", "")
                 try await slow.get("\(key)")
 

@@ -262,7 +262,7 @@ extension ShardCluster {
         let leaders = groups.map { self[$0].leader }
         let bound = 10
         world.enforces(bound, "RPCs", .tooManyRPCs)
-        // A follower may answer each request of its leader with a message of its own.
+        // Some solutions answer the leader with a separate RPC, so allow one call for each request from the group.
         let answers = countRequestsWithinGroups(groups)
         defer { for number in answers.keys.sorted() { answers[number]?.end() } }
         try await sleep(for: .seconds(seconds))

@@ -55,7 +55,8 @@ extension AdverseShardKVTests {
                 try await writer.expect(value, at: "0")
                 guard let leader = cluster[100].leader else { continue }
                 let servers = cluster[100].numbers
-                // The new commit index reaches the followers too late, and the next leader is slow to commit.
+                // Slow the group's links, so that the followers do not learn the new commit index before the crash, and
+                // the next leader is slow to commit.
                 cluster.setLatency(.milliseconds(60), from: servers, to: servers)
                 try await writer.append("0", " \(round)")
                 value += " \(round)"

@@ -74,7 +74,7 @@ final class AdverseShardKVTests: LabTestCase {
             let isOneDown = Flag()
             let crashes = Counter()
             cluster.didArrive = { [weak cluster] _, _ in
-                // Limit the crashes, so that no client has to wait until all of them have ended.
+                // Cap the number of crashes, so that a long series of them cannot starve a client.
                 guard let cluster, !isOneDown.isSet, crashes.count < 12, cluster.random(below: 2) == 0 else { return }
                 isOneDown.isSet = true
                 crashes.count += 1
@@ -291,7 +291,7 @@ final class AdverseShardKVTests: LabTestCase {
             let values = try await cluster.fill(by: client)
             for group in cluster.groupNumbers { try await cluster.deposeFirstServer(of: group) }
             for (cut, reached) in [(101, 102), (102, 101)] {
-                // A group may wait until the previous owner knows that its shards have arrived.
+                // Let earlier hand-overs be acknowledged, because a solution may wait for that before it continues.
                 try await cluster.sleep(for: .seconds(1))
                 // Messages to this group take longer than any sensible timeout.
                 cluster.setLatency(.seconds(4), from: cluster.machines(of: [100]), to: cluster.machines(of: [cut]))
@@ -440,7 +440,8 @@ final class AdverseShardKVTests: LabTestCase {
 }
 
 extension ShardCluster {
-    /// Group 100 has a shard for group 101, which is down, and in the next configuration one for group 102.
+    /// Checks that a blocked hand-over does not delay a later one. Group 100 must send a shard to group 101, which is
+    /// down, and in the next configuration another shard to group 102.
     fileprivate func expectLaterShardToOvertake(_ values: [String], by client: KVClient<Clerk>) async throws {
         let owned = try await shards(of: 100)
         guard let key = values.indices.first(where: { shard(of: $0) == owned[1] }) else { return }
@@ -448,7 +449,7 @@ extension ShardCluster {
         try await administrator.move(shard: owned[0], to: 101)
         try await administrator.move(shard: owned[1], to: 102)
         let number = master.latestNumber
-        // A group may wait for its hand-overs to complete before it applies the next configuration.
+        // Skip the check for a solution that finishes its hand-overs before it applies the next configuration.
         let haveApplied = try await world.wait(within: .seconds(2)) {
             [100, 102].allSatisfy { reached(by: $0) >= number }
         }

@@ -116,7 +116,7 @@ extension ShardCluster {
         let words = values.map { _ in word(20) }
         let limit = Duration.seconds(10)
         world.enforces(limit, .unanswered)
-        // MIT's tester waits until the test's time limit.
+        // This deadline is an addition: MIT's tester would wait until the whole test times out.
         try await expect(within: limit) {
             for key in before.indices where shards.contains(self.shard(of: key)) {
                 try await client.expect(before[key], at: "\(key)")

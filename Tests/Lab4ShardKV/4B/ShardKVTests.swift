@@ -24,7 +24,7 @@ final class ShardKVTests: LabTestCase {
             // Two groups share ten keys, one in each shard.
             try await cluster.join(100)
             try await cluster.join(101)
-            // A clerk may use the first configuration for as long as group 100 serves all shards.
+            // Wait for the second configuration to be applied. Otherwise group 100 could still serve all ten keys.
             try await cluster.settle()
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
@@ -263,7 +263,7 @@ final class ShardKVTests: LabTestCase {
             // Two groups share ten keys, one in each shard.
             try await cluster.join(100)
             try await cluster.join(101)
-            // A clerk may use the first configuration for as long as group 100 serves all shards.
+            // Wait for the second configuration to be applied. Otherwise group 100 could still serve all ten keys.
             try await cluster.settle()
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
@@ -288,7 +288,7 @@ extension ShardCluster {
         let answers = Counter()
         let work = clients.enumerated().map { key, client in
             Task {
-                // The last character also affects a key's shard.
+                // These keys differ only in their last character, which is enough to put them in different shards.
                 try await client.get("key \(key)")
                 answers.count += 1
             }

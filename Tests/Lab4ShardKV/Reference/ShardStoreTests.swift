@@ -67,7 +67,7 @@ final class ShardStoreTests: XCTestCase {
         _ = store.apply(.configure(config(1, owner: 100)))
         _ = store.apply(.configure(config(2, owner: 101)))
         XCTAssertEqual(store.configuration.number, 2)
-        // The shard has not arrived.
+        // The next configuration is ignored while a shard of the current one has not arrived.
         _ = store.apply(.configure(config(3, owner: 100)))
         XCTAssertEqual(store.configuration.number, 2)
     }

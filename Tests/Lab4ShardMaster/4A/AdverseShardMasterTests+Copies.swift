@@ -14,7 +14,7 @@ extension AdverseShardMasterTests {
 
             // A retry completes a move, while earlier copies of the request are still in flight.
             try await cluster.delayFirstRequests(of: slow) { try await $0.move(shard: 0, to: 1) }
-            // After this, the delayed duplicates no longer match the administrator's last command.
+            // Issue a newer command, to catch a server that recognises only duplicates of the last one.
             try await slow.move(shard: 1, to: 2)
 
             // Forty others move the same shard.

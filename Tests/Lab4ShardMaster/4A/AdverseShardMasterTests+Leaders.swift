@@ -18,7 +18,7 @@ extension AdverseShardMasterTests {
                 guard let leader = cluster.servers.leader else { continue }
                 let reader = cluster.makeAdministrator()
                 let joiner = cluster.makeAdministrator()
-                // This gives the clerk a configuration, which it must not return later.
+                // Query once, to catch a clerk that later returns a cached configuration.
                 try await reader.query()
 
                 // The leader is cut off with two administrators. The majority adds one group and removes another.
@@ -102,7 +102,7 @@ extension AdverseShardMasterTests {
                 let answers = messages.hold(.replies(from: others, to: old))
                 async let early = readers[0].query()
                 try await cluster.sleep(for: .milliseconds(50))
-                // A retry of the query would add an entry that no other server has.
+                // Block the query's retries, which would add an entry that the old leader cannot commit.
                 cluster.setReach(of: readers[0], to: [])
 
                 // The leader is cut off, and the majority adds a group.
@@ -135,7 +135,7 @@ extension AdverseShardMasterTests {
     func testOneLeaderAfterAnother() {
         shardMaster(ShardMaster.self, Clerk.self, isTimed: true, points: 4, timeLimit: .seconds(400)) { cluster in
             try await cluster.runLeaderChurn(elections: 50)
-            // A solution that never elects a leader has received no request so far.
+            // Require one answer, so that a solution that never elects a leader cannot pass vacuously.
             try await cluster.makeAdministrator().join(cluster.names([999]))
         }
     }
@@ -191,7 +191,8 @@ extension AdverseShardMasterTests {
                 answered.isSet = true
             }
             defer { work.cancel() }
-            // The length is random, because a pause that doubles could happen to end just after a fixed outage.
+            // Randomise the outage, so that a clerk with unbounded exponential backoff cannot always
+            // retry just in time.
             let outage = 40 + cluster.world.random(below: 30)
             try await cluster.sleep(for: .seconds(outage))
 

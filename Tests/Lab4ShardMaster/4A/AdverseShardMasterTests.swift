@@ -19,7 +19,7 @@ final class AdverseShardMasterTests: LabTestCase {
                 present.append(group)
                 try await cluster.expectGroups(present, by: administrator)
             }
-            // A group without shards leaves. That must still trigger a rebalancing, because another group has two.
+            // A move gives one group two shards. Then a group without shards leaves, which must still rebalance them.
             let config = try await administrator.query()
             try await administrator.move(shard: 0, to: config.shards[1])
             let idle = Array(present.filter { !config.shards.contains($0) }.prefix(1))
@@ -114,7 +114,8 @@ final class AdverseShardMasterTests: LabTestCase {
                 // After this, the clerks know the leader.
                 for administrator in administrators { try await administrator.query() }
                 guard let leader = cluster.servers.leader else { continue }
-                // The leader's next messages, which carry the new commit index, arrive too late.
+                // Delay the leader's messages, so that the followers do not learn the new commit index
+                // before the crash.
                 cluster.setLatency(.milliseconds(40), from: leader)
                 try await withThrowingTaskGroup(of: Void.self) { tasks in
                     // Four joins begin, and the leader crashes just after it has committed the first of them.

@@ -146,7 +146,7 @@ extension MultiMasterTests {
                 cluster.crash(victim)
                 for call in calls where call.replica != victim { try await cluster.end(of: call) }
                 cluster.start(victim)
-                // These clients cannot know whether their writes took effect.
+                // The crashed replica's clients cannot know whether their writes took effect, so they retry elsewhere.
                 for call in calls where !call.isOver {
                     try await cluster.end(of: cluster.ask(again: call, by: (victim + 1) % cluster.size))
                 }

@@ -34,7 +34,8 @@ extension MultiMasterTests {
                     .requests(AcceptSlot.self, from: [blockedReplica]) { $0.slot == slot })
                 cluster.crash(0)
                 for rule in [answers, commits, other] { rule.end() }
-                // The unsafe case, one ballot sent to two replicas, is caught by an invariant.
+                // R0 must use increasing ballots. An invariant separately catches the unsafe case, in which one ballot
+                // is sent to two replicas.
                 if ballots.used.count < 2 || ballots.used != Set(ballots.used).sorted() {
                     try cluster.world.report(sameBallot(ballots.used))
                 }
@@ -81,7 +82,7 @@ extension MultiMasterTests {
             blockedRequests.end()
             cluster.start(0)
             try await cluster.end(of: cluster.read(by: 0), within: 60)
-            // Another replica may have found the slot in the meantime and left it empty.
+            // Allow extra time: if another replica has left the slot empty, the write needs a new slot.
             try await cluster.until("R0's third write, which it received before its crash, is applied", within: 60) {
                 cluster.stored(by: 0).contains("a3")
             }
@@ -121,7 +122,8 @@ extension MultiMasterTests {
                     try await cluster.until("the decision for R0's slot is sent to R0") { news.count > 0 }
                     try await cluster.pass(1)
                 } else if isSpared {
-                    // Let the other two replicas begin, and deliver only R0's last request.
+                    // Give the other two replicas time to start finishing the slot. Then deliver only
+                    // R0's last request.
                     try await cluster.pass(8)
                     held.lose(held.heldCount - 1)
                 } else {
@@ -167,9 +169,9 @@ extension MultiMasterTests {
     /// A reply arrives after the proposer has promised a larger ballot. That reply must not decide the slot or lower
     /// the promise.
     ///
-    /// R2's vote is in flight when R0 accepts a larger ballot from R1, which the test plays. In the first round, that
-    /// ballot is larger only by its proposer, and the request is repeated after R0's view has grown. In the second
-    /// round, a smaller ballot follows it. Finally, the late reply is a refusal.
+    /// R2's vote is in flight when R0 accepts a larger ballot from R1, which the test impersonates. In the first round,
+    /// that ballot has the same number but a larger proposer ID, and the request is repeated after R0's view has grown.
+    /// In the second round, a smaller ballot follows it. Finally, the late reply is a refusal.
     func testAnAnswerTooLate() {
         masters(Master.self, points: 6) { cluster in
             cluster.crash(1)
@@ -225,7 +227,8 @@ extension MultiMasterTests {
     /// A replica learns a decision without having voted, and then receives an old request for that slot. The decision
     /// must not change.
     ///
-    /// R0's slot is finished with R1's vote while R0 is down. R2, which has a larger view, had asked R0 first.
+    /// While R0 is down, the others decide its slot with R1's vote. The old request to R0 comes from R2, which
+    /// has a larger view.
     func testALateQuestion() {
         masters(Master.self, points: 4) { cluster in
             try await cluster.pair([0: 1])
@@ -357,7 +360,8 @@ extension MultiMasterCluster {
         try await end(of: call)
     }
 
-    /// Checks a replica that has just begun to finish a slot. It cannot have known of the slot before this call began.
+    /// Checks that a replica waited four round trips before taking over another's slot. The wait is measured from the
+    /// start of `call`, the earliest moment at which the replica could have known of the slot.
     fileprivate func expectPatience(with call: ClientCall) throws {
         let roundTrips = (now - call.start) / roundTrip
         world.enforces(4, "round trips", .finishedTooEarly)

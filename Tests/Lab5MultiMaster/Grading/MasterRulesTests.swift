@@ -328,8 +328,8 @@ final class MasterRulesTests: XCTestCase {
         }
     }
 
-    /// Of two slots that depend on each other, the one in the first column must come first. One replica is enough to
-    /// check this.
+    /// Of two mutually dependent slots, the one in the lower column must be applied first. The checker detects the
+    /// wrong order without comparing replicas.
     func testMutuallyDependentSlotsMustApplyInColumnOrder() {
         for order in [[a1, b1], [b1, a1]] {
             expect(order[0] == a1 ? nil : .outOfTurn) { (rules) throws(LabFailure) in
@@ -410,7 +410,7 @@ final class MasterRulesTests: XCTestCase {
             try rules.reads.replica(1, didReach: rules.reads.begin(rules.order), rules.order)
         }
         expect(nil) { (rules) throws(LabFailure) in
-            // An empty slot leaves no trace that a later read could miss.
+            // An empty slot changes no value, so a read may miss it even if an earlier read saw it.
             try rules.order.replica(0, didApply: a1, nil)
             try rules.reads.replica(0, didReach: rules.reads.begin(rules.order), rules.order)
             let goal = rules.reads.begin(rules.order)

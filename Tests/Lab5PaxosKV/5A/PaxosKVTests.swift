@@ -25,10 +25,10 @@ final class PaxosKVTests: LabTestCase {
             for client in [writer, reader] { try await client.expect("45", at: "x") }
             for (place, content) in ["1", "12", "123", "4", "45"].enumerated() {
                 try await cluster.makeClient().expect(content, at: "x", version: place + 1)
-                // This client has seen only the newest version.
+                // A client that has seen only the newest version must also be able to read older ones.
                 try await reader.expect(content, at: "x", version: place + 1)
             }
-            // The version that a client saw last may be out of date.
+            // A client must find a version that is newer than the last one it saw.
             try await idle.expect("45", at: "x", version: 5)
             try await reader.expect("", at: "y")
             try await reader.expect(nil, at: "x", version: 6)
@@ -147,7 +147,7 @@ final class PaxosKVTests: LabTestCase {
     /// move to a later version.
     ///
     /// The clerk retries at that acceptor's server, which is cut off and cannot know the outcome. The server later sees
-    /// the next version, but still has no other vote in this one.
+    /// the next version, but still holds its losing vote for the contested one.
     func testAskingAgain() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let writer = cluster.makeClient()
@@ -164,7 +164,7 @@ final class PaxosKVTests: LabTestCase {
             cluster.start(0)
             cluster.partition([0, 1, 0])
             cluster.connect(writer, to: [1])
-            // Within three seconds, the clerk has asked S1.
+            // Give the clerk three seconds to retry at S1.
             try await cluster.pass(300)
             cluster.connect(other, to: [0, 2])
             try await other.append("x", "b ")
@@ -175,7 +175,8 @@ final class PaxosKVTests: LabTestCase {
             try await other.append("x", "c ")
             cluster.connect(writer, to: [1])
             try await write
-            // S0 may have got its value chosen after all, for example by voting without a message.
+            // The write comes first if it was chosen after all, for example because S0 called its own
+            // acceptor directly.
             let isFirst = cluster.mayBeChosen("a ", at: Instance(key: "x", version: 1))
             try await other.expect(isFirst ? "a b c " : "b c a ", at: "x")
         }
@@ -243,7 +244,8 @@ final class PaxosKVTests: LabTestCase {
             do {
                 try await read
             } catch let failure as LabFailure where failure.kind == .wrongValue {
-                // A server that learns of its own vote in another way may safely complete that proposal.
+                // A server that reads its own acceptor directly can find the leftover vote, and may
+                // safely get it chosen.
                 guard cluster.mayBeChosen("lost 6", at: Instance(key: "x", version: 6)) else { throw failure }
                 cluster.checksHistory = false
                 return

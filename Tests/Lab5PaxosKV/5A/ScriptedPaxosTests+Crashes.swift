@@ -32,7 +32,8 @@ extension ScriptedPaxosTests {
                 if isBusy { try await cluster.proposeElsewhere(below: used) }
                 var others = cluster.block(0, from: [voter])
                 if isBehind {
-                    // The witness's refusal would reveal the proposer's old ballot, and so hide a missing save.
+                    // Drop smaller ballots. A refusal would remind the proposer of its old ballot, and so hide a
+                    // failure to save it.
                     let low = MessageMatch.requests(Prepare.self, from: [0], to: [witness]) {
                         $0.ballot > .zero && $0.ballot < used
                     }
@@ -209,8 +210,8 @@ extension ScriptedPaxosTests {
 }
 
 extension PaxosCluster {
-    /// Has the restarted S0 decide other instances. If its ballot numbers restart too low, its next ballot is one that
-    /// it has used before.
+    /// Has the restarted S0 decide other instances until its ballot number is just below `used`. If S0 lost its ballot
+    /// counter in the crash, its next proposal then reuses that ballot.
     fileprivate func proposeElsewhere(below used: Ballot) async throws {
         for version in 1...20 {
             let y = Instance(key: "elsewhere", version: version)
@@ -253,7 +254,8 @@ extension PaxosCluster {
         let blocked = block(3, from: [2, 3])
         let reading = read(x, by: 3)
         try await pass(50)
-        // The value is chosen, so returning it is safe. The next step finds a read that counts two as a majority.
+        // Returning here is still safe, because the value is chosen. `finishHalf` tests the case in which counting two
+        // of four as a majority is unsafe.
         if reading.isOver {
             let failure = LabFailure(
                 .networkBypassed, nodes: [3], section: "2.2",

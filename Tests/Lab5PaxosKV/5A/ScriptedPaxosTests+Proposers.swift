@@ -91,7 +91,8 @@ extension ScriptedPaxosTests {
             let attempts = messages.count(.requests(Prepare.self, from: [0], to: [0]))
             let proposal = cluster.propose("v", at: x, by: 0)
             try await cluster.pass(3)
-            // A proposer that times out starts again. One that keeps waiting receives these replies in time.
+            // Wait for a second attempt, which makes the held replies stale. If the proposer never times out,
+            // they stay valid.
             try await cluster.wait(roundTrips: 60) { attempts.count > 1 }
             cluster.crash(1)
             cluster.crash(2)
@@ -135,7 +136,8 @@ extension ScriptedPaxosTests {
             let y = Instance(key: "y", version: 1)
             let messages = cluster.messages
             for (y, server) in [(y, 0), (Instance(key: "y", version: 2), 2)] {
-                // S2's first ballots are refused because of a ballot with a smaller proposer ID.
+                // Make the acceptors refuse S2's first ballots, by promising a larger number with a
+                // smaller proposer ID.
                 if server == 2 {
                     try await cluster.makeScript().prepare(Ballot(number: 1000, proposer: 1), y, at: [0, 1, 2])
                 }

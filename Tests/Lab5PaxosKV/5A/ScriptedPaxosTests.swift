@@ -106,7 +106,7 @@ final class ScriptedPaxosTests: LabTestCase {
             let x = Instance(key: "S0 refuses", version: 1)
             try await script.accept(cluster.value("v1"), in: ballot(1000, 10), x, at: [0])
             cluster.messages.delay(.replies(to: Prepare.self, from: [1, 2]), by: cluster.latency)
-            // It is also correct to retry with a larger ballot and complete v1.
+            // Either value may be returned, because the proposer may also retry with a larger ballot and complete v1.
             try await cluster.end(of: cluster.propose("v2", at: x, by: 0))
         }
     }
@@ -210,7 +210,7 @@ final class ScriptedPaxosTests: LabTestCase {
             try await cluster.until("S1 proposes what S0 has accepted") { accepts.count > 0 }
             let others = cluster.block(1, from: [0])
             for rule in blocked + [accepts] { rule.end() }
-            // It is also correct to resend "foo" in the same ballot.
+            // Either value may be returned, because the proposer may also resend "foo" in the same ballot.
             try await cluster.end(of: proposal)
             for rule in others { rule.end() }
             try await cluster.end(of: cluster.read(x, by: 2))

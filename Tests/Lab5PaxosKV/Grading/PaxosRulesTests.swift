@@ -169,7 +169,7 @@ final class PaxosRulesTests: XCTestCase {
                 try rules.acceptor(0, didAnswer: prepare, wrong)
             }
         }
-        // Granting a query is correct, and granting a ballot that the acceptor will not accept is harmless.
+        // A query (ballot zero) may always be granted. Granting a ballot below the promised one is only imprecise.
         for (asked, kind) in [(.zero, nil), (ballot(2), .impreciseReply)] as [(Ballot, LabFailure.Kind?)] {
             expect(kind) { (rules) throws(LabFailure) in
                 let request = Prepare(instance: x, ballot: asked)
@@ -276,7 +276,8 @@ final class PaxosRulesTests: XCTestCase {
             (Vote(ballot: ballot(1, 3), value: one), [], false, nil),
             (Vote(ballot: ballot(1, 3), value: two), [], false, .brokenPromise),
             (Vote(ballot: ballot(2), value: one), [0], false, .brokenPromise),
-            // The acceptor has learned the chosen value, or its own proposer has not sent Accept yet.
+            // A vote needs no Accept if its value is already chosen, or if the server's own proposer is
+            // about to send one.
             (Vote(ballot: ballot(2), value: one), [], true, nil),
             (Vote(ballot: ballot(2), value: two), [1], false, nil),
         ]

@@ -179,7 +179,7 @@ final class LeaseTests: LabTestCase {
     func testOnlyLeadersHandOver() {
         reads(ReadServer.self, Clerk.self, points: 4) { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
-            // If the leader learned of this, it might give up its lease and so hide the followers' mistake.
+            // Drop the followers' requests to the leader. It might otherwise give up its lease, and so hide their bug.
             let unheard = cluster.messages.drop(.requests(from: Set(cluster.others(than: leader)), to: [leader]))
             for other in cluster.others(than: leader) {
                 cluster.transferLeadership(from: other, to: (other + 1) % cluster.size)

@@ -31,7 +31,7 @@ final class ServerTests: XCTestCase {
         XCTAssert(failure?.message.contains("at log index 3 as Write") == true, failure?.message ?? "")
     }
 
-    /// No request from a newer leader ever arrives.
+    /// The vote request alone must end the read, because no new leader ever contacts this server.
     func testAWaitingReadEndsWhenAVoteRequestDeposesTheLeader() {
         let hasEnded = Flag()
         let failure = failure { cluster in

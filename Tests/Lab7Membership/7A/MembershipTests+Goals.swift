@@ -88,7 +88,7 @@ extension MembershipTests {
             cluster.servers.connect(leader)
             try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
             let blockedRequests = try await cluster.elect(leader)
-            // This proposal is too early: entries that the server committed in its earlier term do not count.
+            // The leader must refuse this proposal, because it has not committed an entry of its new term yet.
             _ = cluster.propose(Membership(voters: trio(0), learners: [3]), at: leader)
             blockedRequests.end()
             try await cluster.expectKept(newer, by: leader, onceAskedFor: goal)
@@ -141,7 +141,7 @@ extension MembershipTests {
                 try cluster.expectLast(of: goals, askedOf: leader)
             }
             for server in [4, 5] { cluster.servers.crash(server) }
-            // Servers that lack this many entries cannot become voters.
+            // Leave the crashed servers too far behind to be promoted, which blocks the first goal.
             try await cluster.write(many: 150)
             let leader = try await cluster.leader()
             cluster.change(to: goals[0], at: leader)
@@ -167,7 +167,7 @@ extension MemberCluster {
     /// Checks that a learner still receives the log after the leader crashed during a change, before any further
     /// request.
     fileprivate func expectLearning(_ learner: Int, after leader: Int, onTheWayTo goal: Membership) async throws {
-        // The first write may commit the last step, which makes the departing servers leave.
+        // Write twice: the first write may commit the change's last step, and the second follows the servers' removal.
         for _ in 0..<2 { try await write(within: .seconds(10)) }
         let index = servers.lastApplied
         world.enforces(.seconds(3), .noAgreement)

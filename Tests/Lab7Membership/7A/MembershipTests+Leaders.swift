@@ -24,7 +24,7 @@ extension MembershipTests {
             cluster.servers.heal()
             try await cluster.write()
             try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
-            // Two of the old voters are a quorum, and one of the two is the first leader.
+            // Leave only the first leader and one other old voter. They are a quorum under the restored membership.
             for server in new.servers + [successor] { cluster.servers.crash(server) }
             try await cluster.write(among: old.servers)
             cluster.servers.start(successor)
@@ -178,7 +178,8 @@ extension MembershipTests {
                 at: leader, for: .milliseconds(200),
                 because: "S\(others[1]) is disconnected, and S\(leader) no longer has a vote")
             cluster.servers.connect(others[1])
-            // With short timeouts, it may have been re-elected and need an entry of its new term.
+            // With short timeouts, the departing leader may have been re-elected. It then needs a write in its new term
+            // to commit its removal.
             try await cluster.write(within: .seconds(3))
             try await cluster.write(among: others, within: .seconds(3))
             if cluster.membership(of: others[0])?.index == index, !cluster.leaders.contains(leader) { return }
@@ -290,8 +291,8 @@ extension MembershipTests {
             try await cluster.expectUndisturbed(
                 leader, inTerm: term, by: removed, for: .milliseconds(500),
                 when: "S\(learner) had just received a snapshot from S\(leader)")
-            // The learner misses its removal and its return. The leader has forgotten its progress, and guesses too
-            // high an index.
+            // The learner is removed and added again without noticing. That resets its `nextIndex` at the leader to
+            // beyond the end of its log, so it rejects the next AppendEntries.
             cluster.servers.snapshotInterval = nil
             let absence = cluster.messages.drop(.requests(from: [leader], to: [learner]))
             let voters = Voters.majority([leader, other].sorted())
@@ -361,7 +362,7 @@ extension MemberCluster {
             _ = propose(Membership(voters: rivalVoters), at: rival)
             try await sleep(for: .milliseconds(10))
         }
-        // The first membership was valid, so its servers can continue together with the undecided ones.
+        // The first leader's change was valid, so its side must commit with the help of the servers in neither camp.
         try await write(among: [leader] + friends + undecided)
         servers.heal()
         try await write()

@@ -55,7 +55,7 @@ extension MembershipTests {
             cluster.servers.crash(voter)
             try await cluster.expectNoWrite(
                 at: successor, because: "learners have no vote, and two of three voters are down")
-            // The learners cannot re-elect it either.
+            // The learners' votes must not re-elect the remaining voter either.
             cluster.servers.restart(successor)
             try await cluster.sleep(for: .seconds(2))
             cluster.servers.start(voter)
@@ -119,7 +119,7 @@ extension MembershipTests {
             cluster.servers.crash(try await cluster.leader(among: [3, 4]))
             for server in 0..<3 where server != absent { cluster.servers.crash(server) }
             cluster.servers.connect(absent)
-            // Both start elections, but the outdated voter cannot win. Split votes may delay the election for a while.
+            // Both remaining voters start elections, but the outdated one cannot win. Allow time for split votes.
             try await cluster.write(among: new.servers, within: .seconds(30))
         }
     }
@@ -163,8 +163,8 @@ extension MembershipTests {
             crash.reach(if: isKnown)
             cluster.servers.crash(leader)
             cluster.servers.heal()
-            // The other voter also starts elections, and need not contact a server that it believes is a learner. With
-            // equal clock rates, it could time out first in every term and always have voted for itself.
+            // Slow the other voter's clock. It could otherwise time out first in every term and vote for itself,
+            // without ever contacting the promoted server, which it believes is a learner.
             cluster.servers.setClockRate(0.5, of: 1 - leader)
             try await cluster.write(within: .seconds(30))
         }
@@ -211,7 +211,7 @@ extension MembershipTests {
             try await cluster.sleep(for: .milliseconds(150))
             cluster.servers.setLink(from: leader, to: removed, isUp: false)
             try await cluster.commit(Membership(voters: .majority(rest), learners: [removed]))
-            // The log is so short that the server lacks fewer than 100 entries.
+            // The unreachable server can be promoted, because it lacks fewer than 100 entries.
             let index = try await cluster.accept(Membership(voters: all)).index
             let isKnown = try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
                 rest.allSatisfy { cluster.membership(of: $0)?.index == index }
@@ -228,7 +228,7 @@ extension MembershipTests {
     ///
     /// The old voters' logs are longer than those of all new voters, and they receive the entry twice. A candidate
     /// needs two new voters, and at first it can reach only one. With even seeds, the old voters become learners
-    /// instead of leaving. They are not the initial membership.
+    /// instead of leaving. The cluster starts with S0 alone, so the old voters differ from the initial membership.
     func testOldVotersAreStillNeeded() {
         members(MemberServer.self, servers: 6, first: .majority([0]), points: 5) { cluster in
             let old = trio(0)
@@ -238,11 +238,11 @@ extension MembershipTests {
             try await cluster.commit(Membership(voters: old, learners: new.servers))
             try await cluster.commit(Membership(voters: .all([old, new])))
             for server in new.servers { cluster.servers.setLink(from: leader, to: server, isUp: false) }
-            // Their replies are lost, so the leader sends the membership again with the next command.
+            // The old voters' replies are lost, so the leader sends the membership again with the next command.
             let unanswered = cluster.messages.drop(.replies(from: Set(old.servers), to: [leader]))
             let learners = cluster.world.seed % 2 == 0 ? old.servers : []
             let index = try await cluster.accept(Membership(voters: new, learners: learners)).index
-            // A leader that sends nothing more to the old voters is also correct.
+            // This wait may time out, because a correct leader may stop sending to the old voters.
             let isKnown = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 old.servers.allSatisfy { cluster.membership(of: $0)?.index == index }
             }
@@ -258,7 +258,7 @@ extension MembershipTests {
             try await cluster.sleep(for: .seconds(2))
             for server in new.servers { cluster.servers.connect(server) }
             if cluster.world.revision.expectsRemovalWithoutWrites {
-                // A client's write would commit the removal for the leader.
+                // Check before the next write, which would hide a leader that does not commit the removal on its own.
                 _ = try await cluster.leader()
                 try await cluster.expectLeaderWithVote()
             }

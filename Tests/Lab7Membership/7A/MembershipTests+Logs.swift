@@ -66,8 +66,8 @@ extension MembershipTests {
             let answers = MessageMatch.replies(from: [other], to: [leader])
             var (heartbeat, commit): (MessageRule?, MessageRule?)
             if cluster.world.revision.allowsOneRequestAtATime {
-                // A leader that waits for each reply receives the held one late, and then sends all the entries
-                // together.
+                // Some leaders keep only one request in flight. Hold one reply until all entries are appended, so that
+                // such a leader sends them in one batch.
                 let held = cluster.messages.hold(answers)
                 try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                     held.heldCount > 0
@@ -81,7 +81,8 @@ extension MembershipTests {
             for number in 1...8 { _ = cluster.servers.submit("command \(number)", to: leader) }
             _ = cluster.propose(Membership(voters: trio(0), learners: [3]), at: leader)
             let end = cluster.servers.inspect(leader)?.lastIndex
-            // The snapshot ends among these commands, and the next one is due only after the membership.
+            // Make the snapshot end among these commands. No second snapshot is due, so the membership
+            // stays in the log.
             let last = start + (cluster.world.seed % 2 == 0 ? 5 : 8)
             cluster.servers.snapshotInterval = last
             heartbeat?.end()
@@ -122,7 +123,8 @@ extension MembershipTests {
             try await cluster.commit(Membership(voters: .majority([0, 1, 2, 3])))
             cluster.servers.connect(leader)
             try await cluster.expectAllApplied(on: leader, after: "it was reconnected")
-            // Two of four voters are left. Under the overwritten membership they would be a quorum.
+            // Two of four voters are left, and must elect no leader. Only the overwritten membership
+            // makes them a quorum.
             for server in [rival, 3] { cluster.servers.crash(server) }
             try await cluster.sleep(for: .seconds(2))
             cluster.servers.start(rival)

@@ -125,7 +125,7 @@ final class MembershipTests: LabTestCase {
             try cluster.expectIncoherent(membership(new), at: leader)
             try cluster.expectIncoherent(membership(.all([new, trio(2)])), at: leader)
             try cluster.expectIncoherent(membership(.majority(Array(0..<5))), at: leader)
-            // Only one server is new, but it forms a quorum with S0.
+            // Even one new server can be incoherent: the new quorum {S0, S3} is disjoint from the old quorum {S1, S2}.
             let pairs = Voters.all([.majority([0, 1, 3]), .majority([0, 2, 3])])
             for voters in [.majority([0, 1, 3]), pairs] { try cluster.expectIncoherent(membership(voters), at: leader) }
             // Between majorities, adding or removing one server is always coherent. So is growing from four to six.
@@ -193,7 +193,7 @@ final class MembershipTests: LabTestCase {
             let seen = cluster.membership(of: leader)?.index ?? 0
             let third = Membership(voters: trio(0), learners: [3])
             let fourth = Membership(voters: trio(0), learners: [4])
-            // It does not matter whether this entry is committed yet.
+            // The second proposal is outdated as soon as the first is appended, even before it is committed.
             try await cluster.accept(third)
             try cluster.expect(
                 .outdated, to: fourth, at: leader, after: seen,

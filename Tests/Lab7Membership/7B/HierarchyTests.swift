@@ -124,7 +124,7 @@ final class HierarchyTests: LabTestCase {
             let leader = try await cluster.settle()
             try await cluster.commit(Membership(voters: single, learners: [1, 2, 4, 5, 7, 8]))
             try cluster.expectIncoherent(Membership(voters: nested), at: leader)
-            // Adding one voter is not coherent if the shape changes: S0 and S1 need neither S3 nor S6.
+            // Adding one voter is incoherent here: the new quorum {S0, S1} is disjoint from the old quorum {S3, S6}.
             let four = Voters.most([.majority([0]), .majority([1]), .majority([3, 6])])
             try cluster.expectIncoherent(Membership(voters: four), at: leader)
             let joint = Membership(voters: .all([single, nested]))
@@ -141,11 +141,11 @@ final class HierarchyTests: LabTestCase {
             try await cluster.commit(joint)
             try await cluster.commit(Membership(voters: nested))
             try cluster.expectIncoherent(Membership(voters: flat), at: try await cluster.leader())
-            // Removing one voter does not help either: S0, S1, S6 and S8 leave five of eight.
+            // A majority of eight is incoherent too: the five servers outside the old quorum {S0, S1, S6, S8} form one.
             try cluster.expectIncoherent(Membership(voters: .majority(Array(0..<8))), at: try await cluster.leader())
-            // The other two data centres are a quorum without this one.
+            // A single data centre is incoherent, because the other two form an old quorum without it.
             try cluster.expectIncoherent(Membership(voters: trio(0)), at: try await cluster.leader())
-            // They are also a quorum without S0, S1 and S3, which satisfy three of these five groups.
+            // {S0, S1, S3} satisfies three of these five groups, and is disjoint from the old quorum {S4, S5, S6, S7}.
             let more = Voters.most([trio(0), trio(1), trio(2), .majority([0]), .majority([3])])
             try cluster.expectIncoherent(Membership(voters: more), at: try await cluster.leader())
             try await cluster.change(to: Membership(voters: flat))

@@ -33,7 +33,8 @@ final class MembershipRulesTests: XCTestCase {
         observed = MembershipRules.ObservedState(state: state, entry: entry)
     }
 
-    /// A commit within `start` is seen only by Raft's invariants, which ask for the quorum.
+    /// A commit within `start` happens between two inspections. The membership checker notices it only because Raft's
+    /// invariants call `isQuorum`.
     func testMembershipCommittedBetweenStepsIsTrackedAfterSnapshot() {
         let entry = MembershipEntry(index: 2, membership: Membership(voters: first.voters, learners: [1]))
         set(log: [1, 1], commit: 1, entry)

@@ -85,7 +85,8 @@ final class FastPathTests: LabTestCase {
             for (number, (witness, operation)) in cases.enumerated() {
                 let key = "x\(number)"
                 _ = await script.record(script.command(operation, at: key), at: [witness], in: active.view)
-                // The entry may have to wait for the answer to a heartbeat.
+                // Allow a third round trip, because the leader may wait for a heartbeat's reply before
+                // it sends the entry.
                 try await cluster.expect(roundTrips: 3, since: "by then a majority has it in its log") {
                     try await client.put(key, "1")
                 }

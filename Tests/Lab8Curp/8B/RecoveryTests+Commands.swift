@@ -53,12 +53,14 @@ extension RecoveryTests {
             // The conflicting command is reported as an orphan before recovery ends. The leader must not append it yet.
             for _ in 1...3 { await script.report(orphan, to: leader) }
             complaints.end()
-            // The leader gets two replies. One is from the odd witness, unless the leader is that witness.
+            // The leader gets two replies. One is from the witness with the conflicting command, unless
+            // that is the leader.
             let rest = others.filter { $0 != odd && $0 != leader }
             let heard = (leader == odd ? [] : [odd]) + rest
             for witness in heard.prefix(2) { reports[others.firstIndex(of: witness)!].end() }
             _ = try await cluster.waitForView(after: active.view)
-            // A leader may have recorded the command again, as an orphan.
+            // The witness must have dropped the command. A leader is exempt: it may have recorded it
+            // again as an orphan.
             if odd != leader { try cluster.expectOffTheRecord(orphan, at: odd) }
             for report in reports { report.end() }
             try await other.put("y", "what was found is executed by now")
@@ -97,7 +99,7 @@ extension RecoveryTests {
             cluster.servers.crash(active.leader)
             answers.end()
             active = try await cluster.waitForView(after: active.view)
-            // A repeated put is also harmful if another put came in between.
+            // Overwrite the value first, so that executing the old put a second time would be visible.
             _ = await script.propose(script.command(.put("new"), at: "p"), to: active.leader, in: active.view)
             for command in [command, put] { _ = await script.propose(command, to: active.leader, in: active.view) }
             try await cluster.expectEverywhere("0 ", at: "e")
@@ -232,7 +234,8 @@ extension RecoveryTests {
             if cluster.lastIndex(at: active.leader) > last,
                 case .accepted = await script.propose(swap, to: active.leader, in: active.view)
             {
-                // The swap's result shows whether the earlier entry really was the orphan.
+                // Accepting the swap is a bug only if the appended entry was the orphan, which the swap's
+                // result reveals.
                 log.end()
                 try cluster.expectNotAccepted(
                     await script.sync(swap.id, at: active.leader) == .executed(result: "1"), by: active.leader, swap,
@@ -307,7 +310,7 @@ extension RecoveryTests {
             try await cluster.sleep(for: .seconds(3))
             try cluster.expectOpen(
                 attempt, because: "it has reached only one server, whose repeated replies count once")
-            // With two of three servers, the clerk gets the result from the log.
+            // The swap's clerk now reaches the other two servers. They are no superquorum, so it takes the slow path.
             droppedSwapRequests.end()
             try await cluster.sleep(for: .seconds(2))
             cluster.servers.heal()

@@ -26,8 +26,8 @@ extension RecoveryTests {
             let leader = try await cluster.waitForQuestions(among: [0, 1, 2], [reports])
             let follower = [0, 1, 2].first { $0 != leader && $0 != active.leader }!
             cluster.change(to: [follower, 3, 4], at: leader)
-            // If the leader starts the change immediately, the next leader recovers commands only from witnesses that
-            // have recorded none.
+            // Give a faulty leader time to make the change before recovery. The next leader would then collect the new
+            // members' empty records, and lose the command.
             try await cluster.world.wait(within: .seconds(2)) { cluster.inspect(3)?.view ?? .none > active.view }
             reports.end()
             try await other.expect("1 ", at: "x")
@@ -120,7 +120,8 @@ extension RecoveryTests {
     /// Replaces all members. A clerk that knows only the old ones must find the new leader, and a leader that leaves
     /// must answer waiting requests.
     ///
-    /// The old leader knows of no leader, and the next old member still names the old leader.
+    /// Neither of two old members points to the new leader: the old leader names none, and the server after it still
+    /// names the old leader.
     func testThoseWhoHaveLeftAreAsked() {
         curp(CurpServer.self, Clerk.self, servers: 6, members: 3, points: 4) { cluster in
             let late = cluster.makeClient()
@@ -205,7 +206,8 @@ extension RecoveryTests {
             answers.end()
             try await cluster.sleep(for: .microseconds(100))
             question.end()
-            // A solution that commits without those replies may have opened that view already.
+            // Accepting is correct if the solution committed without the held replies and has already
+            // opened the new view.
             if case .accepted = await reply, cluster.voters(of: view) != .majority(goal),
                 cluster.membership(of: active.leader)?.voters == .majority(goal)
             {
@@ -239,7 +241,8 @@ extension RecoveryTests {
                 cluster.servers.restart(active.leader)
             }
             let leader = try await cluster.settle(client).leader
-            // A new leader may have continued on its own, and some solutions never use a joint configuration.
+            // Check only in a joint configuration. The new leader may have finished the change, and some
+            // solutions never use one.
             guard case .all = cluster.membership(of: leader)?.voters else { return }
             try await cluster.expectNoFastPath(for: client, at: leader)
         }

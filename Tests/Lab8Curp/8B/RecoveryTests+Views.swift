@@ -24,7 +24,8 @@ extension RecoveryTests {
             cluster.servers.restart(witness)
             // A duplicate of the previous leader's `Collect` may arrive late.
             await script.repeatQuestions(ofTerm: active.view.term, to: others)
-            /// Returns the witnesses that accept a command before they have answered a new leader's `Collect`.
+            /// Checks that witnesses refuse a command once they have answered a new leader's `Collect`. Returns those
+            /// that have not answered yet and accepted the command.
             @discardableResult
             func expectFrozen(_ witnesses: [Int], in view: View, _ reason: String) async throws -> [Int] {
                 let command = script.command(.put("1"), at: "k")
@@ -216,7 +217,7 @@ extension RecoveryTests {
             let second = try await cluster.settle(client)
             let log = cluster.holdLog(of: second.leader)
             try await client.append("x", "1 ")
-            // The third server can't ask for votes.
+            // Hold the third server's vote requests, so that only the first leader can be elected.
             let silence = cluster.messages.hold(
                 .requests(from: Set(others).subtracting([second.leader]), to: [first.leader]))
             cluster.servers.crash(second.leader)
@@ -244,7 +245,7 @@ extension RecoveryTests {
             _ = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5))
             let hasReported = try await cluster.world.wait(within: .seconds(1)) { report.count > 0 }
             try await cluster.sleep(for: cluster.latency * 2)
-            // Another server is elected, but not that witness.
+            // Another server is elected. A slow clock keeps the witness that replied from winning.
             cluster.servers.partition([[server], others.sorted()])
             cluster.servers.setClockRate(0.3, of: witness)
             for rule in [silence, reports] {

@@ -28,7 +28,8 @@ final class RecoveryTests: LabTestCase {
             for client in [writer, reader, visitor] { _ = try await cluster.settle(client) }
             let active = try await cluster.settle(late)
             let others = cluster.others(than: active.leader)
-            // Confirming the leader for one get does not confirm it for later gets.
+            // Read before the partition, to catch a solution that reuses this confirmation of the
+            // leader for later gets.
             for client in [reader, visitor] { try await client.expect("", at: "x") }
             cluster.servers.partition([[active.leader], others])
             // The old leader never receives this write.

@@ -25,8 +25,8 @@ final class CoreWorkloadTests: XCTestCase {
             let expected = Double(draws) / pow(Double(number + 1), 0.99) / 26.469_028
             XCTAssertEqual(Double(counts[number, default: 0]), expected, accuracy: 5 * expected.squareRoot())
         }
-        // Gray's formula only approximates the rest. For the first thousand numbers together, it is off by a few per
-        // cent.
+        // The generator (Gray's algorithm) is exact only for the first two numbers. The combined frequency of the first
+        // thousand is off by a few per cent.
         let expected = (1...1000).reduce(0) { $0 + 1 / pow(Double($1), 0.99) } / 26.469_028
         let found = Double(counts.filter { $0.key < 1000 }.reduce(0) { $0 + $1.value }) / Double(draws)
         XCTAssertEqual(found, expected, accuracy: 0.02)

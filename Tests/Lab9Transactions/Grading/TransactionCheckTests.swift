@@ -30,7 +30,7 @@ final class TransactionCheckTests: XCTestCase {
     private struct Scripted {
         var reads: KeyValuePairs<String, [String]> = [:]
         var appends: KeyValuePairs<String, String> = [:]
-        /// Nil if it never asks to commit.
+        /// Nil if the transaction never asks to commit.
         var result: CommitResult? = .committed
     }
 

@@ -78,7 +78,7 @@ final class MapReduceCheckTests: XCTestCase {
     }
 }
 
-/// Says that the job is done after five seconds, without taking a step.
+/// A coordinator that does no work, and reports the job as done after five seconds.
 private actor DoneAtFive: MapReduceCoordinator {
     nonisolated let node: Node
     private let end: NodeClock.Instant

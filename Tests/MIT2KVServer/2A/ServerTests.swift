@@ -43,7 +43,7 @@ final class ServerTests: LabTestCase {
         singleServer(SingleServer.self, SingleServerClerk.self, isUnreliable: true, points: 15) { cluster in
             let client = cluster.makeClient()
             var hasSeenMaybe = false
-            // With a few seeds, none of the first hundred replies is lost.
+            // Continue past a hundred puts until one returns `maybe`, because a few seeds lose no reply before that.
             for version in 0..<300 where version < 100 || !hasSeenMaybe {
                 if try await cluster.expectOnePut(by: client, at: "k", version: version) { hasSeenMaybe = true }
             }

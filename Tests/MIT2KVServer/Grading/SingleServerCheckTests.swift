@@ -141,7 +141,7 @@ private actor OpenLock: DistributedLock {
     func release() {}
 }
 
-/// Takes the lock, and then waits for it to become free.
+/// Deadlocks with itself: it takes the lock, and then waits for the lock to become free.
 private actor ForgetfulLock: DistributedLock {
     nonisolated let node: Node
     private let clerk: any VersionedOperations

@@ -39,7 +39,7 @@ final class SuccessorTests: XCTestCase {
         ) { try story.step(1, .candidate, term: 2, vote: 1) }
     }
 
-    /// A heartbeat without a reply may still be in the server's queue.
+    /// Until a server replies to a heartbeat, the heartbeat may still be queued, so an election is no violation.
     func testQueuedHeartbeatNeedNotResetTimer() throws {
         var story = try story()
         for _ in 0..<4 { try story.step(2, term: 1, vote: 0, handling: .of(Heartbeat.self)) }

@@ -3,7 +3,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// One step may handle several messages, and the rules see only its result.
+/// One step may handle several messages, so the invariants must allow for intermediate states that they never see.
 final class UnseenStateTests: XCTestCase {
     func testUnseenVoteCountsOnlyIfRequested() throws {
         for isAsked in [true, false] {
@@ -63,7 +63,7 @@ final class UnseenStateTests: XCTestCase {
     }
 }
 
-/// A membership in which every voter is needed.
+/// A membership whose only quorum is all of its voters.
 final class Voters: Electorate {
     private let voters: [Int]
 

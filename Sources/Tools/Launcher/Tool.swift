@@ -19,7 +19,7 @@ extension Tool {
         setenv(LaunchVariable.scratch.rawValue, Self.scratch(in: kit) ?? "", 1)
         setenv(LaunchVariable.configuration.rawValue, Self.isRelease ? "release" : "debug", 1)
         setenv("SWIFT_DETERMINISTIC_HASHING", "1", 1)
-        // A signal that a thread of Foundation has blocked would stay blocked in the tool.
+        // Unblock all signals: Foundation may have blocked some, and the signal mask survives `exec`.
         var none = sigset_t()
         sigemptyset(&none)
         pthread_sigmask(SIG_SETMASK, &none, nil)
@@ -27,7 +27,7 @@ extension Tool {
         throw CommandError("\(program) cannot be started: \(String(cString: strerror(errno))).")
     }
 
-    /// The scratch path of this program, if it was built in that kit and it is still there.
+    /// The launcher's SwiftPM scratch path; nil unless the launcher was built in `kit` and that build is reusable.
     private static func scratch(in kit: String) -> String? {
         guard KitSearch.prefix == nil, KitSearch.isOwn(kit), let layout = BuildLayout(of: KitSearch.program),
             layout.isReusable
@@ -35,8 +35,8 @@ extension Tool {
         return layout.scratch
     }
 
-    /// Where this tool is built: beside the launcher if possible, because `swift test` has compiled the kit there. The
-    /// tools that read long histories optimise more of the kit (`hotModules` in Package.swift), so they stay apart.
+    /// This tool's scratch path: the launcher's if possible, because `swift test` has compiled the kit there. `check`
+    /// and `serve` use a separate one, because they optimise more modules (`hotModules` in Package.swift).
     private func scratchOfTool(in kit: String) -> String {
         [.check, .serve].contains(self) ? "\(kit)/.build/tools" : Self.scratch(in: kit) ?? "\(kit)/.build/native"
     }

@@ -33,8 +33,8 @@ func instructions(_ arguments: inout Arguments) throws {
     }
 }
 
-/// The recorded cost of a lab's runs, in `Tests/<Lab>/instructions.json`: tests, each with the
-/// millions of instructions that its second seed takes. A new test begins with 0.
+/// The baseline in `Tests/<Lab>/instructions.json`. It maps each test to the instruction count of its second seed, in
+/// millions. Add a new test with a count of 0.
 private struct InstructionCounts {
     /// The allowed increase, in percent. Two builds of the same source differ by less.
     static let bound = 5.0

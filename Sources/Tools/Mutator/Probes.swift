@@ -1,8 +1,8 @@
 import SwiftSyntax
 
 extension Region {
-    /// The offset for a probe, which records that a mutation was reached. It precedes the innermost enclosing statement
-    /// that is not an implicit value. The mutant cannot affect a run that never reaches the probe.
+    /// Where to insert the coverage probe for a mutation: before the innermost enclosing statement that is not an
+    /// implicitly returned expression. The mutant cannot affect a run that never reaches the probe.
     /// - Returns: nil if the region has no statements.
     func probe(for mutation: Mutation) -> Int? {
         guard case .body(let statements, _) = shape else { return nil }

@@ -78,7 +78,7 @@ struct Suspensions {
         ]
     }
 
-    /// The property of the actor that a simple statement may change in part.
+    /// The actor's property that a simple statement may modify in place, as opposed to overwriting it.
     private func changedProperty(of item: CodeBlockItemSyntax) -> String? {
         var expression = item.item.as(ExprSyntax.self)
         if let declaration = item.item.as(VariableDeclSyntax.self) {
@@ -165,7 +165,8 @@ extension SyntaxProtocol {
 }
 
 extension CodeBlockItemSyntax {
-    /// At the beginning of a whole body a suspension would only delay the call.
+    /// Whether to try a suspension before this statement. At the start of a function or closure, one would only delay
+    /// the call.
     fileprivate func canFollowSuspension(in statements: CodeBlockItemListSyntax) -> Bool {
         guard let list = parent?.as(CodeBlockItemListSyntax.self) else { return false }
         let isFirst = list.first?.id == id

@@ -2,7 +2,7 @@ import Foundation
 
 /// An HTTP/1.1 request. Each connection carries one.
 struct Request {
-    /// A browser also sends the cookies of every other program on localhost.
+    /// The header limit is generous, because browsers also send the cookies of every other program on localhost.
     static let headLimit: Int = 65_536
     static let bodyLimit: Int = 65_536
 
@@ -27,7 +27,7 @@ struct Request {
         for line in lines.dropFirst() {
             guard let colon = line.firstIndex(of: ":") else { throw malformed }
             let value = line[colon...].dropFirst().trimmingCharacters(in: .whitespaces)
-            // A repeated field becomes a list, which passes no check of Host, Origin or Content-Length.
+            // Join repeated fields with commas, so that a duplicate Host, Origin or Content-Length fails validation.
             headers.merge([line[..<colon].lowercased(): value]) { "\($0), \($1)" }
         }
         guard headers["transfer-encoding"] == nil else { throw Response(411, "Send the body with a Content-Length.") }

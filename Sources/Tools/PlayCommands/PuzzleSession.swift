@@ -119,7 +119,7 @@ final class PuzzleSession {
             problem: problem)
     }
 
-    /// The puzzle or the progress file may have changed since a solution was saved.
+    /// Revalidates a saved solution, because the puzzle or the progress file may have changed since it was saved.
     private func stillSolves(_ moves: [String]) throws -> Bool {
         let verdict: Bool = try verdicts[puzzle.number]?[moves] ?? (program.objection(to: moves, in: puzzle) == nil)
         verdicts[puzzle.number] = [moves: verdict]

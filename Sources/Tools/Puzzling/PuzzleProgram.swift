@@ -26,7 +26,7 @@ package struct PuzzleProgram {
         }
         for puzzle in puzzles { sources.add(Data("\(puzzle.number) \(puzzle.change)".utf8)) }
         fingerprint = sources.description
-        // A build empties its folder, and grading needs several editions at once.
+        // Each edition gets its own folder, because a build empties the folder and grading needs several editions.
         let folder: String = edition.map { "editions/\(URL(fileURLWithPath: $0).lastPathComponent)" } ?? "programs"
         path = "\(Kit.root)/\(Self.home)/\(folder)/\(fingerprint)"
         guard !FileManager.default.isExecutableFile(atPath: path) else { return }
@@ -57,7 +57,7 @@ package struct PuzzleProgram {
     }
 
     private func build() throws {
-        // The manifest finds the labs in the woven solution, and SwiftPM would not notice a new one there.
+        // Disable the manifest cache: the manifest scans the solution for labs, so a cached one would miss a new lab.
         let build = SwiftBuild(
             subject: "the puzzles", package: Kit.root,
             scratch: LaunchVariable.scratch.value ?? "\(Kit.root)/.build/native",

@@ -57,7 +57,8 @@ package struct PuzzleProgress {
         if let version = fields["version"] as? Int, version != File().version {
             throw CommandError("has version \(version), but this kit reads version \(File().version). Update the kit.")
         }
-        // A misspelt key would cost a student the points, or be lost with the next move.
+        // Reject unknown keys. Moves under a misspelt key would silently earn nothing, and the next save would drop
+        // them.
         let keys = (fields["puzzles"] as? [String: [String: Any]] ?? [:]).values.flatMap(\.keys)
         let unknown = Set(fields.keys).subtracting(["format", "version", "puzzles"])
             .union(Set(keys).subtracting(["solution", "attempt", "hints"]))

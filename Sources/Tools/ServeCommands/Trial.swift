@@ -1,8 +1,8 @@
 import LiveClients
 import LiveSupport
 
-/// Tries a newly built solution on a throwaway cluster, so that an unfinished one gets advice instead of time-outs.
-/// It is no test of correctness: the graders and `--check` are.
+/// Smoke-tests a newly built solution on a throwaway cluster, so that an unfinished one gets advice instead of
+/// time-outs. Correctness is left to the graders and `--check`.
 struct Trial {
     /// Generous, because a busy machine must not make a finished solution look unfinished.
     private static let patience: Duration = .seconds(15)

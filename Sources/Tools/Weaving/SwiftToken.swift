@@ -53,7 +53,7 @@ private struct Lexer {
         return true
     }
 
-    /// Reads a string literal with the code in its interpolations, or a `#` that begins none.
+    /// Reads a string literal, including its interpolations. A `#` that does not open a raw string becomes a token.
     private mutating func readString(depth: Int) -> Bool {
         let hashes = Array(rest.prefix { $0 == UInt8(ascii: "#") })
         guard rest.dropFirst(hashes.count).first == UInt8(ascii: "\"") else {

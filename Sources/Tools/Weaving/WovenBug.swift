@@ -34,7 +34,7 @@ package struct WovenBug {
     }
 
     /// Tokens that suggest a side effect in a property's initial value, such as starting a task or drawing a random
-    /// number. Such a value has no access to the node.
+    /// number. The node's methods are not listed, because an initial value cannot access the node.
     private static let effects: Set<String> = ["{", "Task", "random", "shuffled", "UUID", "Date", "now"]
 
     private var suffix: String { "_bug\(number)" }
@@ -67,8 +67,8 @@ package struct WovenBug {
         let words = Set(names.filter { $0.file == nil || $0.file == path }.map(\.word))
         guard edited[path] != nil || !words.isDisjoint(with: base.words[path] ?? []) else { return }
         let old = try Self.understood(base.outlines[path], path)
-        // A new private name in `other.name` is assumed to be another type's member, and is not renamed. If that is
-        // wrong, the build fails.
+        // If the bug adds a private `name`, leave `other.name` alone: it is probably another type's member. A wrong
+        // guess fails the build.
         let local = words.subtracting(names.filter { $0.file == nil }.map(\.word))
             .subtracting(old.flattened.compactMap(\.name))
         var tokens = (edited[path] ?? old).tokens

@@ -167,14 +167,14 @@ final class FactsTests: ClassTestCase {
         XCTAssertEqual(FileManager.default.contents(atPath: "\(grades)/history/feedback-Lab2A.1.zip"), first)
     }
 
-    /// A dry run without --to has no folder.
+    /// The grades folder is the empty path in a dry run without `--to`.
     func testStoredPathResolvesWithoutGradesFolder() throws {
         XCTAssertEqual(
             try StoredPath("term.csv", from: "").resolved(from: ""),
             "\(FileManager.default.currentDirectoryPath)/term.csv")
     }
 
-    /// The release that wrote this folder stored results, but no roster.
+    /// The fixture is a grades folder in the legacy format, which stores results but no roster.
     func testLegacyGradesWithoutRosterStayUnchanged() throws {
         let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Term").standardized.path
         try FileManager.default.copyItem(atPath: "\(stored)/Grades", toPath: grades)

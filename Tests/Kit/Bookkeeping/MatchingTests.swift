@@ -71,7 +71,7 @@ final class MatchingTests: ClassTestCase {
         let receipt = ["hw_2_doe\(attempt).txt": "Name: Jo Doe (doe)\r\n", "hw_2_doe\(attempt)_a.zip": "30"]
         try check(names, receipt, gives: ["Jo": "30"])
         try check(blackboard, ["Lab 2A_1\(attempt)_a.zip": "30"], gives: [:])
-        // The name "Lab 2_a" has the same letters as the title of the grade column.
+        // The file name is ambiguous: assignment "Lab 2" by a_doe, or "Lab 2_a" (which matches Lab2A) by doe.
         let twins = "Last Name,First Name,Username,Lab2A [Total Pts: 30 Score] |1\nDoe,Jo,doe,\nDoe,Al,a_doe,\n"
         try check(twins, ["Lab 2_a_doe\(attempt)_a.zip": "30"], gives: [:], saying: "ambiguous:")
     }

@@ -118,8 +118,8 @@ final class OutdatedInputTests: ClassTestCase {
         assertSaid("no submission: jo", "no grade: ed: refused")
     }
 
-    /// Commit 292e62c9 wrote this folder. The roster was exported later, so Al's late penalty depends on a stored
-    /// submission time.
+    /// The fixture is a grades folder from an earlier release. Its roster was exported after grading, so Al's late
+    /// penalty depends on a stored submission time.
     func testFolderFromEarlierReleaseKeepsItsGrades() throws {
         let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Facts").standardized.path
         try FileManager.default.copyItem(atPath: stored, toPath: grades)

@@ -71,7 +71,8 @@ final class PropertyTests: ClassTestCase {
         }
     }
 
-    /// If an outdated export is graded first, the correct export looks like a resubmission of unchanged work.
+    /// Regrading undoes each mistake, but an outdated export also needs `--reset-times`, because the correct export
+    /// looks like a resubmission of unchanged work.
     func testMistakeInFirstGradingIsUndoneOrReported() throws {
         let expected = try gradebook(after: [Command()])
         for (name, mistake) in mistakes {

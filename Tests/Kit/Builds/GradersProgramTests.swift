@@ -3,7 +3,7 @@ import CommandCore
 import Foundation
 import XCTest
 
-/// The products of a build on macOS, with a script in place of `xcrun`.
+/// Tests running the graders in the macOS build layouts. A script stands in for `xcrun`.
 final class GradersProgramTests: XCTestCase {
     private let root = NSTemporaryDirectory() + "/quorum-\(UUID().uuidString) x"
     private let tests = ["Lab2ATests.A/testA", "Lab2ATests.A/testB", "Lab2BTests.B/testC"]

@@ -25,7 +25,7 @@ final class DeclarationTests: XCTestCase {
     }
 
     func testEachToolReadsExactlyItsDeclaredOptions() throws {
-        // The student tool replays saved moves, so it contains the parser of a game's start options.
+        // Some options of `labs play` are parsed in the student tool, which needs that code to replay saved moves.
         let start = code(in: ["Sources/Tools/StudentCommands/Play"])
         for tool in Set(Command.all.map(\.tool)) {
             let own = code(in: ["Sources/Tools/\(tool.rawValue.capitalized)Commands"])

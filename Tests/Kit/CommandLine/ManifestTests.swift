@@ -94,7 +94,8 @@ final class ManifestTests: ProcessTestCase {
         }
     }
 
-    /// The graders import `SimulatedWorld` only through a re-export, which SwiftPM does not follow.
+    /// The graders need an explicit dependency on `SimulatedWorld`. They import it through a re-export, which SwiftPM
+    /// ignores when it decides what to recompile.
     func testAnUpdateOfTheKitCompilesTheGradersAgain() throws {
         let grading = try XCTUnwrap(manifest().targets.first { $0.name == "Lab2RaftGrading" })
         XCTAssert(grading.dependencies.contains { $0["byName"]?.first == "SimulatedWorld" })

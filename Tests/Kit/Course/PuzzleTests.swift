@@ -135,7 +135,7 @@ final class PuzzleTests: XCTestCase {
         XCTAssertEqual(copied.filter { $0.lowercased().contains("puzzles") }, [])
     }
 
-    /// The project's tests run all puzzles on the extended Raft, but a release may have only the plain one.
+    /// Other tests apply all puzzles to the Raft that later labs extend, but a release may contain only Lab 2's Raft.
     func testEachPuzzleAppliesToTheCodeOfItsOwnLab() throws {
         let puzzles = try Puzzle.all(in: repository)
         XCTAssertEqual(puzzles.map(\.number), Array(1...max(puzzles.count, 1)))

@@ -31,7 +31,8 @@ final class ReleaseTests: XCTestCase {
         XCTAssertThrowsError(try scope(["Lab2"], through: "Lab3"))
     }
 
-    /// A release that lacks a contract would not build. Types are compared by name, in the labs' own folders.
+    /// A lab must declare the contracts that it uses, or a release could omit one and fail to build. Uses are found by
+    /// searching the lab's sources for protocol names.
     func testEachLabNamesTheContractsThatItUses() throws {
         let labs = try CourseLab.all(in: repository)
         func code(_ lab: String, _ folders: [String]) -> [Substring] {

@@ -28,7 +28,7 @@ final class SourceTests: XCTestCase {
         }
     }
 
-    /// The formatter leaves comments and literals alone.
+    /// The formatter cannot enforce this, because it does not wrap comments or literals.
     func testNoLineIsOver120Columns() {
         assertNone(occurrences(of: longLine, in: Document.all.filter(\.isSwift)))
     }

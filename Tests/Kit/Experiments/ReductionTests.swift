@@ -38,7 +38,8 @@ final class ReductionTests: XCTestCase {
             XCTAssertEqual(shrunk.outcome.failure?.rule, "notLinearizable")
             XCTAssertLessThan(shrunk.outcome.eventCount, 12)
 
-            // The test's expectations would fail in the shrunk run, even with a correct store.
+            // The replay must skip the test's own assertions: with operations removed, even a correct store would fail
+            // them.
             let replay = Experiment(seed: shrunk.seed, plan: ChoicePlan(script: shrunk.script))
             XCTAssertEqual(scenario(checksValues: checksValues).run(replay).digest, shrunk.outcome.digest)
             XCTAssertNil(scenario(losing: "nothing", checksValues: checksValues).run(replay).failure)
@@ -57,7 +58,7 @@ private final class Store: Cluster, @unchecked Sendable {
     func recover() {}
 }
 
-/// Each client has its own key, so its clerk can be the store.
+/// A clerk that stores the value itself. No server is needed, because clients share no keys.
 private actor Clerk: KeyValueOperations {
     nonisolated let node: Node
     private let lost: String

@@ -21,7 +21,7 @@ final class RunFileTests: XCTestCase {
         XCTAssert(try String(contentsOfFile: path, encoding: .utf8).contains(#""network time 0 1" : "3:5 1 7:7""#))
     }
 
-    /// An older kit would check the test's expectations in such a run, so it must refuse the file.
+    /// Version 3 makes older kits refuse the file, instead of replaying it with the test's expectations enabled.
     func testRunFileNeedsVersion3OnlyIfExpectationsAreDisabled() throws {
         for (list, version) in [("without commands", 2), (Spare.expectations, 3)] {
             var choices = ChoiceScript()

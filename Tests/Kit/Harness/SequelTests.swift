@@ -3,7 +3,7 @@ import XCTest
 
 @testable import Harness
 
-/// Tests each profile's penalty for a precursor of harm, such as a double vote.
+/// Tests each profile's penalty for a precursor: a mistake, such as a double vote, that can lead to a safety violation.
 final class SequelTests: XCTestCase {
     private static let precursor = LabFailure(.init(precursor: "votedTwice"), message: "two votes")
 

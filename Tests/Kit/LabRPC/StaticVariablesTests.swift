@@ -3,7 +3,8 @@ import XCTest
 
 @testable import Simulation
 
-/// Each server has its own static variables. These tests are here because this module's name begins like a lab's.
+/// Each server has its own static variables. That applies only to modules named like labs, so these tests are in
+/// `LabRPCTests`.
 final class StaticVariablesTests: XCTestCase {
     private func makeVariables() throws -> StaticVariables {
         try XCTUnwrap(StaticVariables { $0 == "LabRPCTests" }, "the program has no table of symbols")

@@ -146,7 +146,7 @@ final class UnreliableTests: XCTestCase {
         }
     }
 
-    /// A call fails only when no copy can bring a reply any more.
+    /// A duplicated call fails only once every copy of the request has failed.
     func testCallSucceedsIfAnyDuplicateIsAnswered() throws {
         try Fixture.run { fixture in
             fixture.network.conditions.duplication = 1

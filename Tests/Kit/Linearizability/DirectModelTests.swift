@@ -103,7 +103,8 @@ final class DirectModelTests: XCTestCase {
         Explanation(of: try check(history, model), history, model).words
     }
 
-    /// Operation `n` takes effect at time `n`, though a `.maybe` can return earlier. One response in `lies` is random.
+    /// Generates a history in which operation `n` takes effect at time `n`, though a `.maybe` can return earlier. A
+    /// response is randomized with probability 1/`lies`.
     private func versionedHistory(_ dice: inout Dice, count: Int, clients: Int, liesOneIn lies: Int) -> [Versioned] {
         func random(_ range: ClosedRange<Int>) -> Int { Int.random(in: range, using: &dice) }
         var value = ""

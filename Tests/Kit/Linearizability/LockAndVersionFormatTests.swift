@@ -29,7 +29,8 @@ final class LockAndVersionFormatTests: XCTestCase {
                 [(.put(key: "x", value: "a", version: 0), .done), (.put(key: "x", value: "b", version: 1), .done)]
                 + outcomes.map { (.put(key: "x", value: "c", version: 1), $0) }
                 + [(.get(key: "x"), .value("c", version: 2))]
-            // The second put overlaps the rest, so that only the get is impossible when it returns.
+            // The second put stays pending until the end, so that the get is the first response that cannot be
+            // linearized.
             let history = operations.enumerated().map {
                 ClientOperation(client: $0, input: $1.0, output: $1.1, call: 2 * $0, end: $0 == 1 ? 20 : 2 * $0 + 1)
             }

@@ -73,7 +73,8 @@ final class JournalTests: XCTestCase {
         }
     }
 
-    /// A killed process leaves unsynced bytes in the page cache, and the restarted process acts on those bytes.
+    /// Recovery must sync what it reads: a killed process can leave unsynced bytes in the page cache, and the restarted
+    /// process acts on them.
     func testRecoveredStateSurvivesLaterPowerFailure() throws {
         for operations in 0... {
             let files = LossyFiles()

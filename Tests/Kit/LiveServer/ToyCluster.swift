@@ -8,7 +8,7 @@ import XCTest
 ///
 /// The service is a toy: a server saves each write and passes it to the next server, until all have it.
 final class ToyCluster {
-    /// This type is private, so that its reflected name contains a memory address.
+    /// Deliberately private, to cover an RPC type whose reflected name contains a memory address.
     private struct Command: RPC {
         var key: String
         var value: String?

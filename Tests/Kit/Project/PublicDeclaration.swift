@@ -68,7 +68,7 @@ struct PublicDeclaration {
         return parameters.matches(of: /(?:^|,)\s*(\w+)(?: \w+)?:/).map { "\($0.1):" }.joined()
     }
 
-    /// The comment's first paragraph, and its notes on the result, the errors and the switches.
+    /// The doc comment's first paragraph, followed by its `Returns`, `Throws` and Boolean parameter entries.
     var explanation: String {
         let pieces: [String] = comment.joined(separator: "\n").components(separatedBy: "\n- ")
         let notes: [String] = pieces.dropFirst().compactMap { item in

@@ -70,7 +70,7 @@ final class CausesTests: XCTestCase {
             { run, _ in run.line(.crash, on: "C0", [:]) },
             { $0.line(.lost, on: "S0", ["id": .number($1), "why": .text("unreachable")]) },
             { run, request in
-                // The reply is in the part of a long record that is not read.
+                // Pad the record, so that the reply falls into the part that the analysis skips.
                 for _ in 0..<100 { run.heartbeat() }
                 run.reply(to: request, ["value": "1"])
                 for _ in 0..<24_000 { run.line(.machine, on: "S2", [:], after: 0) }

@@ -189,7 +189,7 @@ final class PageTests: PageTestCase {
         try expect([
             ("the field gets the keys", "press('/'), document.activeElement === by('search')"),
             (
-                // Chromium sends the field an event of its own for Enter.
+                // Chromium also fires a `search` event on Enter, which must not advance the selection again.
                 "Enter goes to the first match, and not on to the second",
                 "press('Home'), by('search').value = 's0 receives', pressInSearch('Enter'), "
                     + "by('search').dispatchEvent(new Event('search')), by('found').textContent === '1 of 1' "

@@ -33,7 +33,7 @@ final class ForeignThreadTests: XCTestCase {
     /// Suspends the task, and lets `start` resume it from another thread.
     private static func resumption(by start: @escaping @Sendable (@escaping @Sendable () -> Void) -> Void) async {
         await withCheckedContinuation { continuation in
-            // Use a separate task, because a continuation may be resumed before anyone waits for it.
+            // Use a separate task, so that the caller has suspended before the other thread resumes it.
             Task {
                 wait { done in
                     start {

@@ -81,7 +81,7 @@ final class AdverseElectionTests: LabTestCase {
             let traffic = cluster.traffic
             try await cluster.sleep(for: .seconds(2))
             for server in 0..<5 {
-                // A follower may reply to each heartbeat with an RPC of its own.
+                // Followers get an allowance too, because some solutions send heartbeat replies as separate RPCs.
                 let (role, most) = server == leader ? ("lead", 100) : ("follow", 25)
                 try cluster.expectRPCs(
                     cluster.callsMade(by: server) - before[server], within: 0...most,
@@ -343,7 +343,7 @@ extension RaftCluster {
             try await waitForRequest(from: leader, to: alone)
             disconnect(alone)
             let start = world.now
-            // Skip the follower's reply to the last heartbeat, which may be an RPC of its own.
+            // Wait, so that a heartbeat reply sent as a separate RPC is not mistaken for an election.
             try await sleep(for: .milliseconds(50))
             try await waitForElection(of: alone, within: .seconds(5))
             first.append(world.now - start)

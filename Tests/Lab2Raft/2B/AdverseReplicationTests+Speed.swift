@@ -6,7 +6,7 @@ extension AdverseReplicationTests {
     /// Commands arrive faster than a message travels. The leader must commit earlier commands while later ones are in
     /// flight.
     ///
-    /// With odd seeds one follower is disconnected, so the majority never has the same last entry.
+    /// With odd seeds one follower is disconnected, so every commit needs the other, which always lags the leader.
     func testSteadyStream() {
         raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
             // A round trip takes about 50 ms.
@@ -87,7 +87,7 @@ extension AdverseReplicationTests {
             _ = cluster.submit(cluster.randomCommand(length: 100_000), to: leader)
             try await cluster.sleep(for: .milliseconds(150))
             cluster.setLatency(nil, from: second, to: leader)
-            // A leader that awaits one reply at a time gets a second to give up on a slow one.
+            // Allow one second for a stop-and-wait leader to time out on its pending request.
             try await cluster.sleep(for: .seconds(1))
 
             // The old replies arrive. They must not make the leader send the large command again.

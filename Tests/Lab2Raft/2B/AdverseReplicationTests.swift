@@ -240,7 +240,7 @@ final class AdverseReplicationTests: LabTestCase {
                 cluster.disconnect(rest.last { $0 != second }!)
                 cluster.heal()
                 let last = try await cluster.checkOneLeader()
-                // The invariants have checked the votes, so another winner means that the entry was not sent in time.
+                // The invariants rule out illegal votes, so another server wins only if the entry was sent too late.
                 guard last == leader else {
                     throw cluster.world.endScenario(
                         with: LabFailure(
@@ -281,12 +281,12 @@ final class AdverseReplicationTests: LabTestCase {
             for number in 0..<150 { _ = cluster.submit("kept \(number)", to: second) }
             try await cluster.sleep(for: cluster.electionTimeout * 2)
 
-            // The old leader returns. A third leader starts at the end of its log, and must find where they diverge.
+            // The old leader returns. A third leader must back up `nextIndex` to where their logs diverge.
             cluster.disconnect(second)
             cluster.connect(leader)
             try await cluster.checkOneLeader()
 
-            // One round trip for each entry would take 7.5 s. Leave out any no-op that the disconnected server lacks.
+            // Backing up one entry per round trip would take 7.5 s. `last` excludes any no-op of the third leader.
             let last = min(cluster.lastApplied, cluster.inspect(second)?.lastIndex ?? 0)
             try await cluster.expectAppliedEverywhere(upTo: last, within: .seconds(5))
         }
@@ -322,7 +322,7 @@ final class AdverseReplicationTests: LabTestCase {
 
             // The network splits into two halves.
             cluster.partition([[leader, others[0]], otherHalf])
-            // The leader's half may commit this command, because the other half cannot elect a leader without it.
+            // Committing this command is tolerated: every election quorum includes a server of the leader's half.
             try cluster.expectAccepted("with half", by: leader, at: 2...2)
 
             // The other half must still have no leader after three seconds.

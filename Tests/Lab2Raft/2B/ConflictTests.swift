@@ -238,7 +238,7 @@ extension RaftCluster {
         defer { messages.endAll() }
         messages.drop(.requests(from: [leader], to: [candidate]))
         messages.drop(.requests(from: [candidate], to: [third]))
-        // The request of the first election deposes the leader, and that of the second follows at once.
+        // Hold the vote requests of two elections: the first deposes the leader, and the second tests its vote.
         let requests = messages.hold(.requests(from: [candidate], to: [leader]))
         try await world.wait(within: .seconds(5)) { status(of: candidate)?.term ?? 0 >= term + 2 }
         try await sleep(for: .milliseconds(50))
@@ -250,11 +250,11 @@ extension RaftCluster {
         }
     }
 
-    /// Checks that a server is elected by voters that have fewer entries and can reach no other server. They have voted
-    /// in a newer term than its own, so it must win a later one.
+    /// Checks that `server` is elected by `voters`, which have shorter logs and can reach no other server. The voters
+    /// have already voted in a term newer than `server`'s, so `server` must win a still later term.
     fileprivate func expectElection(of server: Int, by voters: [Int], question: String) async throws {
         let term = voters.compactMap { status(of: $0)?.term }.max() ?? 0
-        // The voters were given no command in their newer term.
+        // The voters got no command in their newer term, so any entry of that term is an extra, such as a no-op.
         let ahead = voters.first { inspect($0)?.lastTerm ?? 0 > inspect(server)?.lastTerm ?? 0 }
         world.enforces(.seconds(5), .noLeader)
         let isElected = { self.status(of: server).map { $0.isLeader && $0.term > term } ?? false }

@@ -21,7 +21,8 @@ final class AdversaryTests: XCTestCase {
         }.joined(separator: "\n")
     }
 
-    /// A solution to 2A or 2B saves nothing, and one to 2A has no log.
+    /// The adversary submits no commands before 2B, which adds the log, and crashes no server before 2C, which adds
+    /// persistence.
     func testEachStageGetsOnlyItsOwnFaults() {
         let first = events(stage: .election)
         let second = events(stage: .replication)

@@ -13,7 +13,7 @@ final class ForeignThreadTests: XCTestCase {
     }
 
     func testDiskSaveFromOtherThreadFailsRun() {
-        // Save both the state and the snapshot, because saving only one reads the other.
+        // Save both the state and the snapshot. Saving only one reads the other, which would trip the guard on reads.
         assertIsForeign { $0.node.disk.save(raftState: [1], snapshot: [2]) }
     }
 
@@ -37,7 +37,7 @@ final class ForeignThreadTests: XCTestCase {
         assertIsForeign { _ = await $0.peers[0].call(CopyLog(log: [])) }
     }
 
-    /// The request can't be encoded, so the call ends before the network sees it.
+    /// An unencodable request never reaches the network's thread check, so `call` needs its own.
     func testUnencodableRPCFromOtherThreadFailsRun() {
         assertIsForeign { _ = await $0.peers[0].call(Impossible()) }
     }

@@ -77,7 +77,8 @@ final class NemesisTests: XCTestCase {
         }
     }
 
-    /// No server crashes, so only a trial restart detects the unsaved term. No election or commit depends on it.
+    /// No server crashes, so only a trial restart (from a copy of the disk) detects the unsaved term. The result is a
+    /// mere hint, because no election or commit depends on that term.
     func testSendingBeforeSavingProducesHint() throws {
         let result = runOnce(ForgetsItsTerm.self, stage: .persistence) { cluster in
             _ = cluster.submit("ask", to: 0)

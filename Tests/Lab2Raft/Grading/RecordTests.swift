@@ -114,7 +114,7 @@ final class RecordTests: XCTestCase {
     /// A run that kills the process cannot be repeated for recording, so its partial record is written on exit.
     func testCrashedOrBlockedRunIsRecorded() throws {
         for (method, kind) in [("testTraps", "crashed"), ("testBlocksThread", "blocked")] {
-            // Printing a backtrace can take longer than a short limit allows.
+            // Give the crashing run a long watchdog limit, because printing its backtrace can be slow.
             let patience = kind == "blocked" ? "2" : "60"
             let child = try Child(method, ["LAB_SEED": "1", "LAB_WATCHDOG": patience, "LAB_TRACE": folder])
             let file = "\(folder)/GradingRaftTests.ChildFixtures.\(method)-0x1.jsonl"

@@ -60,7 +60,7 @@ struct PuzzleGrading: SheetMaker {
         return objections.contains(nil) ? nil : objections[0]
     }
 
-    /// Refuses a damaged file of moves, so that a dry run shows it too.
+    /// Refuses a submission whose moves file is damaged. Checking before grading lets a dry run report it too.
     static func checked(_ intake: Submission.Intake) -> Submission.Intake {
         intake.flatMap { submission in
             do { _ = try progress(in: submission) } catch {
@@ -84,7 +84,7 @@ struct PuzzleGrading: SheetMaker {
     func speedUp(for left: Int) {}
 
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet {
-        // Record the profile, because the folder's next assignment inherits it.
+        // Puzzles ignore the profile, but the next assignment graded into this folder inherits it from this sheet.
         var sheet = ScoreSheet(
             name, exam: exam, seeds: 1, notes: [], profile: options.profile, safetyCap: options.safetyCap)
         sheet.kit = .current

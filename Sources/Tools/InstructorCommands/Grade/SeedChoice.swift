@@ -18,7 +18,7 @@ struct SeedChoice {
     /// Reads the seeds file if it exists. Otherwise draws new seeds, and saves them if there is a path.
     func seeds(for subject: GradeOptions.Subject) throws -> [UInt64] {
         var path = file
-        // A class keeps its seeds when grading resumes, and all of its shards have the same.
+        // Store a class's seeds in a file, so that resumed grading and all shards use the same ones.
         if case .all(_, let out?, let shard) = subject, !isDryRun {
             if shard.count > 1, !(file.map { FileManager.default.fileExists(atPath: $0) } ?? false) {
                 throw CommandError(
@@ -42,7 +42,7 @@ struct SeedChoice {
             return try SeedList.extend(path, to: count)
         }
         guard file == nil, count == nil else { return Array(stored.prefix(count ?? .max)) }
-        // Another assignment in the same folder may have drawn more seeds since.
+        // Use only as many seeds as last time: another assignment may have appended more to the shared file.
         let seeds = Array(stored.prefix(earlier ?? .max))
         let wanted: Int = usual ?? (earlier == nil ? Self.defaultCount : stored.count)
         if wanted != seeds.count {

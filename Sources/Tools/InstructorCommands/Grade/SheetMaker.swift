@@ -5,12 +5,12 @@ import Grading
 protocol SheetMaker {
     var options: GradeOptions { get }
     var exam: Exam { get }
-    /// The tests with the points that they have before the course changes them.
+    /// The tests with their default points, without the course's overrides.
     var usualExam: Exam { get }
 
     /// The inputs on which the verdicts depend, apart from the submission.
     func basis() throws -> GradeRecord.Basis
-    /// Runs the hidden tests on the reference. Later sheets hold the result.
+    /// Runs the hidden tests on the reference solution. The result is stored in every sheet created afterwards.
     /// - Parameter earlier: the class's last check, which is kept if it still holds.
     func checkReference(after earlier: ReferenceCheck?) throws
     /// - Parameter left: how many submissions may still be graded.

@@ -12,7 +12,8 @@ final class SubmissionGrading: SheetMaker {
     let screen: Screen?
     /// Notes about the grading machine, which appear on every sheet.
     let notes: [String]
-    /// Whether the fast build runs the tests, and the ordinary one only confirms them; nil until it has been tried.
+    /// Whether tests run in the optimised build, with the debug build only confirming results; nil until the optimised
+    /// build has been tried.
     private var isFast: Bool?
     /// The processor time that each submission's tests have taken in the ordinary build.
     private var seconds: [Double] = []
@@ -55,8 +56,8 @@ final class SubmissionGrading: SheetMaker {
 
     var exam: Exam {
         let exam = builder.exam(of: options.profile, in: .current).limited(to: options.labs)
-        // A warm-up is graded only if it is named, or if the course asks for it.
-        // So are the 6.5840 track and elective labs, which hidden tests may have brought into the build.
+        // Grade warm-ups, the 6.5840 track and elective labs only if the command line or the course asks for them. They
+        // may be in the build merely because hidden tests need them.
         let graded = Set(exam.tests.filter { $0.points > 0 }.map(\.part))
             .filter { !Course.current.leavesUnrequested($0) }
         return options.labs.isEmpty ? Exam(tests: exam.tests.filter { graded.contains($0.part) }) : exam

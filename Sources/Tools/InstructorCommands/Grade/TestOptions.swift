@@ -2,8 +2,8 @@ import Bookkeeping
 import Foundation
 import GradePolicy
 
-/// The options that decide how tests run and what sheets show. A class keeps them for each assignment, so that
-/// forgetting one changes no grade.
+/// The options that decide how tests run and what sheets show. They are stored for each assignment, so that omitting
+/// one when regrading changes no grade.
 struct TestOptions {
     private static let flags: [String] = ["--points-by-rate", "--isolate", "--replay-commands"]
     private static let repeated: [String] = ["--hidden", "--allow"]

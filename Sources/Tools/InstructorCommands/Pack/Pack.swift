@@ -3,8 +3,8 @@ import GradePolicy
 import Grading
 import Puzzling
 
-/// `labs pack`: writes a student's archive. It holds exactly what intake reads.
-/// - Returns: the exit status: 0, or 5 if intake would refuse the work.
+/// `labs pack`: writes a student's archive, with exactly the files that `labs grade` reads.
+/// - Returns: the exit status: 0, or 5 if `labs grade` would refuse the submission.
 func pack(_ arguments: inout Arguments) throws -> Int32 {
     let out = try arguments.option("--to") ?? "submission.zip"
     let solution = try arguments.option("--solution") ?? Kit.path("Labs")

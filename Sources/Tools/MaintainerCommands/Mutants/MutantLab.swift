@@ -42,9 +42,8 @@ struct MutantLab {
         }
     }
 
-    /// Whether a mutant belongs to this lab. A lab owns all mutants of its own reference. In the extended version of an
-    /// earlier lab, a mutant belongs to the last lab whose `additions` match it. Unmatched mutants are in code shared
-    /// with the earlier lab's reference.
+    /// Whether a mutant belongs to this lab. A lab owns all mutants in its own folder. If it extends an earlier lab's
+    /// code, it also owns the mutants there that match its `additions` keywords, unless a later lab's match too.
     func owns(_ mutant: Mutant) -> Bool {
         let folder = String(mutant.file.prefix { $0 != "/" })
         if labs.isEmpty || labs.contains(where: { $0.name == folder }) { return true }

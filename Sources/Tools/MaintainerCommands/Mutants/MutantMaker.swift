@@ -82,7 +82,7 @@ struct MutantMaker {
     }
 
     private func mutate(_ options: [String]) throws -> [Mutant] {
-        // The mutator names files by the folder that they are in.
+        // Copy each reference to a folder named after its lab, because the mutator reports files as FOLDER/FILE.
         if !lab.labs.isEmpty { try CourseLab.copyReference(to: MutantLab.reference, for: lab.builtLabs) }
         let run = try Shell.run([Self.mutator] + options + lab.folders)
         guard run.status == 0, let mutants = try? JSONDecoder().decode([Mutant].self, from: Data(run.output.utf8))

@@ -1,8 +1,8 @@
 import Foundation
 import RunRecord
 
-/// Runs tests in a given order until one fails. A process chooses the order of its own tests, so the first process gets
-/// one test, and each later one three times as many as the one before.
+/// Runs tests in roughly the given order until one fails. The order within a process cannot be controlled, so the tests
+/// run in batches of 1, 3, 9 and so on, with a process for each batch.
 final class TestSequence {
     /// The time limit of one run, in seconds. A longer run is stuck in a way that no guard detects.
     private static let timeLimit = 60.0

@@ -1,8 +1,8 @@
 import Foundation
 import GradePolicy
 
-/// The record of one version of the profiles: a row for each graded test, with its points in each profile and its run
-/// with seed 1. Tests/Project/profiles.sh checks the runs.
+/// The baseline for one version of the profiles. Each graded test has a row with its points in each profile, and the
+/// digest, calls and bytes of its run with seed 1. Tests/Project/profiles.sh checks the runs against it.
 struct ProfileTable {
     private static let columns: [String] =
         ["test"] + Profile.Name.allCases.map(\.rawValue) + ["digest", "calls", "bytes"]

@@ -15,7 +15,7 @@ struct FreshSeeds {
         var seconds: Double = 0
         private var place: Int = 0
 
-        /// A short search does not finish a round, so the seed also chooses which test is first.
+        /// Rotates the tests by the seed, so that searches too short to reach every test do not all run the same ones.
         init(of tests: [String], from seed: UInt64) {
             let first = tests.isEmpty ? 0 : Int(seed % UInt64(tests.count))
             self.tests = Array(tests[first...] + tests[..<first])
@@ -31,7 +31,7 @@ struct FreshSeeds {
     }
 
     private static let shareOfSearches: Double = 0.8
-    /// Most scripted tests take less time than the start of a process.
+    /// Scripted tests are batched, because most take less time than starting a process.
     private static let scriptedTestsInBatch: Int = 8
 
     private var searches: Rounds

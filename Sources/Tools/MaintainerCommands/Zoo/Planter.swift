@@ -37,8 +37,8 @@ struct Planter {
 
     init(weaving jobs: [Job], builder: VariantBuilder) throws {
         self.builder = builder
-        // Combine only bugs. If weaving dropped a bug's change, the surviving bug would reveal that, but a correct
-        // alternative would pass either way.
+        // Combine only bugs. If weaving lost a change by mistake, a bug would survive and be noticed, whereas a correct
+        // alternative would silently pass untested.
         for job in jobs where job.variant.expectedTest != nil {
             groups[try Self.group(of: job.variant), default: []].append(job)
         }

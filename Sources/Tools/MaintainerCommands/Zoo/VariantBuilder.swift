@@ -52,7 +52,8 @@ final class VariantBuilder {
         try tree.write(to: Kit.path(Self.solution))
         // Build only this lab, because an alternative Raft may lack what a later lab's reference needs.
         let only: String = targets.isEmpty ? lab : targets.joined(separator: ",")
-        // SwiftPM caches a manifest until the environment changes, so it would miss a new folder.
+        // SwiftPM caches a manifest until the environment changes. Pass it a hash of the folders, so that it notices
+        // new ones.
         var folders: Fingerprint = Fingerprint()
         try folders.add(folder: Kit.path("Tests/Hidden"))
         if !targets.isEmpty {

@@ -78,7 +78,8 @@ final class VariantRun {
                 "note: the two builds of \(variant.name) make different runs of \(killer.test) with seed "
                     + "\(killer.seed), so the ordinary one runs that test again")
             let repeated = try ordinary.finish([ordinary.start([killer.test], environment: environment)])
-            // A fresh seed is not among those that the test runs by default.
+            // The rerun covers only the default seeds. If the finding came from another seed, keep that seed's result
+            // too.
             let fresh = repeated.results.contains { $0.seed == killer.seed } ? [] : [again].compactMap(\.self)
             outcome.results = outcome.results.filter { $0.test != killer.test } + repeated.results + fresh
             outcome.deaths += repeated.deaths

@@ -48,8 +48,8 @@ func reportRow(_ cells: [String], isHead: Bool = false) {
 
 func fixed(_ value: Double, _ digits: Int) -> String { String(format: "%.\(digits)f", value) }
 
-/// Shows whether memory and disk use grow with the number of writes. A journal grows and shrinks, so each row has the
-/// largest of its samples.
+/// Shows whether memory and disk use grow with the number of writes. Compaction makes a journal's size fluctuate, so
+/// each row reports the maximum of several samples.
 private func measureSteadiness(writes: Int) throws {
     reportRow(["Writes to 1,000 keys", "Largest server, MB", "Largest journal, MB"], isHead: true)
     let rows = 5

@@ -56,8 +56,8 @@ struct FaultSchedule {
         return "paused and resumed \(names(ids))"
     }
 
-    /// Lets a bare majority write, and then replaces it with the majority that overlaps it least. A server in both
-    /// must have saved every write, because no other server of the second majority has seen them.
+    /// Commits writes on a bare majority, then switches to the majority that overlaps it least. The writes survive only
+    /// if the servers in the overlap persisted them.
     private mutating func switchMajority(keepingLeader: Bool) throws -> String {
         let all = Array(cluster.servers.indices)
         guard all.count > 2 else { return try killAndRestart(all) }

@@ -42,7 +42,7 @@ struct LiveCheck {
     }
 
     private func judge(_ history: String, page: String) throws -> Int32 {
-        // No server is left to clean up, so Ctrl-C may end a long search.
+        // All servers have stopped and need no cleanup, so let Ctrl-C kill the process during a long check.
         for number in [SIGINT, SIGTERM] { signal(number, SIG_DFL) }
         var arguments = Arguments([history, "--budget", "1000000000"])
         let status = try check(&arguments)
@@ -102,7 +102,7 @@ struct LiveCheck {
             Thread.detachNewThread {
                 while !isOver.load(ordering: .sequentiallyConsistent) {
                     client.performRandomOperation()
-                    // This keeps an hour's history within the checker's limits.
+                    // Throttle the client, so that an hour's history stays within the checker's limits.
                     usleep(.random(in: 0...20_000))
                 }
                 threads.leave()

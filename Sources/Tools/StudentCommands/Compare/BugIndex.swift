@@ -4,7 +4,7 @@ import Weaving
 
 /// Ranks the functions of a reference for a requirement, by the known bugs that change them.
 ///
-/// Only a run shows which requirement a bug violates, and running them all takes hours. So a bug counts by how much its
+/// Running every bug to see which requirement it violates would take hours. Instead, a bug is scored by how much its
 /// description resembles the requirement, and by whether one of the requirement's tests is expected to catch it.
 struct BugIndex {
     private struct Bug {

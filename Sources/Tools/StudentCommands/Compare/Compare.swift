@@ -75,7 +75,8 @@ private func addLayers(to violations: inout [ViolatedRequirement], _ options: Co
         return try Grader(bundle: bundle).results(of: tests, seeds: max(6, 2 * options.seeds))
     }
     try layers.explain(&violations)
-    // With swiftbuild, `swift test --skip-build` would otherwise test the mixed solution.
+    // Rebuild the learner's own graders. Otherwise, with swiftbuild, a later `swift test --skip-build` would test the
+    // mix of learner and reference code.
     if hasBuilt { _ = try buildOwn(options, progress) }
 }
 

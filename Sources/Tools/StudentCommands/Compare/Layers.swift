@@ -65,7 +65,7 @@ struct Layers {
                 let sentence =
                     "Your code does not build on the reference's \(replaced), so it probably needs your own "
                     + "additions to \(replaced)\(cause)."
-                // Continue, because the next lab to be replaced may be the one that needs those additions.
+                // Keep going: replacing the next lab too may remove the code that failed to compile.
                 for index in open { violations[index].layers.append(sentence) }
             }
         }

@@ -3,7 +3,7 @@ import GradePolicy
 import Weaving
 
 /// Links a lab's requirements to the reference's functions that implement them. The links are inferred from the known
-/// bugs, and `Bugs/links.txt` overrides them. A release includes neither source.
+/// bugs, and `Bugs/links.txt` overrides them. Student releases include neither the bugs nor that file.
 package struct ReferenceLinks {
     /// A function of the reference.
     package struct Link: Encodable {
@@ -82,7 +82,7 @@ package struct ReferenceLinks {
         }
     }
 
-    /// A lab with corrections must have a link for every requirement, and no correction may be stale.
+    /// Stale entries in `Bugs/links.txt`, and requirements without a link; empty if the lab has no such file.
     package var problems: [String] {
         guard let corrections else { return [] }
         let unknown = Set(corrections.keys).subtracting(rubric.requirements.map(\.number)).sorted()

@@ -47,8 +47,8 @@ package struct Diagnosis {
         }
     }
 
-    /// Invariants are checked after every step, so the last step broke this one. But it may only have exposed a mistake
-    /// that was made before a crash, or on another machine.
+    /// Diagnoses a violated invariant. Invariants are checked after every step, so the last step is the suspect, but
+    /// that step may only have exposed a mistake made before a crash or on another machine.
     private init(ofViolationAt time: UInt64, in run: RecordedRun) {
         let involved = run.failure?["on"]?.list?.compactMap(\.text) ?? []
         guard let machine = run.events.last(where: { $0.time == time && involved.contains($0.machine ?? "") })?.machine

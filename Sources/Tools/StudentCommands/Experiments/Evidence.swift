@@ -13,7 +13,7 @@ package struct Evidence {
         let before, after: Double
         /// The random choices of that step.
         let choices: [String]
-        /// The machine whose tasks competed for that step, if any did.
+        /// The machine on which several tasks raced to run in that step; nil if there was no race.
         let racingMachine: String?
     }
 

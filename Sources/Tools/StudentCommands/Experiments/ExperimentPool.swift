@@ -160,7 +160,7 @@ private final class Worker: @unchecked Sendable {
             searched = unread.count
             var request = pollfd(fd: running.outcomes.fileDescriptor, events: Int16(POLLIN), revents: 0)
             let ready = poll(&request, 1, Self.patience)
-            // Ctrl-C is recorded elsewhere, and the run continues to its end.
+            // Retry after a signal. Ctrl-C only sets a flag, and the current run is allowed to finish.
             if ready < 0, errno == EINTR { continue }
             guard ready > 0 else { return nil }
             let more = running.outcomes.availableData
@@ -169,7 +169,7 @@ private final class Worker: @unchecked Sendable {
         }
     }
 
-    /// The end of the first unread line. A line with choices is long and arrives in many pieces, each scanned once.
+    /// The offset of the first newline in `unread`. Skips bytes already searched, because long lines arrive in pieces.
     private var endOfLine: Int? {
         unread.withUnsafeBytes { bytes in
             guard let start = bytes.baseAddress, searched < bytes.count else { return nil }

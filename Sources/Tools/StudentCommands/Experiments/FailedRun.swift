@@ -36,7 +36,7 @@ package final class FailedRun {
     private let note: ProgressNote
     private let start: clock_t = clock()
     private var totals: (runs: Int, steps: Int)
-    /// The steps of the shortest failing run so far. Time is set aside to repeat it before it is saved.
+    /// The step count of the shortest failing run so far. The budget reserves time to replay that run before saving it.
     private var fewestSteps: Int
 
     /// Takes `TEST --seed S` or `FILE`, with `--seconds` and `--graders`, and executes that run.
@@ -124,7 +124,7 @@ package final class FailedRun {
     }
 
     /// Runs experiments, and shows their count on a terminal.
-    /// - Parameter share: the fraction of the limit that may have been spent afterwards.
+    /// - Parameter share: a cap on the total time spent, including these runs, as a fraction of the limit.
     /// - Throws: `OutOfBudget` if they would take too long.
     func run(_ experiments: [Experiment], share: Double = 1) throws -> [Outcome] {
         let steps = experiments.reduce(fewestSteps) { $0 + ($1.steps ?? original.steps) }
@@ -135,7 +135,7 @@ package final class FailedRun {
 
     private func count(_ outcomes: [Outcome]) -> [Outcome] {
         for outcome in outcomes {
-            // A process that has died reports no time, and another must be started.
+            // A crashed process reports no time, so charge an estimate for restarting it.
             timeOfRuns += outcome.processorTime ?? 0.2
             totals = (totals.runs + 1, totals.steps + outcome.steps)
             if outcome.script != nil, outcome.failure?.isUnsafe == true {
@@ -150,7 +150,8 @@ package final class FailedRun {
     /// Searches for a smaller run that fails in the same way.
     /// - Parameter share: the fraction of the limit that the search may use.
     package func shrink(share: Double = 1) throws -> Shrunk {
-        // For other kinds of failure, the shrinker may omit no part of the test and gains little, so it gets less time.
+        // The shrinker can drop parts of the test only for invariant and safety violations. Other failures shrink
+        // little, so they get a quarter of the time.
         let share = failure.isOfRule || failure.isUnsafe ? share : share / 4
         var shrinker = Shrinker(seed: seed, original: original, steps: .max) { try self.run($0, share: share) }
         return Shrunk(run: try shrinker.shrink(), isComplete: shrinker.isComplete)

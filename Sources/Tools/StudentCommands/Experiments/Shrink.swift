@@ -23,7 +23,7 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     let record = try failed.record(shrunk.run, savedIn: path, isOptional: false) ?? Data()
     failed.end()
     print(failed.summary(of: shrunk).joined(separator: "\n"))
-    // The cause can lie long before the last events.
+    // Search the whole record, because the cause can lie long before the last events.
     for line in Causes.evidence(inWhole: Array(record)) { print(Terminal.folded(line)) }
     print(
         """

@@ -19,8 +19,8 @@ struct WhyReport {
         Array([Terminal.paragraph(diagnosis.text), events, bars].filter { !$0.isEmpty }.joined(separator: [""]))
     }
 
-    /// The events at and before the step marked as the cause, or the violation if no step is marked. Earlier messages
-    /// are omitted, because most are heartbeats.
+    /// The events leading up to the step marked as the cause or, if none is marked, up to the violation. Messages
+    /// before that step are omitted, because most are heartbeats.
     private var events: [String] {
         guard let run = evidence.run else { return [] }
         let text = ColumnText(run, width: Terminal.width - 4, isColoured: Terminal.isColoured)
@@ -63,7 +63,7 @@ struct WhyReport {
         guard let record = evidence.record, !evidence.curve.isEmpty else { return evidence.record.map(Array.init) }
         let points = curve.map { "[\($0),\(percent($1))]" }.joined(separator: ",")
         let sealed = evidence.turningPoint.flatMap { $0.after == 1 ? ",\"sealed\":\($0.time)" : nil } ?? ""
-        // The first line ends with a brace.
+        // Insert the fields before the closing brace of the JSON header.
         let end = (record.firstIndex(of: UInt8(ascii: "\n")) ?? record.endIndex) - 1
         return Array(record[..<end]) + Array(",\"failing\":[\(points)]\(sealed)".utf8) + Array(record[end...])
     }

@@ -39,7 +39,7 @@ struct ViolationReport {
         let test = violation.test
         let experiment = violation.experiment
         let profile = violation.profile
-        // A process that dies cannot report its choices.
+        // A run that crashed its process reported no steps or choices, so it is saved without shrinking.
         guard violation.steps > 0,
             let failed = try FailedRun(of: test, experiment, profile: profile, seconds: seconds, in: bundle, note)
         else {

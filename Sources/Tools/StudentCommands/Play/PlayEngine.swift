@@ -30,7 +30,7 @@ package final class PlayEngine: @unchecked Sendable {
         self.graders = graders
     }
 
-    /// Plays a new cluster in a program that is built already.
+    /// Starts a game on a new cluster, using a prebuilt executable.
     package convenience init(_ game: MovesFile, program: String, variables: [String: String]) {
         self.init(game, graders: program)
         process = PlayProcess(bundle: program, test: "", variables: variables)

@@ -72,7 +72,7 @@ func seconds(_ nanoseconds: UInt64) -> String { String(format: "%.6f s", Double(
 
 private func headline(of run: RecordedRun, _ options: ReplayOptions) -> String {
     let test = run.header["test"]?.text ?? "a run"
-    // The seed of a shrunk run does not reproduce it.
+    // Identify a shrunk run by its file, because the seed alone does not reproduce it.
     let origin = options.shrunk ?? "seed \(run.header["seed"]?.text ?? "?")"
     let end =
         run.failure.map { "failed: \($0["kind"]?.text ?? "")" } ?? (run.verdict == nil ? "not finished" : "passed")

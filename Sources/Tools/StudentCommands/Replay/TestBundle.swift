@@ -41,7 +41,7 @@ enum TestBundle {
         return FastGraders(bundle: build.graders)
     }
 
-    /// Sets `LAB_ONLY` for a lab or test that is built on request, unless the user's own value builds it.
+    /// The `LAB_ONLY` setting for a lab or test that the default build omits; empty if the user's setting covers it.
     private static func request(for name: String?) -> [String: String] {
         let parts = name.map(parts(of:)) ?? (only.isEmpty ? Course.current.labs ?? [] : [])
         let isBuilt = parts.contains { part in only.split(separator: ",").contains { part.hasPrefix($0) } }
@@ -122,7 +122,7 @@ enum TestBundle {
     /// Keeps `--graders` and `swift test --skip-build` from silently testing another solution.
     /// - Returns: a function that puts the student's graders back.
     private static func setOwnGradersAside() -> () -> Void {
-        // swiftbuild's graders are several files, which the next build replaces.
+        // Only the native build system produces a single file to move. With swiftbuild, a rebuild restores the graders.
         guard BuildLayout(.chosen, scratch: scratch).system == .native else { return {} }
         let path: String = SwiftBuild(subject: "", package: Kit.root, scratch: scratch, isRelease: isRelease).graders
         let aside: String = "\(path).own"
@@ -172,7 +172,7 @@ enum TestBundle {
         if tests.contains(name) { return name }
         let exact = tests.filter { $0.hasSuffix("/" + name) }
         var found = exact.isEmpty ? tests.filter { $0.localizedCaseInsensitiveContains(name) } : exact
-        // The 6.5840 track reuses the names of other labs' tests. The course says which are meant.
+        // The 6.5840 track shares test names with the standard labs, so prefer the track that the course uses.
         let preferred = found.filter { LabName.isOnTrack($0) == Course.current.hasTrack }
         if !preferred.isEmpty { found = preferred }
         guard !found.isEmpty else { throw noTest(name, among: tests) }

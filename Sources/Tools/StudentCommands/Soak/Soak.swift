@@ -50,8 +50,8 @@ func soak(_ arguments: inout Arguments) throws -> Int32 {
     return 0
 }
 
-/// Checks for a leak. The last round has about ten times as many seeds as the previous one, so leaking crashed servers
-/// would multiply its peak memory.
+/// Checks for a memory leak, such as crashed servers that are never freed. The last round has about ten times as many
+/// seeds as the previous one, so a leak would raise its peak memory.
 private func checkMemory(_ peaks: [Int?]) throws {
     guard peaks.count > 1, let last = peaks[peaks.count - 1], let earlier = peaks[peaks.count - 2] else { return }
     func megabytes(_ bytes: Int) -> Int { bytes / 1_048_576 }

@@ -41,7 +41,7 @@ struct Tally: Sendable {
             if seed == 1 { digest = outcome.digest }
         }
         guard let failure else { return nil }
-        // A nondeterministic seed may already have been counted as a failure.
+        // Clamp the count, because seed 1 counts as one run but can fail twice.
         share.hits = min(share.hits + 1, share.runs)
         rules[failure.rule, default: 0] += 1
         return failure

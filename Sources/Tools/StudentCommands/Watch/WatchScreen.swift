@@ -89,7 +89,7 @@ struct WatchScreen {
             lines += ["", marked("  \(method): \(first.failure?.kind ?? "") (\(cited.joined(separator: ", ")))")]
             let words = ColumnText.wrapped((first.failure?.message ?? "").plain, to: Terminal.width - 6)
             lines += words.prefix(1).map { "    \($0)\(words.count > 1 ? " ..." : "")" }
-            // The 6.5840 track reuses the names of other labs' tests.
+            // Print the full name for the 6.5840 track, whose method names also occur in other labs.
             let name = LabName.isOnTrack(test) ? test[...] : method
             lines.append("    swift run labs replay \(name) --seed 0x\(String(first.seed, radix: 16))")
         }

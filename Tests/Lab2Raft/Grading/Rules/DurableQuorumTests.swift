@@ -7,7 +7,7 @@ import XCTest
 /// Elections and commits must be durable on a quorum, but not on every server.
 final class DurableQuorumTests: XCTestCase {
     /// S0 leads term 1 with all votes, and has committed an entry that all have in memory.
-    /// - Parameter saved: the servers whose disks hold that; the others' disks are empty.
+    /// - Parameter saved: the servers that have persisted the vote and the entry; the others' disks are empty.
     private func check(saved: [Int], commit: Int = 1) throws -> DurableQuorum {
         var story = Story()
         try story.elect(0, voters: [1, 2], term: 1)

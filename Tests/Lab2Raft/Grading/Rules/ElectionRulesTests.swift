@@ -10,7 +10,7 @@ final class ElectionRulesTests: XCTestCase {
     func testAcceptOrdinaryElections() throws {
         var story = Story()
         try story.elect(0, voters: [1, 2], term: 1)
-        // A candidate that loses votes for the winner of the next term.
+        // S1 wins term 2, then steps down and votes for S2 in term 3.
         try story.step(1, .candidate, term: 2, vote: 1)
         try story.step(2, term: 2)
         try story.step(0, term: 2, vote: 1)
@@ -92,7 +92,7 @@ final class ElectionRulesTests: XCTestCase {
     }
 
     func testRejectReleaseOfVoteThatCanStillCount() throws {
-        // The leader's own vote, and one for it.
+        // Neither the leader nor its voter may clear `votedFor` during the term.
         for server in [0, 1] {
             var story = Story()
             try story.elect(0, voters: [1], term: 1)
@@ -166,7 +166,7 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(2, term: 2, vote: 0, log: [1, 1])
         story.reply(2)
         try story.trial(2, term: 2, log: [1, 1])
-        // The leader's ID may also replace a vote for the loser, but one of the two must be on disk.
+        // A server that voted for the loser may also set `votedFor` to the winner. Its disk must hold one of the two.
         try story.step(1, term: 3, vote: 1, log: [1])
         story.reply(1)
         try story.step(2, .candidate, term: 3, vote: 2, log: [1, 1])

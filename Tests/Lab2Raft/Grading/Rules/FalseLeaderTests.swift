@@ -6,7 +6,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// Only leaders may send heartbeats. Request types are classified by their effects.
+/// Only leaders may send heartbeats. The checker infers which request type is a heartbeat from its effects.
 final class FalseLeaderTests: XCTestCase {
     /// S0 leads term 1, and has sent heartbeats to S1 and S2.
     private func story(heartbeats: Int = 5) throws -> Story {
@@ -71,7 +71,7 @@ final class FalseLeaderTests: XCTestCase {
         XCTAssertEqual(hints, [])
     }
 
-    /// The request's other fields may mark it as something other than a heartbeat.
+    /// A request of the heartbeat's type but with different contents may not be a heartbeat, so it is no violation.
     func testDifferentRequestOfHeartbeatTypeIsOnlyAHint() throws {
         var story = try story()
         var hints = [String]()

@@ -6,7 +6,7 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// With only the checks for harm, a run continues after a precursor until the harm happens.
+/// With `.harmOnly`, a run continues past an early mistake, such as a double vote, until safety is actually violated.
 final class HarmOnlyTests: XCTestCase {
     private var story: Story = Story(checks: .harmOnly)
 

@@ -5,7 +5,8 @@ import XCTest
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 
-/// Only a saved log entry excuses a vote or a commit that looks unsafe.
+/// A vote or commit that looks unsafe is excused only if the disk holds a log entry, such as a no-op, that the server
+/// does not report.
 final class HiddenEntriesTests: XCTestCase {
     private struct Entry: Encodable {
         let term: Int
@@ -14,7 +15,7 @@ final class HiddenEntriesTests: XCTestCase {
 
     private struct Saved: Encodable {
         let log: [Entry]
-        /// These numbers happen to equal the terms of a log with a no-op.
+        /// A decoy: the checker must not mistake these numbers for the terms of a log that ends in a no-op.
         let nextIndex: [Int] = [2, 4]
 
         init(_ terms: [Int]) { log = terms.map { Entry(term: $0) } }

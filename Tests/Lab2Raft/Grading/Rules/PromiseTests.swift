@@ -102,7 +102,7 @@ final class PromiseTests: XCTestCase {
         }
     }
 
-    /// The reply was still waiting for the save.
+    /// A crash may lose a vote if the reply that grants it has not been sent yet.
     func testAcceptLossOfUnsentVote() throws {
         var story = Story()
         try story.step(0, .candidate, term: 4, vote: 0)

@@ -3,7 +3,7 @@ import XCTest
 @testable import Lab2RaftGrading
 @testable import Lab2RaftRules
 
-/// The monitor lists the observers of each event explicitly, so it could omit one.
+/// Checks that no invariant is missing from the monitor's explicit lists of observers for each event.
 final class SafetyMonitorTests: XCTestCase {
     func testEachInvariantReceivesTheEventsItObserves() {
         let monitor = SafetyMonitor(names: ["S0", "S1", "S2"], stage: .persistence)

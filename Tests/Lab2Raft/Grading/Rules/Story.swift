@@ -42,7 +42,7 @@ struct Story {
         try step(server, .leader, term: term, vote: server, log: log)
     }
 
-    /// From now on, slips are passed to a closure instead of being thrown.
+    /// From now on, minor violations (slips) are passed to `take` instead of being thrown.
     func tolerateSlips(_ take: @escaping (LabFailure) -> Void) { monitor.didSlip = take }
 
     func takeHints(_ take: @escaping (String) -> Void) { monitor.cluster.hint = take }

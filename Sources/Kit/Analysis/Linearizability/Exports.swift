@@ -1,2 +1,2 @@
-// The checker itself. It is a module of its own because the fast build optimises it, unlike the readers.
+// The checker is a separate module, so that the fast build can optimise it without optimising the file readers.
 @_exported import LinearizabilityCore

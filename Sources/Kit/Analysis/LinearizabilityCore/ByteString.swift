@@ -37,8 +37,8 @@ package struct ByteString: Hashable, Comparable, Sendable {
         }
     }
 
-    /// A name that `String` equality tells apart from the name of any other byte string, for use as a dictionary key.
-    /// It is the text itself if that is in Unicode's composed form (NFC), as nearly all text is.
+    /// A dictionary key that is unique to these bytes, even under `String` equality. It is the text itself if that is
+    /// in Unicode's composed form (NFC), as nearly all text is.
     package var distinctName: String {
         if text.utf8.allSatisfy({ $0 < 0x80 }) { return text }
         let isComposed = self == ByteString(text.precomposedStringWithCanonicalMapping)

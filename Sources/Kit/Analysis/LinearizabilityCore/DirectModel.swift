@@ -6,7 +6,7 @@ package protocol DirectModel<Input, Output>: Model {
     /// Describes the model's rule that the operations in `core` violate; nil if there is no specific rule to name.
     func brokenRule(in core: [ClientOperation<Input, Output>]) -> String?
 
-    /// Whether a response leaves open if and when the operation takes effect, as if it had never returned.
+    /// Whether a response leaves the outcome unknown, so that the operation is treated as if it had never returned.
     func isIndefinite(_ output: Output?) -> Bool
 }
 

@@ -15,7 +15,7 @@ package struct Search {
     private let effectOf: [Int]
     /// For each effect, whether several operations have it.
     private let hasTwins: [Bool]
-    /// Whether an operation is linearized as soon as it fits. A read that never returned need not be linearized at all.
+    /// For each operation, whether it is linearized as soon as the model accepts it. True for reads marked as certain.
     private let isEager: [Bool]
     /// For each operation, its bit in the mask, which is unique among concurrent operations. It is -1 for an operation
     /// that can be linearized repeatedly.

@@ -8,7 +8,7 @@ package struct Transitions {
     }
 
     /// A direct-mapped cache, indexed by state and effect. Models with few states nearly always hit it. Models with
-    /// many states rarely repeat a query, and a complete table cost a fifth of the run time in CPU cache misses.
+    /// many states rarely repeat a query, so a complete table would only add CPU cache misses (20 % of the run time).
     private var answers = Array(repeating: Answer(), count: 1 << 10)
     private let ask: (_ state: Int, _ effect: Int) -> Int?
 

@@ -2,7 +2,7 @@
 struct Window {
     /// The operations that must have taken effect, in the order of their returns.
     let ranked: [Int]
-    /// For each operation, its index in `ranked`; `Int.max` if it has none.
+    /// For each operation, its *rank*: its index in `ranked`, or `Int.max` if it is absent.
     private(set) var rankOf: [Int]
     /// For each ranked operation, a slot number that is unique among concurrent operations.
     private(set) var slotOf: [Int]
@@ -13,7 +13,7 @@ struct Window {
     /// order of return. The lists are concatenated, and each begins at `starts[rank]`.
     private var pending: [Int] = []
     private var starts = [0]
-    /// For each rank, how many of the optional operations had been called when it returned.
+    /// For each rank, the number of optional operations called by the time that `ranked[rank]` returns.
     private var optionalCounts: [Int] = []
 
     init(_ history: NumberedHistory, isCertain: [Bool], optional: [Int]) {

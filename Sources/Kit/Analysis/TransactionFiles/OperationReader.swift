@@ -43,7 +43,7 @@ struct OperationReader {
                 + "[:r KEY LIST] with a list or nil.")
     }
 
-    /// A spelling in printable ASCII, because Swift's strings would equate different spellings of one letter.
+    /// The value in ASCII, with escapes, because `String` treats canonically equivalent Unicode sequences as equal.
     private static func text(_ datum: Datum) -> String {
         if case .integer(let number) = datum { return String(number) }
         let edn = datum.edn

@@ -1,7 +1,7 @@
 import Linearizability
 import Serializability
 
-/// A history of Jepsen's or Maelstrom's list-append workload. The order of its events is their time.
+/// A history of Jepsen's or Maelstrom's list-append workload. An event's position serves as its timestamp.
 package struct TransactionFile: JepsenEventReader {
     /// The transactions, named T1, T2 and so on in order of invocation.
     package private(set) var transactions: [RecordedTransaction] = []
@@ -15,7 +15,7 @@ package struct TransactionFile: JepsenEventReader {
     private var open: [Int: Int] = [:]
     private var eventCount: Int = 0
     private var times: JepsenTimes = JepsenTimes()
-    /// Elle also accepts a history of completions alone. This is the first event of such a file.
+    /// The file's first event, if the file has only completions and no invocations. Elle accepts such histories too.
     private var firstUninvoked: JepsenEvent?
 
     package init(_ bytes: [UInt8], limits: HistoryLimits = HistoryLimits()) throws(HistoryFileError) {
@@ -49,7 +49,7 @@ package struct TransactionFile: JepsenEventReader {
     package mutating func skipLine() { skipped.lines += 1 }
 
     package mutating func add(_ event: JepsenEvent?) throws(HistoryFileError) {
-        // Some converters give the nemesis a number; its events are still :info without an invocation.
+        // Some converters give the nemesis a numeric ID. Recognize its events as :info with no matching invocation.
         guard let event,
             event.kind != .info || open[event.process] != nil || event.function.name == "txn"
                 || OperationReader.isTransaction(event.value)
@@ -102,7 +102,7 @@ package struct TransactionFile: JepsenEventReader {
             transactions[index].outcome = .committed
             transactions[index].end = eventCount
         } else {
-            // The value may be an error, or only the operations that had run.
+            // After :fail or :info, the value may be an error, or just a prefix of the invoked operations.
             if OperationReader.isTransaction(event.value) {
                 let completed = try operations.read(event)
                 guard invoked.starts(with: completed, by: { $0.request == $1.request }) else { throw mismatch() }

@@ -76,8 +76,7 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
             simulator.setTime(VirtualTime(nanoseconds: try values.number()))
             let result = try handle(message, &values)
             reportDeferred()
-            // In the middle of a step the server may be changing its state, and reading it would violate exclusive
-            // access.
+            // Skip the state for a nested message: the server may be mutating it, and a read would violate exclusivity.
             let state = depth == 1 ? server?.encodeState() : nil
             report(.done) {
                 $0.put(state == lastState ? nil : state) { $0.put($1) }

@@ -46,7 +46,7 @@ package final class GuestProgram: @unchecked Sendable {
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else { throw Problem("a pipe could not be created") }
         let devNull = open("/dev/null", O_RDWR)
-        // The pipe is read only after a guest has died, so a guest must not block when it is full.
+        // Make the pipe non-blocking. It is drained only after a guest has died, so a full pipe would hang the guests.
         for end in ends { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
         let descriptors = [devNull, devNull, ends[1], control.theirs].map { fcntl($0, F_DUPFD_CLOEXEC, 10) }
         var pid: pid_t = 0

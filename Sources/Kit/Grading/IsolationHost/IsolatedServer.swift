@@ -156,8 +156,8 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         return frame
     }
 
-    /// An effect, such as a reply that triggers a crash, can cause a new message while the guest is still running. The
-    /// frames that the guest sends until it next waits belong to the earlier message, so they are set aside for it.
+    /// Buffers the guest's remaining frames for the message in progress. Applying an effect, such as a reply that
+    /// triggers a crash, can send a nested message, and these frames must not be mistaken for the response to it.
     private func bufferUntilGuestWaits() {
         while !isGuestWaiting, let frame = receive() { unread[unread.count - 1].append(frame) }
     }
@@ -309,8 +309,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         detachIfFinished()
     }
 
-    /// After a crash, the cancelled tasks still run to their end, as they do without isolation. Then the machine can
-    /// release this object.
+    /// Detaches from a crashed machine once the cancelled tasks have finished running, as they do without isolation.
     private func detachIfFinished() {
         guard !machine.isRunning, readyJobs == 0, unread.isEmpty else { return }
         machine.process = nil

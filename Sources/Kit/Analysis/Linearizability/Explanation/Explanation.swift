@@ -142,7 +142,7 @@ extension Explanation {
             + "answer."
     }
 
-    /// Returns the first later update that would explain the operation if it had been called in time.
+    /// Finds the first update that was called after the operation returned, but would otherwise explain its result.
     private func laterCause(of last: Int, in partition: String) -> Int? {
         let updates = history.indices.filter { place in
             model.partition(of: history[place].input) == partition && !isReadOnly(place) && place != last

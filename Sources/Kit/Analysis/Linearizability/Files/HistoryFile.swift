@@ -51,7 +51,7 @@ public enum HistoryFile: Sendable {
 
     /// - Parameters:
     ///   - operation: an operation of a `RegisterMap` whose initial value is nil.
-    ///   - integers: the values of that map, where they are integers.
+    ///   - integers: the values of that map as integers, with nil for each value of another type.
     /// - Returns: nil if the operation has a key, or a value that `CompareAndSetRegister` cannot hold.
     private static func narrowed(
         _ operation: ClientOperation<RegisterMap.Input, RegisterMap.Output>, _ integers: [Int?]

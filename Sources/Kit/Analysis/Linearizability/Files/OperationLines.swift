@@ -125,7 +125,8 @@ struct OperationLines {
         return file
     }
 
-    /// Makes every time an integer without changing the order of any two: by scaling if that fits, else by ranking.
+    /// Converts all times to integers, preserving their order. They are scaled by a power of ten or, if that would
+    /// overflow, replaced by their positions in sorted order.
     private mutating func convertFractionalTimes() {
         let exact = file.operations.enumerated().map { [fractions] index, operation in
             fractions[index] ?? (DecimalNumber(operation.call), operation.end.map { DecimalNumber($0) })

@@ -58,9 +58,9 @@ public struct LockModel: Model {
 extension LockModel: DirectModel {
     package func isIndefinite(_ output: Output?) -> Bool { output == nil }
 
-    /// Acquires and releases alternate, and operations of one kind differ only in their times. So it is never worse to
-    /// delay each operation until it returns. If it does not fit then, one of the other kind must come first, and the
-    /// best choice is the one that returns soonest (earliest deadline first).
+    /// A greedy algorithm. Acquires and releases alternate, and those of one kind differ only in their times, so each
+    /// operation can safely be linearized as late as its return. If the lock is in the wrong state at that point, an
+    /// operation of the other kind must come first. The best one is the next to return (earliest deadline first).
     package func decide(_ operations: [ClientOperation<Input, Output>]) -> Decision {
         let acquires = Waiting(operations, isAcquire: true)
         let releases = Waiting(operations, isAcquire: false)

@@ -3,7 +3,7 @@ func returns<Input, Output>(of operations: [ClientOperation<Input, Output>]) -> 
     operations.indices.compactMap { place in operations[place].end.map { (end: $0, place: place) } }.sorted(by: <)
 }
 
-/// The first index for which a condition holds, or the end of the range. It must hold for all later indexes too.
+/// Binary search for the first index that satisfies a monotonic predicate. Returns the range's end if none does.
 func partitionPoint(in range: Range<Int>, where holds: (Int) -> Bool) -> Int {
     var low = range.lowerBound
     var high = range.upperBound

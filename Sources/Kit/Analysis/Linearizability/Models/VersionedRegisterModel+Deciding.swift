@@ -41,8 +41,8 @@ extension VersionedRegisterModel: DirectModel {
     }
 }
 
-/// The earliest time at which each version of a key can have been created. If any times explain the history, these do:
-/// every lower bound on a time follows from the history, and the other conditions are upper bounds.
+/// The earliest possible creation time of each version of a key. No other times need to be tried: these satisfy all
+/// lower bounds, and the remaining constraints are upper bounds, which later times would also violate.
 private struct Versions {
     private let operations: [VersionedRegisterModel.Entry]
     /// The operations whose responses and return times are checked. Any other put that was not rejected is optional.
@@ -54,7 +54,7 @@ private struct Versions {
     init(_ operations: [VersionedRegisterModel.Entry], certain: [Int]) {
         self.operations = operations
         self.certain = certain
-        // Each put creates at most one version, so higher ones cannot exist.
+        // Each put creates at most one version, so the number of operations bounds the version numbers.
         var facts = Array(repeating: Facts(), count: operations.count + 2)
         for place in certain {
             let operation = operations[place]
@@ -81,8 +81,8 @@ private struct Versions {
             times.append(max(times.last ?? .min, facts[puts.count].lastsUntil, operations[put].call))
             puts.append(put)
         }
-        // A rejected put that returned before its version was replaced must have come before that version existed.
-        // The new time is below that of the next version, so one pass from the last version to the first is enough.
+        // If a put for version v was rejected before v + 1 existed, it ran before v existed, so delay v's creation to
+        // the put's call. That never moves v past v + 1, so one backward pass is enough.
         for version in stride(from: puts.count, to: 0, by: -1) {
             for place in facts[version].rejected where !exists(version + 1, by: operations[place].end) {
                 times[version - 1] = max(times[version - 1], operations[place].call)
@@ -98,7 +98,7 @@ private struct Versions {
         var lastsUntil: Int = .min
         /// A put with this version that certainly succeeded.
         var done: Int?
-        /// The first put to be called that may have replaced this version.
+        /// Of the puts that may have replaced this version, the one with the earliest call.
         var earliest: Int?
         /// The puts with this version that were rejected.
         var rejected: [Int] = []
@@ -108,7 +108,7 @@ private struct Versions {
         version > 0 && version <= times.count && times[version - 1] <= end ?? .max
     }
 
-    /// A valid order, which ends with the last version that an operation in `certain` needs; nil if there is none.
+    /// A linearization, or nil if there is none. It omits the puts of later versions than `certain` requires.
     func order() -> [Int]? {
         var observers: [(version: Int, call: Int, place: Int)] = []
         var last = 0

@@ -70,7 +70,7 @@ private struct Blocks {
 
     /// Sorts the operations by block, and then by position within the block.
     mutating func sort() -> [Int] {
-        // Nothing comes before the first epoch; the sums of the others may be too large for an Int.
+        // The initial epoch always comes first. The other blocks are sorted by first + last, which can overflow Int.
         let sums = first.indices.map { Int128(first[$0]) + Int128(last[$0]) }
         let sorted = [0] + first.indices.dropFirst().sorted { (sums[$0], $0) < (sums[$1], $1) }
         // A counting sort with one row for each position of each block. Operations in a row stay in call order.

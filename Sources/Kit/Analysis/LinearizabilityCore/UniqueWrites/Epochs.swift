@@ -5,7 +5,7 @@
 /// prefixes of that one. This extends Gibbons and Korach's clusters of a write and its reads ("Testing Shared
 /// Memories", 1997) to appends.
 struct Epochs {
-    /// Contradictory reads, or one impossible read, with the rank of the first return that reveals the problem.
+    /// Contradictory reads, or one impossible read. `rank` is the index in `history.ranked` of the last to return.
     private(set) var clash: (rank: Int, reads: [Int])?
     /// For each operation, its epoch; -1 for unobserved updates. The first epoch is number 0.
     private(set) var epochOf: [Int]

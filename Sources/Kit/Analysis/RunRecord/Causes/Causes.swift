@@ -26,7 +26,7 @@ package struct Causes: Sendable {
 
     /// The most steps that a report shows by default.
     static let usualLimit: Int = 32
-    /// Reading a line takes much longer than the simulation took to write it, so a long record is read in part.
+    /// Roughly the most lines to parse. Parsing is much slower than simulating, so long records are only partly read.
     private static let mostLines: Int = 24_000
 
     /// - Parameters:
@@ -39,7 +39,7 @@ package struct Causes: Sendable {
         let run = RecordedRun(events: events)
         let selector = StepSelector(run, failure: failure, isAtStep: isAtStep, limit: limit ?? Self.usualLimit)
         let steps = selector.steps
-        // Messages that arrive at one instant can be handled in another order.
+        // Sort by last line, because simultaneous messages are not always handled in their order of arrival.
         let chosen = selector.chosen.sorted { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }
         entries = zip(chosen, chosen.prefix(1) + chosen).map { index, previous in
             let isViolation = selector.violation.contains(index)
@@ -125,7 +125,7 @@ package struct Causes: Sendable {
         let end = count(until: failure["t"]?.number ?? .max)
         guard end > mostLines else { return ((0..<end).compactMap(event), true) }
         let onset = failure["since"]?.number.map { max(0, count(until: $0) - mostLines / 8) }
-        // The first lines declare the servers.
+        // Always read the first lines, which declare the servers.
         var ranges = [0..<200, onset.map { $0..<$0 + mostLines / 2 } ?? 0..<0]
         ranges += NamedEvidence(of: failure).lines(in: record, starts: starts)
         let tail = end - (onset == nil ? mostLines : mostLines / 2)

@@ -21,8 +21,8 @@ struct NamedEvidence {
         return ofMessages + operations.flatMap { Self.steps(ofOperation: $0, among: steps, in: run) }
     }
 
-    /// The steps that explain why the message of a step was sent: the one that sent it and, for a request, the last
-    /// reply that its sender had from the same peer.
+    /// The steps that explain why a step's message was sent: the sending step and, for a request, the sender's most
+    /// recent reply from the same peer.
     func origins(of step: Step, among steps: [Step]) -> [Int] {
         guard let message = step.message, messages.contains(message.id), let sender = step.sources.first else {
             return []
@@ -46,13 +46,13 @@ struct NamedEvidence {
         let ids: Set<Int> = Set(requests.map(\.id))
         let attempts: [Int] = steps.indices.filter { index in
             guard let message = steps[index].message, ids.contains(message.request ?? message.id) else { return false }
-            // A reply that arrives is shown with its request.
+            // Skip delivered replies, because the request's step already shows them.
             return steps[index].isRequest || steps[index].trigger?.kind == .lost
         }
-        // The last request identifies the operation's own RPC, as opposed to RPCs that only locate a server.
+        // Keep only attempts of the same RPC as the last request. The other RPCs only locate a server.
         let own: [Int] = attempts.filter { steps[$0].message?.rpc == requests.last?.rpc }
         let arrivals: [Int] = own.filter { steps[$0].isRequest }
-        // Some labs record no state, so any arrival may have had an effect.
+        // Keep the arrivals that had an effect. If none shows one, as in labs that record no state, keep them all.
         let showsEffects: Bool = arrivals.contains { steps[$0].hasEffect }
         let effective: [Int] = arrivals.filter { steps[$0].hasEffect || !showsEffects }
         let executed: Set<Int?> = Set(effective.map { steps[$0].message?.id })
@@ -77,7 +77,7 @@ struct NamedEvidence {
                 return event?["id"]?.number == id && kinds.contains(event?.kind)
             }
         }
-        // Earlier lines give the variables their old values.
+        // Also read the preceding lines, so that a changed variable can be shown with its old value.
         let ofMessages: [Range<Int>] = messages.flatMap { lines(with: $0, of: [.send, .receive, .lost]) }
             .map { max(0, $0 - 400)..<$0 + 50 }
         return ofMessages

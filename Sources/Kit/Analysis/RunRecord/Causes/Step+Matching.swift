@@ -76,7 +76,7 @@ extension RecordedRun.Message {
         // The record keeps only the first 24 bytes of a long text.
         let start = subject.utf8.count > 48 ? String(decoding: subject.utf8.prefix(24), as: UTF8.self) : nil
         guard let text else { return body.hasText { text in start.map(text.hasPrefix) ?? (text == subject) } }
-        // A list of dependencies names many slots that the message is not about.
+        // Match only after a colon or in quotes, to ignore slots that the message merely lists as dependencies.
         return text.containsWord(": \(subject)") || text.containsWord("\"\(subject)\"")
             || text.containsWord("'\(subject)'")
     }

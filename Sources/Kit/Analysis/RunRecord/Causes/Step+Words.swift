@@ -32,7 +32,7 @@ extension Step {
         return parts.prefix(count - 2) + ["… \(parts.count - count + 1) more …"] + parts.suffix(1)
     }
 
-    /// A server can start with hundreds of variables. Those that the crash changed matter most.
+    /// Describes a server's variables at its start. If there are many, it lists only those that the crash changed.
     private var wordsAfterStart: [String] {
         let changed = changes.filter { $0.old != nil && $0.old != $0.new }
         guard changes.count > 12 else { return changes.compactMap(\.wordsAfterStart) }
@@ -126,7 +126,7 @@ extension Step.Change {
             return "\(name): "
                 + changed.map { "\($0) \(old?[$0].map { "\($0.brief) -> " } ?? "")\($1.brief)" }.joined(separator: ", ")
         }
-        // Entries that only a snapshot covers have the term 0.
+        // Skip entries that a snapshot has replaced, which are recorded with term 0.
         let terms = (new["terms"]?.list ?? []).drop { $0 == .number(0) }.map(\.brief)
         let end = old?.number ?? 0
         var parts = end >= new.logStart ? ["removes \(Self.entries(new.logStart, end))"] : []
@@ -137,7 +137,7 @@ extension Step.Change {
         return parts.isEmpty ? nil : parts.joined(separator: " and ")
     }
 
-    /// The value with which a server starts, and the one before its crash if that differs.
+    /// Describes the variable's value at the server's start, and its value before the crash if that differs.
     fileprivate var wordsAfterStart: String? {
         let value = name == "log" ? .number(new.logEnd) : new
         let before = old.flatMap { $0 == value ? nil : " (was \($0.inFull))" } ?? ""

@@ -81,7 +81,7 @@ struct StepBuilder {
         }
     }
 
-    /// From now on, the replies to some of the open requests may be missing from the record.
+    /// Marks the affected unanswered requests, whose replies may be missing from the rest of the record.
     private mutating func loseTrack(of isAffected: (RecordedRun.Message) -> Bool) {
         for step in unanswered.values.joined() where steps[step].message.map(isAffected) == true {
             steps[step].mayMissReply = true
@@ -125,7 +125,7 @@ struct StepBuilder {
             steps[handler].isUnanswered = true
             steps[handler].isStillOpen = false
         }
-        // The network does not record a reply once it has found that the reply cannot arrive.
+        // The handler may still reply, but the network does not record a reply that it knows to be undeliverable.
         if event["why"] == .text("unreachable") {
             for handler in unanswered[message.id] ?? [] { steps[handler].mayMissReply = true }
         }

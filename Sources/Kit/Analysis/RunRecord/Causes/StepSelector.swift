@@ -20,7 +20,7 @@ struct StepSelector {
     private let frequencies: [Int: Int]
     /// The replica group of each server.
     private let groups: [String: String]
-    /// Whether the failure names a client. Ordinary replication then explains little, and would hide the rest.
+    /// Whether the failure names a client. If so, routine replication explains little, and would crowd out other steps.
     private let involvesClient: Bool
     /// The machines that the failure names, and those that the violating step depends on.
     private var machines: Set<String>
@@ -102,7 +102,8 @@ struct StepSelector {
         // A client learns of a violation when its operation returns, and may begin the next one at once.
         let returns = candidates.filter { involvesClient && steps[$0].hasReturn }
         if !returns.isEmpty { candidates = returns }
-        // The counterexample can end with a call. Do not blame operations on other keys that return at that instant.
+        // The counterexample can end with a call, and an unrelated operation may return at that instant. So prefer the
+        // latest return of an operation on the failing key.
         if failure["kind"] == .text("notLinearizable") {
             let keys = Subjects.quoted(in: failure["message"]?.text ?? "")
             let answers = newestFirst.filter { step in
@@ -143,7 +144,7 @@ struct StepSelector {
         let call = pendingCalls.first
         let since = failure["since"]?.number.map(UInt64.init) ?? call.map { steps[$0].time } ?? 0
         let during = steps.indices.filter { steps[$0].time >= since && isInvolved($0) }
-        // A request's step shows its reply too.
+        // Skip replies that had no effect, because the request's step already shows them.
         let exchanges = during.filter { step in
             let trigger = steps[step].trigger
             return steps[step].message != nil && trigger?["why"] != .text("unanswered")
@@ -213,7 +214,7 @@ struct StepSelector {
             let operations = match.filter { steps[$0].trigger?.kind == .call || steps[$0].hasReturn }
             let effectiveSteps = match.filter { steps[$0].hasEffect }
             add(operations.reversed(), atMost: 2)
-            // The oldest use of a common subject, such as a key, is rarely a cause.
+            // For a common subject, such as a key, take only the newest steps, because the oldest are rarely a cause.
             let order = match.count > 40 ? effectiveSteps.reversed() : Self.fromBothEnds(effectiveSteps)
             add(order + match.reversed(), atMost: share - 1, alike: matches.count > 2 ? 2 : 3)
         }

@@ -14,13 +14,13 @@ struct Subjects {
         for event in run.events where event.kind == .state {
             guard case .fields(let variables)? = event["state"] else { continue }
             for (name, value) in variables {
-                // Where a server has a variable for each slot or instance, its value has fields.
+                // Collect the names of slots and instances, which are recorded as variables with structured values.
                 if case .fields = value, name != "log", name != "nextIndex" { names.insert(name) }
                 if name == "configuration" { configuration = failure["index"]?.number }
             }
         }
         if configuration == nil { index = failure["index"]?.number }
-        // Dependencies, as in "after a1 b0 c2", are not what the failure is about.
+        // Strip dependency lists, such as "after a1 b0 c2", because the failure is not about those instances.
         let statement = message.replacing(/\safter(\s[a-z]\d+)+/, with: "")
         texts = names.filter(statement.containsWord).sorted()
         // An instance's name already includes its key in quotes, so do not add that key separately.
@@ -42,8 +42,8 @@ struct Subjects {
         message.matches(of: /(?:^|[\s(])(?:'([^']+)'|"([^"]+)")/).compactMap { $0.1 ?? $0.2 }.map(String.init)
     }
 
-    /// The first writes since the key's last put that a result does not contain exactly once. This is a guess, for
-    /// a check that names no operations.
+    /// Guesses the culprits when a check names no operations: the first two values, written since the key's last put,
+    /// that are missing from the result or duplicated in it.
     private static func suspects(in result: String?, at key: String, before read: RecordEvent, in run: RecordedRun)
         -> [String]
     {

@@ -42,7 +42,8 @@ package struct ResultLine: Codable, Sendable {
         package var severity: Severity?
         /// The number and text of the violated requirement.
         package var requirement, requirementText: String?
-        /// If the test continued after a precursor, such as a forgotten vote: a description of the rest of the run.
+        /// How the rest of the run went, if it continued after a violation that had done no harm yet, such as a
+        /// forgotten vote.
         package var afterwards: String?
         package var keepsPoints: Bool?
 

@@ -2,8 +2,8 @@
 enum ShortenedRecord {
     private static let newline: UInt8 = UInt8(ascii: "\n")
 
-    /// An omitted line is left empty, because a failure names its causes by their line numbers. The last of them
-    /// becomes a line of the kind `gap`.
+    /// Omitted lines become blank, which preserves the line numbers that a failure cites. The last omitted line becomes
+    /// a `gap` event.
     /// - Parameter limit: how many bytes may be left.
     static func lines(of record: [UInt8], limit: Int) -> [UInt8] {
         guard record.count > limit else { return record }
@@ -24,7 +24,7 @@ enum ShortenedRecord {
         }
     }
 
-    // Each line begins {"t":123,"kind":"send".
+    // The helpers below rely on every line beginning like {"t":123,"kind":"send".
 
     private static func time(of line: ArraySlice<UInt8>) -> String {
         String(decoding: line.dropFirst(5).prefix { $0 != UInt8(ascii: ",") }, as: UTF8.self)

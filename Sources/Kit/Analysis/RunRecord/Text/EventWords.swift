@@ -89,7 +89,7 @@ struct EventWords {
     private init?(state: RecordValue, of role: String?) {
         guard case .fields(let changes) = state else { return nil }
         var parts: [String] = []
-        // A candidate that starts another election keeps its role.
+        // Show the role again when a candidate starts another election, although only its term has changed.
         if state["role"] != nil || (role == "candidate" && state["term"] != nil) {
             parts.append(role?.uppercased() ?? "")
         }

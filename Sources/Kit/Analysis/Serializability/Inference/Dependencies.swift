@@ -39,10 +39,10 @@ struct Dependencies {
         return best
     }
 
-    /// Above read committed, the history must have no lost update.
+    /// Builds a level's graph. For levels above read committed, the caller must first rule out lost updates.
     func graph(for level: IsolationLevel) -> Graph {
-        // A transaction depends on commits before its snapshot, and misses those after it. So a cycle cannot have two
-        // read-write edges in a row, which is the criterion of Cerone and Gotsman (2016).
+        // Under snapshot isolation, read-write edges lead from a snapshot node to a commit node. So no cycle can have
+        // two of them in a row, which is the criterion of Cerone and Gotsman (2016).
         let begin = level == .snapshotIsolation ? snapshot : commit
         var edges = edgesFromWrites(to: begin)
         if level != .readCommitted { edges += edgesFromReads(from: begin) }
@@ -96,8 +96,8 @@ struct Dependencies {
             } else if ownAppends[number] == nil {
                 edges.append(Graph.Edge(from: reader, to: firstKey + read.key, reason: .readWrite(number, nil)))
             } else if linkedKeys.insert(read.key).inserted {
-                // Link to the unread appends directly, because the key's node would lead back to this reader. A second
-                // such reader would be a lost update.
+                // This reader also appends to the key, so an edge to the key's node would form a false cycle. Link to
+                // the unread appends directly. Once per key suffices: a second such reader would be a lost update.
                 key.unread.forEach(miss)
             }
         }

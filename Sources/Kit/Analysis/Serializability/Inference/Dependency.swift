@@ -2,9 +2,9 @@
 enum Dependency: Hashable {
     /// The first append precedes the second in their list.
     case writeWrite(Int, Int)
-    /// The append is shown by the read.
+    /// The read (second) observed the append (first).
     case writeRead(Int, Int)
-    /// The read does not show the append. A nil append represents all unread appends to the key.
+    /// The read (first) did not observe the append (second). Nil represents all unread appends to the key.
     case readWrite(Int, Int?)
     /// The transaction at this index ended before the other began.
     case realTime(Int)
@@ -42,7 +42,7 @@ extension Observations {
         var short: [Dependency] = []
         for (index, step) in steps.enumerated() {
             let following = steps[(index + 1) % steps.count]
-            // Two read-write steps in a row would no longer prove anything about snapshot isolation.
+            // Never make two read-write edges adjacent by merging, because snapshot isolation allows such a cycle.
             if let last = short.last, !(last.isReadWrite && following.isReadWrite),
                 source(of: last) != source(of: following), let both = joined(last, step)
             {

@@ -26,8 +26,8 @@ struct Graph {
 
     var size: Int { nodeCount + edges.count }
 
-    /// For each node, its strongly connected component, by Tarjan's algorithm. No edge leads to a lower component, and
-    /// within that constraint, low nodes come early.
+    /// For each node, its strongly connected component, by Tarjan's algorithm. Components are numbered in topological
+    /// order, with a preference for low-numbered nodes first.
     func components() -> [Int] {
         var components = Array(repeating: -1, count: nodeCount)
         var visits = components

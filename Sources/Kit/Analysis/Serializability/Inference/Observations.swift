@@ -52,7 +52,8 @@ struct Observations {
     private(set) var reads: [Read] = []
     /// The reads whose transaction later appends to the same key, each paired with the first such append.
     private(set) var updates: [(read: Int, append: Int)] = []
-    /// A transaction of unknown outcome counts only if somebody read from it. Leaving one out causes no anomaly.
+    /// For each transaction, whether it took effect. One with an unknown outcome counts only if a read saw its appends.
+    /// Assuming that the rest aborted cannot create an anomaly.
     private(set) var tookEffect: [Bool]
     private var keyNumbers: [String: Int] = [:]
     /// For each transaction, the numbers of its appends.

@@ -29,7 +29,7 @@ package struct ClassList {
 
     /// The suffixes of the tables and lists that course systems add to a download.
     private static let listSuffixes: [String] = [".csv", ".tsv", ".xlsx", ".html", ".json", ".txt", ".yml", ".log"]
-    /// A file's name has at most 255 bytes, and reports add a suffix.
+    /// In bytes. It leaves room for a report's suffix within the file system's limit of 255.
     private static let longestName: Int = 200
 
     /// - Parameters:
@@ -134,7 +134,7 @@ package struct ClassList {
         let names = groups.map(Self.name)
         let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
         for (group, short) in zip(groups, names) {
-            // `ann` and `ann.zip` are two submissions.
+            // Use the full name if short names collide, as they do for `ann` and `ann.zip`.
             let name = counts[short] == 1 ? short : group[0].name
             guard name.utf8.count <= Self.longestName else {
                 throw Refusal(name, "has a name of more than \(Self.longestName) bytes: shorten it.")
@@ -158,7 +158,7 @@ package struct ClassList {
             Disk.status(of: receipt.path).map({ $0.st_mode & S_IFMT == S_IFREG }) == true,
             let data = try? FileHandle(forReadingAtPath: Disk.name(receipt.path))?.read(upToCount: 1000)
         else { return author }
-        // The receipt begins with "Name: Jo Doe (j_doe)" and "Assignment: Lab 2". The student's own words come later.
+        // Read only the first two lines, "Name: Jo Doe (j_doe)" and "Assignment: Lab 2". The student controls the rest.
         for line in String(decoding: data, as: UTF8.self).split(whereSeparator: \.isNewline).prefix(2) {
             let value = line.drop { $0 != ":" }.dropFirst().trimmed
             if value.hasSuffix(")"), let user = value.dropLast().split(separator: "(").last, stem.hasSuffix("_\(user)")

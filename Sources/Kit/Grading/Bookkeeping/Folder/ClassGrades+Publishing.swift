@@ -61,10 +61,10 @@ extension ClassGrades {
         let file = "\(folder.path)/changes.csv"
         let log: Data = FileManager.default.contents(atPath: file) ?? Data()
         let new: Data = Data(CSV.text(of: rows).utf8)
-        // The same changes cannot happen twice in a row. If the log ends with them, an interrupted command wrote them.
+        // If the log already ends with these changes, an interrupted command wrote them, so do not append them again.
         let ends = [log, new].map { CSV.rows(in: $0).suffix(rows.count).map { $0.dropFirst() } }
         guard ends[0] != ends[1] else { return }
-        // Earlier versions had fewer columns.
+        // Always rewrite the header, because a legacy log has fewer columns.
         let header: String = "time,assignment,submission,old,new,cause,student,old in gradebook,new in gradebook\r\n"
         let earlier = log.drop { $0 != 0x0a }.dropFirst()
         try GradesFolder.write(Data(header.utf8) + earlier + new, to: file)

@@ -165,7 +165,8 @@ package struct ClassGrades {
 
     // MARK: - Unused inputs
 
-    /// A row for all assignments may name a student who has joined or left, but some roster must have that student.
+    /// Rejects a course-wide adjustment whose student is on no roster. Absence from only some rosters yields a notice,
+    /// because students join and leave.
     /// - Parameter unmatchedRows: for each of `users`, the rows whose student is not on its roster.
     private mutating func check(_ unmatchedRows: [[Int: String]], of users: [Assignment]) throws {
         let unknown = (unmatchedRows.first ?? [:]).filter { row in unmatchedRows.allSatisfy { $0[row.key] != nil } }

@@ -53,7 +53,8 @@ extension GradesFolder {
                 "kept: \(assignment.title) keeps the roster with which it was graded. To replace it, pass --assignment "
                     + assignment.key)
         }
-        // A step without a reason is a late penalty, which can be recomputed only with the course file.
+        // Discard the legacy grades once they can be recomputed. Late penalties, which are the steps without a reason,
+        // need the course file for that.
         if let earlier = facts.earlier, !earlier.needsRoster,
             options.course.format != nil
                 || earlier.outcomes.values.joined().flatMap(\.steps).allSatisfy({ $0.reason != nil })

@@ -218,7 +218,7 @@ package final class GradesFolder {
     func archive(_ data: Data, as name: String, suffix: String) throws -> String {
         var number = 1
         var target: String { "\(path)/history/\(name).\(number)\(suffix)" }
-        // A command that was stopped may have made this copy already.
+        // Find an unused number, but reuse an identical copy that an interrupted command left behind.
         while FileManager.default.fileExists(atPath: target), FileManager.default.contents(atPath: target) != data {
             number += 1
         }

@@ -34,7 +34,7 @@ struct CSVTable: Codable, Equatable {
             throw ClassProblem(sentence: "\(path):\(open.line): a quotation mark is never closed: close or remove it.")
         }
         let all = best.rows.map { CSV.Row(line: $0.line, cells: $0.cells.map(\.trimmed)) }
-        // A spreadsheet's table may begin in a later column.
+        // Drop the empty columns to the left of the table.
         let margin = all.map { $0.cells.prefix(while: \.isEmpty).count }.min() ?? 0
         let header = Array(all[0].cells.dropFirst(margin).reversed().drop(while: \.isEmpty).reversed())
         self.path = path

@@ -3,8 +3,8 @@ struct ExportLog: Codable {
     /// The exported values, oldest first, keyed by column name and then by student.
     private var values: [String: [String: [String]]] = [:]
 
-    /// Whether a cell holds a value that `labs` exported. If so, older exported values are dropped: one that reappears
-    /// after this import was typed by hand.
+    /// Whether a cell holds a value that `labs` exported. If so, earlier exports are forgotten, so that an earlier
+    /// value that reappears later counts as a manual edit.
     mutating func recognises(_ cell: String, of student: String, in column: String) -> Bool {
         let own = values[column]?[student] ?? []
         guard let index = own.lastIndex(of: cell) else { return false }

@@ -34,8 +34,8 @@ struct Gradebook {
             if roster.system != .plain { chosen = [own] }
             report = ["roster: the stored copy of \(roster.path) is used. If the gradebook has changed, pass --roster."]
         }
-        // A hand-made roster also gets the other assignments' columns. A file for a course system must leave them
-        // unchanged.
+        // Only a hand-made roster also gets the other assignments' grades. An import into a course system must not
+        // change them.
         let others = roster.system == .plain ? grades.all.filter { !grades.isChosen($0.assignment) } : []
         for other in others where !other.facts.hasRoster {
             report.append("left out: \(other.assignment.title) has no roster; run labs merge with --roster to add one")

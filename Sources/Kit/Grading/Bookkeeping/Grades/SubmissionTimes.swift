@@ -63,14 +63,15 @@ struct SubmissionTimes {
         return adjuster
     }
 
-    /// A roster shows only a student's last activity, which may be work on a later lab. So the earliest time that any
-    /// roster gave for the same sources counts. Passing an earlier roster again discards the times recorded after it.
+    /// The submission time: the download's, or else the earliest that any roster reported for these sources. A roster
+    /// shows only a student's last activity, which may be work on a later lab. Passing an earlier roster again discards
+    /// the times recorded after it.
     private mutating func time(of submission: Submitted, isNeeded: Bool) throws -> Timestamp? {
         if let time = submission.author.time { return isNeeded ? Timestamp(time) : nil }
         let authors = (match.authors[submission.name] ?? []).map { match.roster.students[$0] }
             .sorted { $0.shown < $1.shown }
         guard let author = authors.first else { return nil }
-        // Ignore a time recorded for another student, as after a corrected match, unless that student has left.
+        // Ignore times recorded for a different student who is still on the roster. A corrected match leaves those.
         let valid: [Facts.Receipt] = (receipts[submission.name] ?? []).filter { receipt in
             authors.map(\.shown).contains(where: receipt.authors.contains) || students.isDisjoint(with: receipt.authors)
         }

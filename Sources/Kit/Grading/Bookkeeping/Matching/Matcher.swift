@@ -49,7 +49,7 @@ struct Matcher {
     func matches(of all: [Submitted]) -> [String: [Match]] {
         var found = Dictionary(all.map { ($0.name, matches(for: $0.author, named: $0.name)) }) { first, _ in first }
         func isUnknown(_ submission: Submitted) -> Bool { found[submission.name]?.first?.status == .unknown }
-        // A name can resemble a course system's by chance. Trust the format only if it matches at least one student.
+        // A file name can fit a course system's format by chance. Trust a format only if it identifies some student.
         let fitting = all.filter { $0.author.system != .plain && !isUnknown($0) }.compactMap(\.author.system)
         let open = Set<CourseSystem>([.plain, .canvas, .autolab, .brightspace]).subtracting(fitting)
         let rest = all.filter { open.contains($0.author.system ?? .plain) && $0.author.identity != nil }
@@ -88,8 +88,8 @@ struct Matcher {
         let keys = submission.author.students.first ?? []
         let evidence = own.map(\.text.debugDescription).joined(separator: " and ")
         let isCanvas = submission.author.system == .canvas && isLabelOwn
-        // Rule out false matches. A Canvas roster lists every Canvas ID, so a match by name alone is a namesake. A
-        // GitHub user name must be all of the text after the download's common prefix.
+        // Rule out two false matches. A Canvas roster lists every Canvas ID, so a student who matches only by name is a
+        // different person. And a match on just the end of a GitHub user name is a different user.
         let isNamesake =
             isCanvas && roster.kinds.contains(.canvas) && roster.find(keys.last?.text ?? "", as: [.name]) == [student]
         let isSuffix =
@@ -111,7 +111,7 @@ struct Matcher {
 
     /// One match, or one for each member of a team in Gradescope.
     func matches(for author: Author, named name: String) -> [Match] {
-        // A folder that the instructor named after an ID or a team may look like a course system's by chance.
+        // Try the whole name as an ID or a team first, because it may fit a course system's format only by chance.
         if author.system != .plain, author.system != .gradescope {
             let finding = student(name, as: Roster.Kind.ids, "the ID")
             if finding.status != .unknown { return [finding] }
@@ -245,7 +245,7 @@ struct Matcher {
         }
         let direct = student(name, as: Roster.Kind.ids, "the ID")
         if direct.status != .unknown {
-            // In a Canvas download, a renamed file may be named after a Canvas user ID.
+            // The match is ambiguous if the text is also another student's name or, in a Canvas download, Canvas ID.
             let others = systems.contains(.canvas) ? roster.find(name, as: [.canvas]) : []
             let all = Set(others + direct.candidates + roster.find(name, as: [.name])).sorted()
             return all == direct.candidates ? direct : ambiguous(all, name.debugDescription)

@@ -97,7 +97,7 @@ struct MatchingFile {
             let correction: String? = old.flatMap {
                 $0.isCorrection ? ($0.student.isEmpty ? "nobody" : $0.student) : nil
             }
-            // Keep a correction marked as such, even if the current roster leads to the same match.
+            // If the new proposal equals the correction, keep the old proposal, so that the row stays a correction.
             return Row(
                 assignment: assignment.title, submission: submission.name,
                 student: correction ?? proposed, proposed: correction == proposed ? old?.proposed ?? "" : proposed,

@@ -1,5 +1,5 @@
 /// Splits names of the form ASSIGNMENT_USER, in which both halves may contain the separator. Trying each suffix would
-/// give the work of `j_smith` to `smith`, so the whole download decides where the assignment's name ends.
+/// give the work of `j_smith` to `smith`, so the ASSIGNMENT prefix is inferred from all names in the download.
 struct PrefixedNames {
     private let separator: Character
     /// For each candidate prefix, the suffixes that name a user or team on the roster.

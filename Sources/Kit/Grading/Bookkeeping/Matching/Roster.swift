@@ -233,7 +233,7 @@ package struct Roster {
     static func normalized(_ id: String) -> String {
         let plain = id.utf8.allSatisfy { $0 < 0x80 } ? id : id.precomposedStringWithCompatibilityMapping
         var id = plain.lowercased().drop { $0 == "'" || $0 == "#" }
-        // A spreadsheet's formula that keeps leading zeros.
+        // Unwrap ="007", the formula that spreadsheets use to keep leading zeros.
         if id.hasPrefix("=\""), id.hasSuffix("\"") { id = id.dropFirst(2).dropLast() }
         let digits = id.prefix { $0.isASCII && $0.isNumber }
         guard !digits.isEmpty, ["", ".0", ".00", ",0", ",00"].contains(id[digits.endIndex...]) else {

@@ -28,7 +28,7 @@ struct ClassSummary {
         var commonestFailure: (key: String, value: Int)? { failures.min { ($1.value, $0.key) < ($0.value, $1.key) } }
     }
 
-    /// With fewer submissions, a test that all of them fail says little about the test.
+    /// The minimum number of submissions for flagging a test that nearly all of them fail.
     static let smallestClass: Int = 5
 
     let title: String

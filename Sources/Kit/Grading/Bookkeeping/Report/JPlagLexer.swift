@@ -40,7 +40,8 @@ struct JPlagLexer {
 
     private mutating func text() -> String {
         if let contents = string(depth: 0) {
-            // JPlag's lexer loses its place in raw strings, so every literal becomes one without quotes or escapes.
+            // JPlag's lexer mishandles raw strings, so emit every literal as a plain one without inner quotes or
+            // escapes.
             let plain = contents.map { "\"\\".utf8.contains($0) ? UInt8(ascii: "'") : $0 }
             let quotes = plain.contains(UInt8(ascii: "\n")) ? "\"\"\"" : "\""
             return quotes + String(decoding: plain, as: UTF8.self) + quotes
@@ -51,7 +52,7 @@ struct JPlagLexer {
     }
 
     /// Reads the string literal that starts here, if one does.
-    /// - Parameter depth: how many literals are around it. The limits bound the stack and the time on odd input.
+    /// - Parameter depth: the number of enclosing literals. It is capped, so hostile input cannot overflow the stack.
     private mutating func string(depth: Int) -> ArraySlice<UInt8>? {
         let hashes = String(repeating: "#", count: rest.prefix(20).prefix { $0 == UInt8(ascii: "#") }.count)
         guard depth < 20, let quotes = ["\"\"\"", "\""].first(where: { skip(hashes + $0) }) else { return nil }

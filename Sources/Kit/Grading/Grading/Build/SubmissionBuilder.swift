@@ -179,7 +179,7 @@ package final class SubmissionBuilder {
     /// - Throws: `Problem` if this machine cannot do that, and so cannot grade.
     package func runSelfTest() throws {
         let tests = Profile.all.reversed().flatMap { exam(of: $0).limited(to: asked).tests }
-        // MIT's tests are the simplest.
+        // Prefer one of MIT's tests, because they are the simplest.
         guard let test = tests.first(where: { $0.isMITs == true }) ?? tests.first else { return }
         try SelfTest(sandbox: sandbox, program: RunProgram(bundle: ownBundle, guest: ownGuest), test: test.name).check()
     }
@@ -376,7 +376,7 @@ package final class SubmissionBuilder {
         if isFast { try? files.removeItem(atPath: fastGraders.path) }
         for lab in labs {
             let folder = layout.objects(of: lab, isRelease: isFast)
-            // SwiftPM writes its plan only when it has changed.
+            // Keep the files of the build plan, because SwiftPM recreates them only when the plan changes.
             let plan = ["output-file-map.json", "sources"]
             for name in (try? files.contentsOfDirectory(atPath: folder)) ?? [] where !plan.contains(name) {
                 try? files.removeItem(atPath: "\(folder)/\(name)")
@@ -394,7 +394,7 @@ package final class SubmissionBuilder {
         SubmissionScreening(package: package, layout: layout, labs: labs, asked: asked, namesFile: namesFile)
     }
 
-    /// Without object files the static check would find nothing, and let every cheat pass.
+    /// Checks that each lab has object files. Without them, the static check would silently accept any cheat.
     /// - Throws: `Problem` if a lab has none.
     static func checkThatAllWereFound(_ objects: [(lab: String, files: [String])], in products: String) throws {
         guard let lab = objects.filter(\.files.isEmpty).map(\.lab).min() else { return }

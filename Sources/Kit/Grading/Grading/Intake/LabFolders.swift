@@ -41,9 +41,9 @@ package struct LabFolders: Sendable {
 
     /// The labs that files with these names belong to. There are several if the files are mixed, or match equally well.
     func labs(ofFiles names: [String]) -> [String] {
-        // Canvas renames a file that is uploaded again to `Raft-1.swift`.
+        // Strip the number that Canvas adds to a file that is uploaded again, as in `Raft-1.swift`.
         let names = Set(names.map { $0.replacing(/-[0-9]+\.swift$/, with: ".swift") })
-        // The standard and 6.5840 tracks share file names, such as Clerk.swift.
+        // Consider only the graded track's labs: the standard and 6.5840 tracks share file names, such as Clerk.swift.
         let isForTrack = wanted.contains(where: LabName.isOnTrack)
         let rivals = skeleton.keys.filter { LabName.isOnTrack($0) == isForTrack && !LabName.isElective($0) }
         let matches = skeleton.filter { wanted.contains($0.key) || rivals.contains($0.key) }

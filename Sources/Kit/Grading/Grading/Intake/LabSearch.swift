@@ -98,7 +98,7 @@ struct LabSearch {
         }
     }
 
-    /// A checkout has folders with the labs' names in `Sources` and `Tests` too.
+    /// Whether the folder is the kit's own. In a full checkout, `Sources` and `Tests` also have a folder for each lab.
     private func isOfKit(_ folder: Candidate) -> Bool {
         let parent = folder.path.dropLast().last
         let kitNames = ["lab.json", "Contract", "Grading", "Reference", "Solution"]
@@ -114,7 +114,7 @@ struct LabSearch {
 
     private static func isSource(_ file: Listing.File) -> Bool { file.isSwift && file.name != "Package.swift" }
 
-    /// A link could lead to the reference, or to the work of another student.
+    /// Refuses a link in place of a lab's folder, because it could point to the reference or to another student's work.
     private func refuseLinks(to missing: [String]) throws {
         for file in listing.files where file.kind == .link && !missing.isEmpty {
             guard file.name == "Labs" || missing.contains(labs.lab(named: file.name) ?? "") else { continue }

@@ -54,7 +54,7 @@ final class Listing {
 
     // MARK: - Paths
 
-    /// Windows PowerShell writes backslashes into archives, and some programs unpack them as part of a name.
+    /// Splits at backslashes too. PowerShell uses them as separators in archives, and some tools unpack them literally.
     private static func components(of name: String) -> [String] {
         name.unicodeScalars.split { $0 == "/" || $0 == "\\" }.map { String($0) }.filter { $0 != "." }
     }

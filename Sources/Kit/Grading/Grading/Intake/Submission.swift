@@ -68,7 +68,7 @@ package struct Submission: Sendable {
     /// The labs for which it has files.
     package var labs: Set<String> { Set(files.keys.map { String($0.prefix { $0 != "/" }) }) }
 
-    /// A sentence for each file such as `Raft copy.swift`. The compiler's errors often name only the original.
+    /// A hint for each apparent copy, such as `Raft copy.swift`, because compiler errors often name only the original.
     var suspectedCopies: [String] {
         files.keys.sorted().compactMap { path in
             let suffix = /(?:(?: - | |_|-|\.)(?:copy|old|backup|orig)(?: ?[0-9]+)?|[ -][0-9]+| ?_[0-9]+_)\.swift$/

@@ -30,7 +30,7 @@ package struct Conversation {
     private static let errorOutputLimit = 4096
 
     private let child: ChildProcess
-    /// The limit on all result lines: 1 MB, plus 5 kB for each run, since a run adds about 20 bytes to the order.
+    /// The limit on the total size of the result lines: 1 MB plus 256 times the order's size, or about 5 kB per run.
     private let limit: Int
     private var order: Descriptor?
     private let report: Descriptor

@@ -8,7 +8,7 @@ package struct Ledger: Sendable {
     package enum Entry: Equatable, Sendable {
         case passed(digest: String)
         case failed(Failure)
-        /// The run has several lines. One of them is forged, so none counts.
+        /// The run has several result lines. At least one is forged, so none counts.
         case repeated
         /// The line claims a pass without a valid proof.
         case unproven
@@ -24,7 +24,8 @@ package struct Ledger: Sendable {
         package var severity: Severity?
         /// The number and text of the violated requirement.
         package var requirement, requirementText: String?
-        /// If the test continued after a precursor, such as a forgotten vote: a description of the rest of the run.
+        /// How the rest of the run went, if it continued after a violation that had done no harm yet, such as a
+        /// forgotten vote.
         package var afterwards: String?
         package var keepsPoints: Bool?
 
@@ -103,11 +104,13 @@ package struct Ledger: Sendable {
         }
         let pair = Pair(test: line.test, seed: line.seed)
         guard entries[pair] == nil else {
-            // An assertion that fails after the scenario revokes the pass.
+            // A second result line is legitimate if an assertion fails after the scenario has passed. The run then
+            // fails.
             if case .passed = entries[pair], let failure = line.failure, failure.kind == "assertionFailed" {
                 entries[pair] = .failed(failure.capped)
             } else if case .failed(var precursor) = entries[pair], precursor.keepsPoints != nil {
-                // Any second line revokes the points. The safety failure is kept, so that the score stays capped.
+                // The first result line reported a safety failure that may keep the test's points. A second line
+                // forfeits them. Keep that failure instead of `.repeated`, so that the safety cap still applies.
                 precursor.keepsPoints = false
                 precursor.afterwards = line.failure?.capped.afterwards
                 entries[pair] = .failed(precursor)

@@ -74,9 +74,8 @@ package struct Sandbox: Sendable {
             "unshare", "--mount", "--pid", "--net", "--ipc", "--uts", "--fork", "--kill-child=KILL",
         ]
 
-    /// Prepares a read-only root, and then runs the remaining arguments. The shell does not `exec` them, so that it
-    /// remains process 1 of the namespace: process 1 ignores the signals that it sends to itself, so it could not
-    /// abort.
+    /// Prepares a read-only root, and then runs the remaining arguments. It avoids `exec`, which would make the graders
+    /// PID 1 of the namespace. PID 1 ignores signals from itself, so `abort` would not work.
     private static let script = """
         root=$1 bundle=$2 guest=$3; shift 3
         mount --bind "$root" "$root"

@@ -17,7 +17,7 @@ struct SelfTest {
         try checkRun()
     }
 
-    /// The skeleton fails the test, so an ordinary failure also shows that the sandbox works.
+    /// Runs the test in the sandbox. An ordinary test failure is accepted, because the skeleton is expected to fail.
     func checkRun() throws {
         let inside = try run(
             sandbox.words(running: program, lane: 0, arguments: [test]), sandbox.environment(of: program))
@@ -26,8 +26,8 @@ struct SelfTest {
         case .passed: return
         case .failed(let failure) where !failure.endedProcess: return
         case .failed(let failure):
-            // The code in `Labs` may crash or hang by itself. The sandbox is to blame only if it does not do so
-            // outside.
+            // The code in `Labs` may itself crash or hang. Blame the sandbox only if the same failure does not occur
+            // outside it.
             let servers = program.guest.map { ["LAB_SERVERS": $0] } ?? [:]
             let outside = try run([program.bundle, test], Sandbox.environment.merging(servers) { $1 })
             if case .failed(let same) = outside.entry, same.kind == failure.kind { return }

@@ -1,7 +1,7 @@
 /// Finds the closures that may be passed to `withUnsafeBytes`: those that only copy bytes or load numbers, so that the
 /// pointer cannot escape and nothing outside the buffer is read.
 enum ByteReaders {
-    /// The mangled names of types that cannot hold a pointer of the caller's choice: numbers, `[UInt8]` and `Data`.
+    /// The mangled names of the *plain* types, through which no pointer can escape: numbers, `[UInt8]` and `Data`.
     private static let plain = #"(S[iudf]|s[456]U?Int(8|16|32|64)V|Says5UInt8VG|20FoundationEssentials4DataV)"#
 
     /// The offsets, from `{` to `}`, of each such closure. It takes an `UnsafeRawBufferPointer` (mangled `SW`), and

@@ -33,7 +33,8 @@ struct Format {
             return specifiers.count <= values?.count ?? .max
         }
         guard let values, specifiers.count <= values.count else { return false }
-        // A value of another type may occupy two slots, which would make a `%@` read a number as a pointer.
+        // Allow only String, Int and Double. Another type may occupy two vararg slots, so that a later `%@` would read
+        // a number as a pointer.
         return values.allSatisfy { ["$sSSD", "$sSiD", "$sSdD"].contains($0) }
             && zip(specifiers, values).allSatisfy { !$0.hasSuffix("@") || $1 == "$sSSD" }
     }

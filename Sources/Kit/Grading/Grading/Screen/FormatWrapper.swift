@@ -22,7 +22,7 @@ struct FormatWrapper {
             parameters.allSatisfy(\.attributes.isEmpty),
             let format = parameters.dropLast().last(where: isString)?.declaredName
         else { return nil }
-        // The parameters are recognised by name, so nothing may shadow them. Swift declares three names implicitly.
+        // The parameters are recognised by name, so nothing may shadow them, including these implicit variables.
         var declared = ["error", "newValue", "oldValue"]
         SyntaxTree.walk(item, 0..<Int.max) { node, _ in
             if let name = node.declaredName { declared.append(name) }

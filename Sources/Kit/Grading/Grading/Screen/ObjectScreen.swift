@@ -36,7 +36,7 @@ struct ObjectScreen {
 
     private func reference(_ name: String, _ demangled: String?) -> Sighting? {
         if let demangled {
-            // A lab's own declaration may have the name of a refused one, such as `write(to:)`.
+            // Allow the labs' own symbols, even if one shares its name with a refused API such as `write(to:)`.
             if labs.contains(where: { name.hasPrefix("$s\($0.utf8.count)\($0)") }) { return nil }
             return ScreenPolicy.reason(ofSwift: demangled).map { Sighting(word: $0.word, reason: $0.reason) }
         }

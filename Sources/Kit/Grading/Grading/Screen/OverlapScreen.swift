@@ -92,7 +92,7 @@ extension SyntaxTree.Node {
         return function?.type.contains(/Ya(K|Y[A-Za-z])*(c|XE)D$/) == true
     }
 
-    /// Whether another task could reach this expression's storage. When in doubt, it could.
+    /// Whether another task could reach this expression's storage. Returns true when in doubt.
     private func isShared(in context: Context) -> Bool {
         if kind == "declref_expr" {
             return reference?.declaration.isEmpty != true || variable.map(context.captured.contains) == true

@@ -147,7 +147,7 @@ package struct ScreenPolicy: Sendable {
         if let setter = demangled.firstMatch(of: /static .*Foundation\.[A-Za-z]+\.([A-Za-z]+)\.setter/) {
             return (String(setter.output.1), shared)
         }
-        // Types, such as `Foundation.NSMutableData.resetBytes`, not functions, such as `Foundation.NSMaxRange(`.
+        // Match `NS` types, as in `Foundation.NSMutableData.resetBytes`, but not functions like `NSMaxRange(`.
         let old = demangled.matches(of: /\bFoundation\.(NS[A-Za-z]+)\b(?!\()/).map { String($0.output.1) }
         return old.first { !allowedClasses.contains($0) }.map {
             ($0, "is not memory-safe, or starts threads: use String, Array, Data, Set or Dictionary")

@@ -38,7 +38,7 @@ struct SourceScreen {
                 offsets.map { ForbiddenUse(file: file, line: tree.line(at: $0), name: name, reason: reason) })
         }
         let hides = "could hide code from the static check: remove it"
-        // The build and this check agree on whether these modules exist.
+        // `canImport` is allowed for these modules, because it gives the same answer in the build and in this check.
         let modules = ["Foundation", "FoundationEssentials", "Synchronization", "Glibc", "Darwin"].map { "(\($0))" }
         for word in ["hasFeature", "hasAttribute", "StrictMemorySafety", "canImport"] {
             let offsets = try tree.offsetsInCode(of: word, unlessFollowedBy: word == "canImport" ? modules : [])

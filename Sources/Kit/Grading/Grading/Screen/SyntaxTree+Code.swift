@@ -17,7 +17,7 @@ extension SyntaxTree {
             !harmless.contains { text[(offset + word.utf8.count)...].starts(with: $0.utf8) }
         }
         guard !offsets.isEmpty else { return [] }
-        // The end of the word, because a `#` at its beginning may close a raw string.
+        // Overwrite only the end of the word, because a leading `#` may be the closing delimiter of a raw string.
         let shift = max(word.utf8.count - Self.marker.count, 1)
         var marked = text
         var markers = [Int]()

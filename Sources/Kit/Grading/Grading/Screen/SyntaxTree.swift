@@ -101,7 +101,7 @@ struct SyntaxTree: @unchecked Sendable {
     }
 
     /// The top-level declarations, with each type replaced by its members. Checks that recognise local variables by
-    /// name take these one at a time.
+    /// name treat each of these as a separate scope.
     var functions: [Node] { items.flatMap { $0.members.isEmpty ? [$0] : $0.members } }
 
     /// Visits every node, parents first, with the smallest range of text that is known to contain it.

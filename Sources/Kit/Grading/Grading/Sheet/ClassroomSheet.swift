@@ -43,7 +43,7 @@ enum ClassroomSheet {
             let names = ["CLASSROOM50_\(key.uppercased())"] + variables[key, default: []]
             return (names.compactMap { environment[$0] }.first { !$0.isEmpty } ?? "").capped
         }
-        // The format has no room for text, so rows without points carry the profile, the cap and all reasons.
+        // The format has no free-text field, so the profile, the cap and all reasons are added as zero-point tests.
         let totals = sheet.totals
         let failures = Dictionary(grouping: sheet.lines.compactMap { $0.verdict?.failure }, by: \.citation)
         let problems = (sheet.obstacle?.sentences ?? []) + totals.caps + failures.keys.sorted().map(\.line)

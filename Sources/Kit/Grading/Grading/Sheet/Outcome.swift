@@ -49,7 +49,8 @@ extension ScoreSheet {
     }
 
     /// The earned score, each adjustment and the result; nothing if there are no adjustments.
-    /// - Parameter withAllReasons: whether to show reasons that concern only some members. A team shares its sheet.
+    /// - Parameter withAllReasons: whether to show reasons that concern only some team members. They are hidden by
+    ///   default, because the whole team sees the sheet.
     package func adjustmentLines(withAllReasons: Bool = false) -> [String] {
         guard let outcomes, adjustedResult != nil else { return [] }
         let shown = outcomesDiffer ? outcomes : [outcomes[0]]

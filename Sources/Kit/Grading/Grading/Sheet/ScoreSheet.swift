@@ -38,7 +38,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var notes: [String]
     /// Notes on how the submitted files were interpreted. Nil if there are none, and in older records.
     package var intakeNotes: [String]?
-    /// The profile and its version, and the cap. Grades that were stored without them follow `strict 1`.
+    /// The profile and its version. Nil in older records, which are treated as `strict 1`.
     private let profileVersion: String?
     package var safetyCap: Int?
     /// The version of the kit that graded the submission. Nil in older records.
@@ -124,7 +124,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var maximum: Int { totals.total.worth }
     /// Such as `22 of 30`, or `refused`.
     package var score: String { status == .graded ? "\(points) of \(maximum)" : status.rawValue }
-    /// Whether no test has lost points. A scaled total may hide a small loss.
+    /// Whether no test has lost points. Each test is checked, because rounding a scaled total may hide a small loss.
     package var hasAllPoints: Bool { points == maximum && lines.allSatisfy { $0.points == $0.test.points } }
 
     /// The tests that did not pass, in the order in which to fix them. Those without a result come last.

@@ -1,4 +1,4 @@
-/// Takes the keys out of the values, if the history's values are Jepsen's `[key value]` tuples.
+/// Splits each value into a key and a value, if the history uses Jepsen's `[key value]` tuples.
 /// - Parameters:
 ///   - operations: the history; operations with a key of their own are left as they are.
 ///   - choice: the meaning of `[a b]`; nil to infer it from the operations.

@@ -22,7 +22,7 @@ package struct JepsenEvent {
     /// - Returns: nil for an event of the nemesis, the process that injects faults.
     init?(line: Int, process: Datum, type: Datum, function: Datum) throws(HistoryFileError) {
         guard case .integer(let number) = process else {
-            // Only clients have numbers, and Jepsen's other processes write nothing but :info.
+            // Skip the processes that are not clients. In Jepsen, they have non-numeric IDs and emit only :info events.
             if process.name == "nemesis" || type.name == "info" { return nil }
             throw HistoryFileError(
                 line: line, reason: "the process \(quoted(process.edn)) is not an integer; number the clients.")
@@ -49,7 +49,7 @@ package struct JepsenEvent {
         try self.init(
             line: record.line, process: process ?? .integer(Self.unnamedProcess), type: try record.required("type"),
             function: try isTerse ? record.field("f") ?? .null : record.required("f"))
-        // Clojure reads a missing field as nil, but where the value matters, its absence is more likely a mistake.
+        // Require :value where it is used. Clojure would read a missing field as nil, but it is more likely a mistake.
         let needsValue = function.name.flatMap(FileOperation.Function.init).map {
             $0.model != .lock && kind == ($0.isRead ? .ok : .invoke)
         }

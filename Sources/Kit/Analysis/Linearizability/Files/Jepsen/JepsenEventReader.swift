@@ -50,7 +50,7 @@ extension JepsenEventReader {
             }
             return nil
         }
-        // The analysis at the end of a log repeats operations, without a logger's name.
+        // In `jepsen.log`, accept only lines with a logger's name: the final analysis repeats operations without one.
         let isLog = lines.contains { JepsenLogLine($0)?.isLogged == true }
         start = 0
         number = 0

@@ -1,4 +1,4 @@
-/// Pairs the invocations of a Jepsen history with their completions. The order of the events is their time.
+/// Pairs the invocations of a Jepsen history with their completions. An event's position serves as its timestamp.
 struct JepsenHistory: JepsenEventReader {
     private struct Process {
         /// The index of the process's pending operation.
@@ -21,7 +21,7 @@ struct JepsenHistory: JepsenEventReader {
     /// - Parameter event: nil for an event of the nemesis.
     mutating func add(_ event: JepsenEvent?) throws(HistoryFileError) {
         var process = event.flatMap { processes[$0.process] } ?? Process()
-        // Some converters give the nemesis a number; its events are still :info without an invocation.
+        // Some converters give the nemesis a numeric ID. Recognize its events as :info with no matching invocation.
         guard let event,
             event.kind != .info || process.open != nil
                 || event.function.name.flatMap(FileOperation.Function.init) != nil
@@ -79,7 +79,8 @@ struct JepsenHistory: JepsenEventReader {
         file.operations[open].key = invocation.key ?? event.key
         switch event.kind {
         case .ok:
-            // Knossos would believe the completion and Porcupine the invocation, so neither is safe to assume.
+            // Reject a completion whose value differs from the invocation's: Knossos and Porcupine disagree on which of
+            // the two to trust.
             if [.write, .cas, .versionedPut].contains(function), !event.value.isNull,
                 !event.value.isSame(as: invocation.argument)
             {

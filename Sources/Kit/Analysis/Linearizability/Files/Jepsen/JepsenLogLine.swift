@@ -33,7 +33,8 @@ struct JepsenLogLine {
         guard event.kind == .invoke || event.kind == .ok else { return event }
         event.value = try parser.element()
         parser.scanner.skip { $0 == .ascii(" ") }
-        // An error follows a tab, or is a keyword or a collection. Anything else is the rest of an unquoted value.
+        // Only an error may follow the value: after a tab, or as a keyword or a collection. Any other text means that
+        // the value is an unquoted string, of which only the first word was parsed.
         if let next = parser.scanner.current, !next.isSpace, !":[{;".utf8.contains(next) {
             throw parser.scanner.unexpected("a tab or the end of the line after the value")
         }

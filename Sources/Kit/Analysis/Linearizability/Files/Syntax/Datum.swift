@@ -57,7 +57,7 @@ package enum Datum: Sendable {
         }
     }
 
-    /// The value in EDN, spelled so that two values are the same exactly if their spellings have the same bytes.
+    /// The value in canonical EDN: two values are equal if and only if these strings have the same bytes.
     package var edn: String {
         switch self {
         case .null: "nil"

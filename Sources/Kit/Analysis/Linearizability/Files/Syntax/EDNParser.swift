@@ -1,7 +1,7 @@
 /// Reads extensible data notation (https://github.com/edn-format/edn).
 ///
-/// Jepsen writes histories with Clojure's printer, which goes beyond EDN, mostly in errors. So ratios, hexadecimal
-/// integers, `##Inf`, `#"regex"`, `#'var` and `#:namespace{…}` are read too.
+/// Jepsen writes histories with Clojure's printer, whose output is not always valid EDN, especially for exceptions. So
+/// ratios, hexadecimal integers, `##Inf`, `#"regex"`, `#'var` and `#:namespace{…}` are read too.
 struct EDNParser {
     var scanner: ByteScanner
 

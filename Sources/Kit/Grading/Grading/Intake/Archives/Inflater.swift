@@ -105,7 +105,7 @@ struct Inflater {
     }
 
     private mutating func symbol(_ code: Code) throws -> Int {
-        // The rank of the bits so far among the codes of their length, and the number of shorter codes.
+        // `rank` is the index of the bits read so far among the codes of that length. `shorter` counts shorter codes.
         var rank = 0
         var shorter = 0
         for length in 1...15 {

@@ -20,7 +20,7 @@ struct TarReader {
         defer { child.kill() }
         var reader = TarReader(file, stream: stream, listing: listing)
         try reader.readEntries(of: path)
-        // The checksum of the compressed data comes last.
+        // Drain the stream, so that the decompressor reaches and verifies the trailing checksum.
         while try reader.readSome(atMost: .max) > 0 {}
         while !child.hasEnded() {
             try listing.checkTime()

@@ -20,10 +20,10 @@ extension LabFailure.Kind {
     public static let unbackedValue = Self(precursor: "unbackedValue")
     /// An acceptor broke a promise, or lost, hid or invented a promise or vote (section 2.2, P1a).
     ///
-    /// Sound because it compares what one acceptor reported, in any order, and values that only grow within one
-    /// incarnation, so missed states do not matter. A vote counts as invented only if no `Accept` carried it, its
-    /// server cannot have proposed it, and its value cannot be chosen. A grant that names a larger promise is only
-    /// `impreciseReply`, because the acceptor may have made that promise afterwards.
+    /// Sound because the check does not depend on the order of an acceptor's replies, and ballots only grow within an
+    /// incarnation, so unobserved states do not matter. A vote counts as invented only if no `Accept` carried it, the
+    /// acceptor's own server cannot have proposed it, and its value cannot be chosen. A grant that names a larger
+    /// promise is only `impreciseReply`, because the acceptor may have made that promise afterwards.
     public static let brokenPromise = Self(precursor: "brokenPromise")
     /// An acceptor did not reply, replied to a different request, or granted or refused the wrong ballot.
     public static let wrongReply = Self(rawValue: "wrongReply")
@@ -46,8 +46,8 @@ extension LabFailure.Kind {
     public static let noDecision = Self(rawValue: "noDecision")
     /// The outcome of a scenario is one that Paxos does not allow.
     ///
-    /// Sound because a scenario expects a result only if it is chosen, is the only proposal, or may be chosen for all
-    /// that the reachable acceptors know. A write counts as lost only if even unreported votes cannot have chosen it.
+    /// Sound because a scenario expects a value only if it is chosen, is the only proposal, or looks possibly chosen to
+    /// the reachable acceptors. A write counts as lost only if it lacks a majority even with unreported votes.
     public static let wrongDecision = Self(harm: "wrongDecision")
     /// A reply does not report the acceptor's previous promise, or the promise that caused a refusal.
     public static let impreciseReply = Self(rawValue: "impreciseReply", severity: .convention)

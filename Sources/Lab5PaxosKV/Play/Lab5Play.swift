@@ -13,8 +13,8 @@ final class Lab5Play: PlayableLab {
 }
 
 extension PaxosCluster: Playable {
-    /// The clients' history does not include what servers propose directly, for the player or for a test. So the
-    /// player's clients and proposals have keys of their own.
+    /// Gives the player's clients and direct proposals separate keys. Direct proposals are not in the clients' history,
+    /// so reading one would look like a violation of linearizability.
     package func makeRules(for part: LabName, in world: World) -> PlayRules {
         var rules = PlayRules()
         rules.operations = [makeClient(), makeClient()].flatMap {

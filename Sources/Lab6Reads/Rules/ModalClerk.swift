@@ -2,7 +2,7 @@ import LabKit
 
 /// A clerk with a fixed read mode, which gives it the same interface as the clerks of other labs.
 ///
-/// It must be optimised, or the runs of versions 1 and 2 of the profiles change.
+/// This type must be compiled with optimisation, or the runs of grading profile versions 1 and 2 change.
 public actor ModalClerk<Clerk: ReadClerk>: KeyValueOperations {
     /// The client's machine.
     public nonisolated let node: Node

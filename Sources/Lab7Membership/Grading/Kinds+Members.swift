@@ -15,14 +15,15 @@ extension LabFailure.Kind {
     public static let twoChanges = Self(precursor: "twoChanges")
     /// A leader appended a membership before it had committed an entry of its own term.
     ///
-    /// Sound because the entry at the leader's commit index is still of an older term at the end of the step. The
-    /// interface allows any coherent step, and two leaders' steps from one membership need not be coherent with each
-    /// other. If the voters stay the same, or the leader is a quorum by itself, it is only `wrongProposalAnswer`.
+    /// Sound because the entry at the leader's commit index is still of an older term at the end of the step. An
+    /// earlier leader may then have appended a different change, and the two changes can have disjoint quorums. If the
+    /// voters stay the same, or the leader is a quorum by itself, the failure is only `wrongProposalAnswer`.
     public static let changedTooSoon = Self(precursor: "changedTooSoon")
     /// A leader appended a membership that has a quorum disjoint from a quorum of the previous one.
     ///
-    /// Sound because the graders try every set of servers. A membership that went unobserved between the two was
-    /// committed by the leader alone, so all quorums of its coherent neighbours contain the leader and overlap.
+    /// Sound because the graders try every set of servers. They can miss an intermediate membership only if the leader
+    /// alone was a quorum of it. With legal changes, every quorum just before and after that one contains the leader,
+    /// so they still overlap.
     public static let incoherentChange = Self(precursor: "incoherentChange")
     /// A learner or a removed server started an election.
     public static let candidateWithoutVote = Self(rawValue: "candidateWithoutVote", severity: .convention)

@@ -14,8 +14,8 @@ extension LabFailure.Kind {
     public static let lostRecord = Self(precursor: "lostRecord")
     /// A witness has two conflicting commands on record.
     ///
-    /// Sound because it applies the interface's `conflicts(with:)` to two commands of one record, as the server reports
-    /// it. A command that any server has executed does not count, because the log has ordered it.
+    /// Sound because the check applies the interface's `conflicts(with:)` to two commands that the witness itself
+    /// reports. A command that any server has executed does not count, because the log has already ordered it.
     public static let conflictOnRecord = Self(precursor: "conflictOnRecord")
     /// A command was executed with a different result from the one that its client received.
     ///

@@ -7,8 +7,9 @@ extension LabFailure.Kind {
     package static let impossibleValue: Self = Self(harm: "impossibleValue")
     /// The committed transactions do not have snapshot isolation.
     ///
-    /// Sound because it rests only on what committed transactions read. A transaction whose result is not known counts
-    /// only if one of them read from it, and the report has the proof. For arbitrary values, every order was tried.
+    /// Sound because the check uses only the reads of committed transactions, and the report shows the proof. A
+    /// transaction with an unknown result counts only if a committed one read its write. For values other than lists,
+    /// the check tries every order.
     package static let notIsolated: Self = Self(harm: "notIsolated")
     /// The committed transactions are not strictly serializable.
     ///

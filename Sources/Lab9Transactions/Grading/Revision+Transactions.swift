@@ -6,6 +6,6 @@ extension Revision {
     var putsArbitraryValues: Bool { self >= .fourth }
     /// Whether a pause or a silent link interrupts a transaction for over a minute.
     var hasLongOutages: Bool { self >= .fourth }
-    /// Whether scenarios declare marks. A missed mark causes further runs.
+    /// Whether scenarios declare coverage marks, which cause extra runs if the marked situation is not reached.
     var marksTransactions: Bool { self >= .fourth }
 }

@@ -87,7 +87,7 @@ public final class MapReduceCluster<Coordinator: MapReduceCoordinator, Worker: M
     }
 
     private func workerDidEnd(on platform: SimulatedPlatform, throwing error: (any Error)?) {
-        // After a crash, calls fail and `run()` may return too.
+        // A crash can also make `run()` return, because its calls fail. That does not count as an exit.
         guard platform.machine.isRunning else { return }
         if let error {
             // The kit's usual advice is to catch the error, which would hide a damaged file.

@@ -2,7 +2,8 @@ import Harness
 
 /// Crashes and stalls workers, and repeats their requests. It never harms the coordinator or loses a message.
 ///
-/// The kit's `Adversary` acts between messages. A job goes wrong between file operations, so the faults happen there.
+/// This replaces the kit's `Adversary`, which injects faults between messages. MapReduce bugs need faults between file
+/// operations.
 final class WorkerFaults: ArrivalGate, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -86,7 +87,8 @@ final class WorkerFaults: ArrivalGate, @unchecked Sendable {
     /// - Parameter moment: where in the operation the machine is, such as "before it reads 'a'".
     func fileOperationWillProceed(on machine: Machine, _ moment: @autoclosure () -> String) {
         guard let plan, machine.isRunning, workers.contains(machine.number) else { return }
-        // A file operation is far shorter than a timeout, so a stall of random length would rarely end during one.
+        // Resume stalled workers in the middle of another worker's file operation, to provoke races. A stall of random
+        // length would rarely end in so short a window.
         for worker in stalled where worker.until <= world.now && world.random.chance(plan.resume) {
             say("\(world.names[worker.machine]) resumes")
             stalled.removeAll { $0.machine == worker.machine }

@@ -153,7 +153,8 @@ final class LockMonitor: @unchecked Sendable {
     /// Explains a run that reached its limit while a call had been waiting for a lock for seconds.
     var longestWait: LabFailure? {
         guard let call = calls.first, world.now - call.time > .seconds(5) else { return nil }
-        // A client that waits for a second lock holds up those that wait for its first.
+        // Prefer to report a call that is stuck on a free lock. Other clients may only be waiting for a lock that its
+        // caller holds.
         let cause = calls.first { latest[$0.name]?.method != "acquire" } ?? call
         return unavailable(cause.name, "the test reached its limit")
     }

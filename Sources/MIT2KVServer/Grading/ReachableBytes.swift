@@ -7,7 +7,7 @@ package func reachableBytes(from root: Any) -> Int {
 
     var total = 0
     var pending: [Any] = [root]
-    // The objects are kept, so that no address is used twice.
+    // Retain visited objects, so that a new object cannot reuse an address and be skipped.
     var visited: [ObjectIdentifier: AnyObject] = [:]
     while let value = pending.popLast() {
         let mirror = Mirror(reflecting: value)

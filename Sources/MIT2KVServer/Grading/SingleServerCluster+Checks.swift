@@ -26,7 +26,7 @@ extension SingleServerCluster {
         let earlierRequests: Int = world.network.traffic.totalRequestsReceived
         var result = try await client.put(key, "0", version: version)
         let copies: Int = world.network.traffic.totalRequestsReceived - earlierRequests
-        // The first copy to arrive succeeds, so only a second one can be rejected.
+        // The first copy of the request must succeed, so `maybe` is justified only if the server received a second.
         if result == .maybe, copies < 2, world.revision.checksReasonForMaybe {
             let reason: String = copies == 0 ? "no request" : "only one request, which had the key's current version"
             try world.report(needlessMaybe(client, "\(put) returned maybe, although S0 had received \(reason)."))

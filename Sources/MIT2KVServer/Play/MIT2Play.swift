@@ -37,7 +37,7 @@ extension PlayRules {
     mutating func add<Clerk>(_ clients: [VersionedClient<Clerk>]) {
         // A clerk cannot know that the network has copied its put, so it could not answer `maybe`.
         duplicatesClientRequests = false
-        // A late copy of a put for a future version could succeed after the put has been refused.
+        // The highest version seen of each key. Puts may not exceed it, or a late copy of a refused put could succeed.
         var versions: [String: Int] = [:]
         let key = PlayOperation.Parameter("key", "x", choices: ["x", "y", "z"])
         for client in clients {

@@ -34,8 +34,8 @@ extension Rubric {
         "2B.21": "A leader skips a whole conflicting term at a time, so that a long conflict does not delay a command.",
     ]
 
-    /// The tests assigned to advisory requirements that any test can find violated, but for which Lab 2 lists no MIT
-    /// test.
+    /// The tests to list for the advisory requirements that have no MIT test in Lab 2. Any test can detect their
+    /// violation.
     private static let testsOfAdvice: [String: [String]] = [
         "2B.21": ["testFigure8Unreliable"], "2B.27": ["testFigure8Unreliable"],
     ]

@@ -3,7 +3,7 @@ import Lab2RaftGrading
 import MIT2KVServerGrading
 
 extension Rubric {
-    // The requirements that checks cite by number, because a test may check another with the same kind.
+    // Checks cite these requirements explicitly, because a failure's kind can match several requirements of one test.
     static let quorumsAnswer: String = "MIT4A.1"
     static let callsReturn: String = "MIT4A.6"
     static let clerksPersist: String = "MIT4B.1"

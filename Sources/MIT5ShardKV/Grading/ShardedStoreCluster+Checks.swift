@@ -80,7 +80,7 @@ extension ShardedStoreCluster {
             ).citing(Rubric.storeRecovers)
         }
         try clients.expectNoAbandonedPut()
-        // A server has answered for each shard, and was inspected then.
+        // Servers are inspected whenever they reply, so by now some group must have reported serving each shard.
         let served: Set<Int> = Set(activeGroups.flatMap(owners.shards))
         guard let shard = (0..<ShardMap.shardCount).first(where: { !served.contains($0) }) else { return }
         throw LabFailure(

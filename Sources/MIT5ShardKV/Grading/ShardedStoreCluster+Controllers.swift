@@ -93,7 +93,7 @@ extension ShardedStoreCluster {
         // The successor can complete only a change that the old controller has had the time to record.
         let allowance: Duration = .seconds(3)
         world.enforces(allowance, .changeIncomplete, citing: Rubric.successorsComplete)
-        // A change that is under way may be past its last request to the group, and so may end without it.
+        // Allow one more change if the group is a member: it may have done its part of that change before it went down.
         let last: Int = history.latest.number + (history.latest.groups[group] == nil ? 0 : 1)
         var next: ShardMap?
         while next == nil {

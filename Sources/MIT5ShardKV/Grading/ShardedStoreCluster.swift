@@ -72,7 +72,7 @@ public final class ShardedStoreCluster<
 
     /// The servers of a group.
     public subscript(group: Int) -> ReplicaGroup<Server> {
-        // A new group stands in for an unknown one, because the run ends after this step.
+        // For an unknown group, return a new one as a placeholder. `has` ends the run after this step.
         let known: Int = has(group, in: "cluster[group]") ? group : makeGroup()
         return groups[known - 1].servers
     }

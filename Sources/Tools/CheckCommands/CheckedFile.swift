@@ -142,7 +142,7 @@ struct CheckedFile: Encodable {
         warnings = parsed.warnings
         switch parsed.content {
         case .empty:
-            // Any model will do.
+            // An empty history is linearizable under any model.
             try check([], KeyValueModel(), .plain, options.budget, page)
         case .registers(let history, let registers):
             try check(history, registers, parsed.times, options.budget, page)

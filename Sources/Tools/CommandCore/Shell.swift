@@ -16,7 +16,7 @@ package enum Shell {
         process.arguments = words
         process.currentDirectoryURL = URL(fileURLWithPath: directory)
         process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
-        // A pipe would have to be read to its end before anything else could be checked.
+        // Capture the output in a file. Reading a pipe would block, and delay Ctrl-C and progress updates.
         let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).txt")
         _ = FileManager.default.createFile(atPath: file.path, contents: nil)
         defer { try? FileManager.default.removeItem(at: file) }

@@ -13,7 +13,7 @@ extension Course {
         do { current = try Course(ofKit: Kit.root, override: override, hidden: hidden) } catch {
             throw CommandError(error.description, status: 2)
         }
-        // The graders may run in another folder.
+        // Make the path absolute, because the graders may run in another folder.
         if let override, !["", "none"].contains(override) { setenv(variable, absolute(override), 1) }
     }
 }

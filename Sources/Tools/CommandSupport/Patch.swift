@@ -146,7 +146,7 @@ private struct Section {
         return true
     }
 
-    /// Editors strip the space from an empty line of context.
+    /// A hunk line's diff marker. An empty line counts as context, because editors strip its single space.
     private static func mark(of line: String) -> Unicode.Scalar { line.unicodeScalars.first ?? " " }
 
     private static func text(of hunk: [String], without mark: Unicode.Scalar) -> [String] {

@@ -160,7 +160,7 @@ package struct Grader {
         }
     }
 
-    /// Starts some tests in one process without workers, because the caller distributes the cores.
+    /// Starts some tests in a single process with `LAB_JOBS=1`, because the caller manages parallelism.
     package func start(_ tests: [String], environment: [String: String] = [:]) throws -> Run {
         let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
         let process = try process([tests.joined(separator: ",")], output: FileHandle.nullDevice)

@@ -40,7 +40,7 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
     var refusedScripts: Set<Instance> = []
     /// Whether the clients' history must be linearizable. It need not be if they can read a scripted proposer's value.
     package var checksHistory: Bool = true
-    /// Decides when a disk is checked.
+    /// The random choices that decide when an acceptor's disk is checked for durability.
     var trialChoices: ChoiceStream
 
     private var proposals = 0
@@ -151,7 +151,7 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
         running.platform.machine.spawn(on: running.replica) {
             defer { proposal.didEnd() }
             guard let value = try? await body(running.replica) else {
-                // Nothing was returned, or the machine has crashed.
+                // The call threw or returned nil. Report that, unless the cause was a crash or cancellation.
                 if running.platform.machine.isRunning, !Task.isCancelled { self.didReturn(nil, proposal, earlier) }
                 return
             }

@@ -32,7 +32,7 @@ struct BackedValues {
         promises[attempt, default: [:]][acceptor] = promise
     }
 
-    /// Whether the promises that a server has received for a ballot are a majority together with its own acceptor.
+    /// Whether a server has a majority of promises for a ballot, assuming that its own acceptor has promised.
     func mayPropose(_ server: Int, in ballot: Ballot, at instance: Instance) -> Bool {
         let received = promises[Attempt(proposer: server, instance: instance, ballot: ballot)] ?? [:]
         return received.keys.count { $0 != server } + 1 >= quorum
@@ -51,8 +51,8 @@ struct BackedValues {
             return notItsOwn(request, server)
         }
         if let own, own.floor >= request.ballot, promises[attempt]?[server] == nil {
-            // The acceptor has since overwritten the vote that the proposer saw, and that vote could have justified any
-            // value.
+            // If the local acceptor has since overwritten the vote that the proposer saw, that vote is unknown, so
+            // allow any value.
             let isReplaced = own.vote.map { $0.ballot >= request.ballot } ?? false
             let votes = all.map(\.1) + [own.vote]
             if isReplaced ? votes.count >= quorum : isFree(votes) || isBacked(request.value, by: votes) {

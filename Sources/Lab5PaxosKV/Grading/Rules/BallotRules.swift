@@ -5,7 +5,8 @@ import LabKit
 /// different proposals have different numbers).
 struct BallotRules {
     private var values: [Instance: [Ballot: PaxosValue]] = [:]
-    /// The proposals that reused a ballot. If that does not end the run, they can be chosen too.
+    /// Proposals that reused a ballot for a second value. They can be chosen too if the run continues past that
+    /// violation.
     private var rivals: [Instance: [Vote]] = [:]
 
     /// The value that an `Accept` has carried in a ballot, if any.
@@ -38,7 +39,8 @@ struct BallotRules {
                 """)
     }
 
-    /// Checks a ballot's form. A malformed ballot that does harm also fails as two values in one ballot.
+    /// Returns a minor violation if a ballot has a number below 1 or the wrong proposer ID. A resulting ballot
+    /// collision is caught separately, as `twoValuesInOneBallot`.
     func slip(in ballot: Ballot, of instance: Instance, from server: Int) -> LabFailure? {
         if ballot.number >= 1, ballot.proposer == server + 1 { return nil }
         return LabFailure(

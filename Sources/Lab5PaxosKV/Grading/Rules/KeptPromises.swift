@@ -48,7 +48,8 @@ struct KeptPromises {
         reported[AcceptorInstance(acceptor: acceptor, instance: instance)]?.state ?? AcceptorState()
     }
 
-    /// A crash may undo what an acceptor had neither saved nor reported. `Durability` checks the rest.
+    /// Forgets a restarted acceptor's last state, because a crash may undo unsaved changes. `Durability` checks that
+    /// reported promises and votes survive.
     mutating func acceptorDidStart(_ acceptor: Int) {
         for place in reported.keys where place.acceptor == acceptor { reported[place]?.state = AcceptorState() }
     }
@@ -82,11 +83,10 @@ struct KeptPromises {
         ).citing(old > before.promised ? "5A.2" : nil)
     }
 
-    /// Compares what an acceptor answers with the promise that it reports.
+    /// Checks that a reply's grant or refusal is consistent with the promised ballot in the same reply.
     /// - Parameter isVote: whether it answers `Accept`.
-    /// - Returns: a minor violation if it refuses without naming a larger ballot, or grants a ballot below the one that
-    ///   it names. It may have made that promise after it granted the request, so the other checks decide whether it
-    ///   broke one.
+    /// - Returns: a minor violation if the reply refuses without naming a larger promise, or grants despite one. The
+    ///   latter is not proof of a broken promise, because the acceptor may have promised after it granted.
     func checkAnswer(
         _ acceptor: Int, _ ballot: Ballot, _ isGranted: Bool, _ promised: Ballot, _ instance: Instance, isVote: Bool
     ) -> LabFailure? {

@@ -64,7 +64,7 @@ struct PaxosRules {
     /// Checks that an acceptor's vote comes from accepting a proposal.
     /// - Parameters:
     ///   - moment: when the vote was seen, in words that begin a sentence.
-    ///   - isChosen: whether the vote's value may be chosen. An acceptor that has learned that may store it as a vote.
+    ///   - isChosen: whether the vote's value may be chosen. An acceptor may store a learned decision as a vote.
     func checkOrigin(
         of vote: Vote, by acceptor: Int, at instance: Instance, seen moment: @autoclosure () -> String,
         isChosen: () -> Bool

@@ -18,8 +18,8 @@ extension ReadCluster {
 
     /// Reads at a follower that lacks several entries, which arrive late and in any order.
     ///
-    /// Two gets wait for those entries. An earlier get is already waiting, and another receives its index late. Neither
-    /// of those indexes is valid for the later gets.
+    /// Two gets begin after the last write, and must see it. The follower must not reuse the read index of either of
+    /// two earlier gets: one that is already waiting, and one whose index arrives late.
     public func readAtAFollowerThatLags(by modes: [ReadMode]) async throws {
         let writer = makeClient()
         for mode in modes {
@@ -52,8 +52,8 @@ extension ReadCluster {
         }
     }
 
-    /// Completes a write while the leader is confirming one get, and then sends another get to a lagging follower. Each
-    /// get needs the index from the time when it arrived.
+    /// Completes a write while the leader is confirming one get, and then sends another get to a lagging follower. The
+    /// second get must not reuse the first one's read index, which precedes the write.
     public func readWhileTheLeaderAsks() async throws {
         let overlap = world.mark("a write completes while replies to the leader are held")
         let writer = makeClient()

@@ -49,7 +49,7 @@ extension ReadCluster {
         servers.partition([minority, majority])
         for server in strangers { servers.start(server) }
         for client in readers + [stranded] { setReach(of: client, to: minority) }
-        // A get through the log ends only when the log reaches its index again.
+        // Exempt gets through the log: a server may leave them unanswered until another entry fills their index.
         let askers = Set(readers.filter { $0.mode != .log }.map(\.machine))
         let asked = messages.count(.requests(from: askers, to: Set(minority)))
         let answered = messages.count(.replies(from: Set(minority), to: askers))
@@ -62,7 +62,7 @@ extension ReadCluster {
         async let write: Void = stranded.put("y", "done")
         try await sleep(for: .milliseconds(20))
 
-        // At first, the two learn of the new term only from replies, which are slightly delayed.
+        // At first, the minority learns of the new term only from replies, which are slightly delayed.
         let unheard = messages.drop(.requests(from: Set(majority), to: Set(minority)))
         let late = messages.delay(.replies(from: Set(majority), to: Set(minority)), by: .milliseconds(1))
         servers.heal()
@@ -143,7 +143,7 @@ extension ReadCluster {
         let strangers = others.dropFirst(2)
         try await crash(leader, afterCommitting: "after", for: writer, with: [successor, witness])
         servers.crash(witness)
-        // No other server has all entries.
+        // Only `successor` can win, because no other running server has all entries.
         let isElected = try await wait(within: .seconds(10)) { servers.status(of: successor)?.isLeader == true }
         election.reach(if: isElected)
         // Hold the first rejection until the get has arrived.

@@ -19,8 +19,9 @@ extension ReadCluster {
         }
     }
 
-    /// Lets one of four followers answer the leader and then help to elect another, before a second follower answers.
-    /// With the leader they are a majority, but the first follower's promise has long expired.
+    /// Checks that a leader does not build a lease from replies that are far apart in time. One of four followers
+    /// replies and then helps to elect a new leader. When a second one replies, the first one's promise has long
+    /// expired.
     public func answerInTurn() async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "before")

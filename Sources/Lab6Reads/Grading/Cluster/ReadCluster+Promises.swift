@@ -1,11 +1,12 @@
 import Harness
 import LabKit
 
-// Lab 6B: a follower must start no election during a lease. A scenario that only suspects such an election repeats the
-// situation with a leader that is cut off, where a get shows whether the lease still lasts.
+// Lab 6B: a follower must not start an election during a lease. An early election alone proves nothing, so a scenario
+// that sees one repeats the situation with the leader cut off, and uses a get to show that the lease is still in use.
 
 extension ReadCluster {
-    /// Checks that a restarted server starts no election while a lease that it may have confirmed could last.
+    /// Checks that a restarted server waits out a full lease before it starts an election, because it may have
+    /// confirmed one just before the crash.
     ///
     /// The scenario measures the lease by cutting off a leader. Then it repeatedly restarts all servers in isolation.
     /// - Throws: `leasePromiseBroken`.
@@ -103,7 +104,8 @@ extension ReadCluster {
         return nil
     }
 
-    /// Reads at a leader that is cut off until its lease ends, and checks that no follower starts an election before.
+    /// Keeps reading at a cut-off leader until its lease expires, and checks that no follower starts an election
+    /// meanwhile.
     /// - Parameter event: what happened to the followers, as a clause that follows "after".
     /// - Throws: `leasePromiseBroken`.
     private func expectNoCandidate(

@@ -6,7 +6,7 @@ import LabKit
 // requirements.
 
 extension ReadCluster {
-    /// Reports too many messages. If the leader sends heartbeats too often, those were counted with the gets.
+    /// Reports too many messages. Cites Lab 2's heartbeat limit instead if excess heartbeats have inflated the count.
     func report(traffic failure: LabFailure) async throws {
         let calls = world.network.traffic.calls
         try await sleep(for: .seconds(1))

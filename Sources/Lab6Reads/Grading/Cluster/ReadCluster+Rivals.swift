@@ -122,8 +122,8 @@ extension ReadCluster {
         try await sleep(for: latency * 2.2)
     }
 
-    /// Lets a voter that lacks an entry reject a new leader's request. The leader may count that as a confirmation, so
-    /// it binds the voter too. Then the third server asks for its vote.
+    /// Lets a voter that lacks an entry reject a new leader's request, and then has the third server ask for its vote.
+    /// The leader may count a rejection towards its lease, so the voter must still withhold that vote.
     public func askAVoterThatRefuses() async throws {
         let election = world.mark("a new leader takes over while a voter lacks an entry")
         let leader = try await settle(makeClient(), "1")
@@ -166,8 +166,8 @@ extension ReadCluster {
         }
     }
 
-    /// Lets a deposed leader that receives nothing keep sending heartbeats. They must not bind the others, which must
-    /// elect another leader when the current one crashes.
+    /// Lets a deposed leader that receives nothing keep sending heartbeats. These stale heartbeats must not stop the
+    /// others from electing a new leader when the current one crashes.
     /// - Throws: `noLeader`.
     public func electBesideADeposedLeader() async throws {
         let writer = makeClient()

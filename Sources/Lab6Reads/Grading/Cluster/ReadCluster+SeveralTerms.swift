@@ -6,8 +6,8 @@ import LabKit
 extension ReadCluster {
     /// Deposes a leader that has answered gets, and elects it again after its successor crashes.
     ///
-    /// It must learn again what is committed. Earlier gets still wait there for uncommitted indexes beyond the end of
-    /// its current log, and must not block new requests.
+    /// The re-elected leader must learn the commit index afresh. Gets from its earlier term still wait for indexes
+    /// beyond the end of its truncated log, and must not block new requests.
     public func readAtALeaderThatReturns(by mode: ReadMode) async throws {
         let reelection = world.mark("a deposed leader is elected again")
         let writer = makeClient()
@@ -25,7 +25,7 @@ extension ReadCluster {
         heal([writer])
         let successor = try await settle(writer, "3")
         try await crash(successor, afterCommitting: "4", for: writer)
-        // No other server can be elected.
+        // Drop the other servers' requests, so that only the old leader can be elected.
         let unheard = messages.drop(.requests(from: Set(others), to: Set(0..<size)))
         let isElected = try await wait(within: .seconds(10)) { servers.status(of: leader)?.isLeader == true }
         reelection.reach(if: isElected)
@@ -95,7 +95,7 @@ extension ReadCluster {
         let (between, slow) = (others[0], others[1])
         let old = messages.hold(.replies(from: [slow], to: [leader]))
         try await wait(within: .milliseconds(200)) { old.heldCount > 0 }
-        // Its later replies are delivered normally.
+        // Let the follower's later replies bypass the hold.
         messages.delay(.replies(from: [slow], to: [leader]), by: .zero)
         for (from, to) in [(leader, between), (between, leader)] {
             transferLeadership(from: from, to: to)
@@ -111,7 +111,8 @@ extension ReadCluster {
         // Make a wrongly held lease last until another leader is elected.
         servers.setClockRate(0.02, of: leader)
         try await sleep(for: latency * 2.2)
-        // If a majority has answered after all, the lease is valid, and a clock this slow would be unfair to it.
+        // If a majority has answered after all, the lease is valid. Stop, because drift this large breaks even a
+        // correct lease.
         if let state = servers.inspect(leader), state.lastTerm == state.term, state.commitIndex == state.lastIndex {
             return servers.setClockRate(1, of: leader)
         }

@@ -79,8 +79,8 @@ extension ReadCluster {
         for rule in silence { rule.end() }
     }
 
-    /// Delivers a rival's vote requests to voters that a transfer has just released. The leader receives no replies,
-    /// and is then cut off.
+    /// Delivers a rival's vote requests just after a transfer has released the voters from their lease promises. The
+    /// leader receives no replies, and is then cut off.
     public func standDuringATransfer(from leader: Int) async throws {
         try await defyARival(of: leader) { rival in
             let successor = self.others(than: leader).first { $0 != rival }!
@@ -121,15 +121,15 @@ extension ReadCluster {
         try await wait(within: .milliseconds(100)) {
             voters.allSatisfy { self.servers.inspect($0)?.lastIndex ?? 0 > last }
         }
-        // The voters reply now.
+        // Give the voters time to send their replies while the delay still applies.
         try await sleep(for: latency / 5)
         for rule in [lost, late] { rule.end() }
         try await handOver(from: leader, to: successor)
         try await write
     }
 
-    /// Holds a transfer's messages to the successor, which is elected anyway. The successor starts its own transfer
-    /// to a crashed server, and then receives the old messages. They concern the lease of another term.
+    /// Holds a transfer's messages to the successor, which is elected anyway. The successor starts its own transfer to
+    /// a crashed server, and then receives the old messages. They must not affect the lease of the new term.
     public func hearLateOfATransfer() async throws {
         let lateMessages = world.mark("messages of an earlier transfer reach a leader during its own transfer")
         let leader = try await settle(makeClient(), "1")
@@ -162,7 +162,7 @@ extension ReadCluster {
         try await waitForQuiet()
         let rule = messages.hold(.requests(from: [leader], to: [successor]))
         transferLeadership(from: leader, to: successor)
-        // Later heartbeats must arrive, or the successor would leave the term.
+        // Hold requests only briefly. Without later heartbeats, the successor would start an election.
         try await sleep(for: .milliseconds(150))
         let late = rule.takeHeld()
         rule.end()

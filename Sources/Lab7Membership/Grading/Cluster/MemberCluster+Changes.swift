@@ -46,14 +46,15 @@ extension MemberCluster {
         try world.report(failure)
     }
 
-    /// Which kind of failure a wrong answer is. The invariants report an accepted change that is unsafe for Raft.
+    /// Classifies a wrong answer to a proposal. Unsafe changes are reported separately, by the membership invariants.
     private func harm(
         of answer: ProposalAnswer, insteadOf expected: ProposalAnswer, at leader: Int, isOutdated: Bool
     ) -> LabFailure.Kind {
         switch (answer, expected) {
         case (.accepted, .outdated) where isOutdated: .changeOverwritten
         case (.accepted, .lagging): .lagMisjudged
-        // A learner will catch up, but a voter that is down would block every change for ever.
+        // Wrongly waiting for a learner is minor, because it will catch up. Waiting for an existing voter is not: one
+        // that is down would block every change for ever.
         case (.lagging(let server), .accepted) where membership(of: leader)?.membership.voters.contains(server) != true:
             .lagMisjudged
         case (.accepted, _), (_, .accepted): .wrongProposalAnswer

@@ -91,7 +91,8 @@ extension MemberCluster {
         }
     }
 
-    /// A small or a large step from a membership. The leader must refuse the proposals that are not safe.
+    /// Returns a random membership to propose after `current`. The change may be unsafe, and the leader must then
+    /// refuse it.
     private func randomMembership(after current: Membership, _ dice: Dice, hasHierarchies: Bool) -> Membership {
         let all = Array(0..<size)
         let old = current.voters.servers

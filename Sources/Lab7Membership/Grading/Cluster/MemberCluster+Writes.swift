@@ -236,7 +236,8 @@ extension MemberCluster {
         guard let (command, place) = submit(to: leader), place.isLeader else { return }
         try await sleep(for: duration)
         guard servers.command(at: place.index) == command else { return }
-        // The reason assumes the proposed membership. Raft's invariants have checked the commit against the actual one.
+        // `reason` no longer applies if the leader has moved past the proposed membership, so report that instead.
+        // Raft's invariants have already checked the commit against the actual membership.
         if let lastProposed, let entry = membership(of: leader), entry.index > lastProposed {
             throw LabFailure(
                 .goalNotReached, nodes: [leader], index: entry.index, section: "6",

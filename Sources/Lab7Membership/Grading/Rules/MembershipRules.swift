@@ -117,8 +117,8 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
         noteCommits(in: observed, of: server)
     }
 
-    /// Marks the changes that a server has committed. Call it after every `note`, because the server's next step may
-    /// replace the entries with a snapshot, and `note` has already counted their commit as observed.
+    /// Marks the changes that a server has committed. Call this after every `note`, or a commit could be missed for
+    /// good: `note` counts it as observed, and the server's next step may compact the entry.
     private func noteCommits(in observed: ObservedState, of server: Int) {
         for place in changes.indices where !changes[place].isCommitted {
             let index = changes[place].entry.index
@@ -306,7 +306,7 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
         }
         // The interface forbids every early change, but one that keeps the voters is as safe as an empty entry.
         let keepsVoters = new.membership.voters == last.membership.voters
-        // Reported last, so that it hides no violation of safety.
+        // A premature but safe change. It is reported last, so that it cannot mask a safety violation.
         var early: LabFailure?
         if last.index > state.commitIndex {
             let isSafe = keepsVoters || !isChangingVoters(observed, of: leader, upTo: last)
@@ -324,7 +324,7 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
             early = failure.citing("7A.5")
         }
         if logTerm(leader, max(state.commitIndex, state.snapshotIndex)) != state.term {
-            // No other leader can commit a change without a server that is a quorum by itself.
+            // A leader that is a quorum by itself belongs to every quorum, so it cannot have missed a committed change.
             let isSafe = keepsVoters || last.membership.voters.canDecide { $0 == leader }
             let failure = violation(
                 isSafe ? .wrongProposalAnswer : .changedTooSoon,

@@ -108,8 +108,8 @@ extension CurpCluster {
         if let place = records.firstIndex(where: { $0 != .accepted }) { throw refused(command, by: witnesses[place]) }
     }
 
-    /// Runs commands that commute, and reports a refusal only as an inefficiency. The rest of the scenario must not
-    /// assume that witnesses recorded them.
+    /// Runs commands that do not conflict. A refusal is safe, so it is reported only as an inefficiency, and the rest
+    /// of the scenario must not assume that witnesses recorded the commands.
     /// - Throws: `tooSlow`.
     package func expectNoFalseConflict(_ body: () async throws -> Void) async throws {
         do {
@@ -178,7 +178,7 @@ extension CurpCluster {
     // MARK: - Stores
 
     /// Checks that a new leader has executed a completed command by the time it opens its view. Receiving the command
-    /// later as an orphan is not enough, because clients may have read the key by then.
+    /// later through `ReportOrphan` is not enough, because clients may have read the key by then.
     /// - Throws: `wrongValue`, or `notRecovered` if no view is opened.
     public func expectRecovered(_ value: String, at key: String, after last: View) async throws {
         var leader: Int?

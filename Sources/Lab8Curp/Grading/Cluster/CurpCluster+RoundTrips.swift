@@ -52,7 +52,7 @@ extension CurpCluster {
     /// Checks that a command completes in one round trip while the test prevents the leader from committing.
     /// - Throws: `tooSlow`, or `noFastPath` if only another leader completes it.
     package func expectFastPath(since reason: String, _ body: () async throws -> Void) async throws {
-        // Leftover records are reported separately, and may legitimately conflict with the command.
+        // Leftover records may conflict with the command, so `noFastPath` applies only if all records were empty.
         let start = world.now
         let term = newestTerm
         let wasQuiet = isQuiet

@@ -162,7 +162,7 @@ extension CurpCluster {
     ) async throws -> Bool {
         let log = holdLog(of: active.leader)
         try await complete(script.command(.append("1 "), at: "k"), by: script, in: active, without: late)
-        // No other server can request votes.
+        // Hold the other servers' requests, so that only `late` can be elected.
         let others = Set(others(than: active.leader)).subtracting([late])
         let silence = messages.hold(.requests(from: others, to: Set(0..<size)))
         servers.crash(active.leader)

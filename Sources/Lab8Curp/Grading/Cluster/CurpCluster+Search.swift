@@ -57,8 +57,8 @@ extension CurpCluster {
         try await workload.finish()
     }
 
-    /// Whether some servers are a majority of their membership and have entered a view of it. During a change, a new
-    /// leader may also wait for the records of the earlier members.
+    /// Whether these servers must make progress on their own: they are a majority of their membership, and are in a
+    /// view of that membership. During a change, a new leader may also need the previous members' records.
     private func isSettledQuorum(_ some: [Int]) -> Bool {
         let entry = MembershipEntry.shared(byQuorum: some) { look(at: $0) { $0.membership() }.flatMap(\.self) }
         guard let entry, case .majority = entry.membership.voters else { return false }

@@ -88,7 +88,7 @@ final class CurpRules {
         states.keys.sorted().contains { isExecuted(id, at: $0) }
     }
 
-    /// The part of a server's state that others may rely on. A crash may erase the rest.
+    /// Limits a server's view and freeze to what it has promised in replies. Only that much must survive a crash.
     private func promised(_ state: CurpState, by server: Int) -> CurpState {
         var state = state
         state.view = min(state.view, acceptedViews[server] ?? .none)

@@ -3,7 +3,8 @@ import LabKit
 
 /// A server accepted a command for one view, and recorded it in another.
 ///
-/// This alone does not end a run. A clerk cannot detect it, so the report of a resulting failure must blame the server.
+/// This is not a failure by itself. It is remembered so that the report of a resulting failure blames the server and
+/// not the clerk, which cannot detect the mismatch.
 struct StrayAcceptance {
     private static let effects: [LabFailure.Kind] = [.notRecoverable, .lostRecord, .wrongValue, .resultChanged]
 

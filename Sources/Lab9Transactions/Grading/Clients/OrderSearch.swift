@@ -28,7 +28,7 @@ struct OrderSearch {
 
     enum Verdict: Equatable {
         case explained
-        /// No order includes this transaction and all that committed before it.
+        /// No valid order explains the reads of this transaction together with those of all earlier commits.
         case unexplained(Int)
         case undecided
     }
@@ -41,7 +41,7 @@ struct OrderSearch {
         var open: Set<Int> = []
     }
 
-    /// Ordered by their ends, with the unknown ones last.
+    /// Sorted by end time. Transactions with an unknown result come last.
     private let transactions: [Transaction]
     private let isolation: TransactionIsolation
 
@@ -60,7 +60,7 @@ struct OrderSearch {
             guard visited.count < budget else { return .undecided }
             furthest = max(furthest, first)
             let next: [State] = successors(of: state)
-            // Hashing a state is slow, so only the states with a choice are remembered.
+            // Hashing a state is slow, so memoize only the states at which the search branches.
             if next.count < 2 || visited.insert(state).inserted { stack += next.reversed() }
         }
         return .unexplained(transactions[furthest].number)
@@ -70,7 +70,8 @@ struct OrderSearch {
     private func successors(of state: State) -> [State] {
         let isSnapshot: Bool = isolation == .snapshot
         let commitLimit: Int = transactions[state.remaining[0]].end ?? .max
-        // Snapshot isolation does not promise that a snapshot is as recent as that of an earlier reader.
+        // Under snapshot isolation, only earlier writers constrain a snapshot. It may be older than an earlier
+        // reader's.
         let nextToSee: Int? = state.remaining.first { !isSnapshot || !transactions[$0].writes.isEmpty }
         let snapshotLimit: Int = nextToSee.flatMap { transactions[$0].end } ?? .max
         var states: [State] = []
@@ -79,7 +80,7 @@ struct OrderSearch {
             if state.open.contains(index) {
                 if transaction.start < commitLimit { states.append(committing(index, in: state)) }
             } else if transaction.reads.allSatisfy({ state.store[$0.key, default: ""] == $0.value }) {
-                // A reader changes nothing, so there is no reason to try it later too.
+                // A read-only transaction changes nothing, so commit it greedily instead of branching.
                 if transaction.writes.isEmpty { return [committing(index, in: state)] }
                 if state.open.contains(where: { writesOverlap($0, index) }) { continue }
                 var next: State = state

@@ -3,8 +3,8 @@ import Serializability
 
 /// What the clients of a run have observed.
 ///
-/// A test keeps a list in a key by reading it and putting it back with one more element. If the gets and puts have
-/// snapshot isolation or better, so do these appends, which means that an anomaly of the lists is one of the store.
+/// Tests append to a list by getting a key and putting it back with one more element. These appends inherit the store's
+/// isolation (snapshot or stronger), so any anomaly in the lists proves a bug in the store.
 final class TransactionHistory {
     private struct Entry {
         var transaction: RecordedTransaction
@@ -44,7 +44,7 @@ final class TransactionHistory {
     }
 
     func add(_ operation: RecordedTransaction.Operation, to number: Int) {
-        // A report selects events by the quoted text in the failure message.
+        // Quote the keys, because a report picks the events to show by the quoted text in the failure message.
         switch operation {
         case .read(let key, let list):
             lists.insert(key)
@@ -115,7 +115,8 @@ final class TransactionHistory {
         }
     }
 
-    /// Snapshot isolation alone would allow a store that always reads from its first, empty snapshot.
+    /// The failure if a transaction missed an append that committed before it began. This is a separate check, because
+    /// snapshot isolation alone would allow a store to read from its initial, empty snapshot for ever.
     private var missedCommit: LabFailure? {
         let committed = entries.indices.filter { entries[$0].transaction.outcome == .committed }
         var appends: [String: [(element: String, writer: Int)]] = [:]

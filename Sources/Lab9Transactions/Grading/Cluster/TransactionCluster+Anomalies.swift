@@ -3,8 +3,8 @@ import Harness
 // Schedules that provoke the classic anomalies. Any transaction in them may wait or abort: the checker judges those
 // that commit.
 extension TransactionCluster {
-    /// One reader overlaps a writer that aborts, and one a writer that writes again. Then two writers read each
-    /// other's keys.
+    /// Tries to provoke an aborted read, an intermediate read, and two writers that see each other's uncommitted
+    /// writes.
     package func provokeDirtyReads() async throws {
         try await interleave([(1, .append("x")), (2, .read("x")), (1, .abort), (2, .read("x")), (2, .commit)])
         try await interleave([
@@ -52,7 +52,8 @@ extension TransactionCluster {
         ])
     }
 
-    /// A writer of two keys commits between the two reads of another transaction, which is the older or the younger.
+    /// A writer of two keys commits between another transaction's reads of them. The reader begins first in one
+    /// schedule, and second in the other.
     package func provokeReadSkew() async throws {
         try await append(to: ["x", "y"])
         try await interleave([

@@ -35,14 +35,15 @@ extension TransactionCluster {
         let order = shuffled(Self.keys + ["y-read"])
         let read = order.prefix(1 + world.random(below: order.count))
         try await expectUnblocked { client in
-            // A writer that sees half of the dead transaction is likely to abort, which would hide that.
+            // Run a read-only transaction first. A writer that saw a partial commit would probably abort, and the reads
+            // of aborted transactions are not checked.
             try await client.retry { for key in read { try await client.read(key) } }
             try await client.retry { for key in order { try await client.append(key) } }
         }
     }
 
-    /// A client is paused until another has used some of its keys, and then continues. With long outages, further runs
-    /// silence a link instead.
+    /// Pauses a client in mid-transaction until a second client has used some of the same keys. In revisions with long
+    /// outages, additional runs block one of the client's links instead.
     /// - Parameter repeatsRequests: whether the other only reads, and two servers then get all requests of the paused
     ///   client again.
     package func commitWithPause(repeatsRequests: Bool) async throws {
@@ -118,7 +119,8 @@ extension TransactionCluster {
         throw notingCrashes(failure)
     }
 
-    /// A client dies a few messages into its commit. The client that cleans up after it meets a crash too.
+    /// A client dies a few messages into its commit. While a second client cleans up, that client or a server crashes
+    /// too.
     package func cleanUpWithCrash() async throws {
         try await settle()
         let isCommitting = Flag()
@@ -158,7 +160,8 @@ extension TransactionCluster {
         try await world.sleep(for: .milliseconds(100))
     }
 
-    /// The points are the messages from `begin` until shortly after the client's work, or for at most half a second.
+    /// Injects a fault at one message per run, from `begin` until 100 ms after the client finishes. Waits at most half
+    /// a second for the client.
     private func atEveryCrashPoint(
         _ faults: [PointFault], of client: TransactionClient, outage: Duration, begin: () -> Void
     ) async throws {

@@ -1,6 +1,6 @@
 import Harness
 
-// Faults that last until a clerk may have given up, and a server may have discarded old versions and decisions.
+// Outages long enough for a clerk to give up, and for a server to garbage-collect old versions and commit decisions.
 extension TransactionCluster {
     static let longOutage: Duration = .seconds(70)
 
@@ -16,16 +16,18 @@ extension TransactionCluster {
         }
     }
 
-    /// Lets a client retry during a silence that began with a message.
+    /// Gives a client time to retry and give up while its link is blocked after the loss of `message`.
     func outlastSilence(after message: Message, of writer: TransactionClient) async throws {
-        // A clerk may give up after a number of attempts or at a deadline. A pause reaches the latter at no cost.
+        // A clerk may give up after a number of attempts or at a deadline. Allow some retries, and then pause the
+        // client, which passes the deadline without simulating more of them.
         let retries: MessageRule = world.messages.count(
             .requests(from: [writer.machineNumber], to: Set(servers.numbers)))
         let limit: Int = message.isReply && writer.isCommitting ? 100 : 10
         try await world.wait(within: .seconds(30), lookingEvery: .milliseconds(200)) { retries.count >= limit }
         writer.pause(for: Self.longOutage)
         try await world.sleep(for: Self.longOutage + .milliseconds(200))
-        // Other clients would usually roll the transaction back, and so make its late requests harmless.
+        // If requests are delayed, run other clients only sometimes. They tend to roll the transaction back, which
+        // makes the late requests harmless.
         guard writer.isCommitting, message.isReply || world.random.chance(0.3) else { return }
         writer.pause(for: Self.longOutage * 2)
         try await overwriteDuringOutage(keyOn: message.isReply ? message.sender : message.receiver)
@@ -56,8 +58,8 @@ extension TransactionCluster {
         try await world.sleep(for: .milliseconds(300))
     }
 
-    /// After a long wait, makes a transaction on all keys lose a conflict at another key. That gives servers a reason
-    /// to discard old rollbacks, but no newer version with which to refuse a late request.
+    /// After a long wait, aborts a transaction on all keys through a conflict on an extra key. This prompts servers to
+    /// discard old rollback records, without committing a newer version that would make them reject a late request.
     func abortAfterOutage() async throws {
         restartServers(withProbability: 0.25)
         try await world.sleep(for: Self.longOutage)

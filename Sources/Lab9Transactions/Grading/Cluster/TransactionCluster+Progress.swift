@@ -7,7 +7,8 @@ extension TransactionCluster {
         try await expectIndependence(of: (0..<4).map { ["x-own\($0)", "y-own\($0)", "z-own\($0)"] })
     }
 
-    /// Transactions commit while each server that they do not need is cut off. Nothing commits without any server.
+    /// Checks that a transaction commits while all servers that hold none of its keys are cut off, and that a client
+    /// that reaches no server cannot commit.
     package func expectOnlyOwnServers() async throws {
         for (round, prefixes) in [["x"], ["y"], ["z"], ["x", "y"], ["y", "z"], ["x", "z"]].enumerated() {
             let keys = prefixes.map { "\($0)-alone\(round)" }
@@ -65,7 +66,7 @@ extension TransactionCluster {
         }
     }
 
-    /// Lets each client take one step.
+    /// Runs `step` on all clients concurrently, and checks that none aborts or takes over 100 ms.
     private func expectPrompt(
         _ owners: [TransactionClient], _ situation: String,
         _ step: @escaping @Sendable (_ index: Int, TransactionClient) async throws -> Void

@@ -25,7 +25,7 @@ extension TransactionCluster {
         if world.revision.putsArbitraryValues, world.random.chance(0.3) {
             return try await useArbitraryValues(rounds: 8, hasFailures: hasFailures)
         }
-        // An adversary that leaves the servers connected concentrates on the clients' messages.
+        // Half of the runs never partition the servers, so that more faults hit the clients' messages.
         var model = FaultModel(.service, crashes: hasFailures, separatesServers: world.random(below: 2) == 0)
         model.clientsBroadcast = true
         let adversary = Adversary(against: [Target(servers)], within: model, in: world)
@@ -58,7 +58,8 @@ extension TransactionCluster {
                 }
             }
         }
-        // The adversary's moves are short. Locks expire only if time passes while some clients are still paused.
+        // Sometimes wait while clients are still paused, because the adversary's moves are too short for locks to
+        // expire.
         try await wait(within: dice.pick(.zero, .seconds(3)), for: jobs)
     }
 }

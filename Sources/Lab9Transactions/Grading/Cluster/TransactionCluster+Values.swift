@@ -66,7 +66,7 @@ extension TransactionCluster {
             if world.random.chance(0.05) { try await client.giveUp() }
             if dies { world.after(timeIntoCommit()) { client.leave() } }
         }
-        // Otherwise it could die in a later round.
+        // Crash the client now if its timer has not fired yet, so that it cannot die during a later round.
         if dies { client.leave() }
     }
 

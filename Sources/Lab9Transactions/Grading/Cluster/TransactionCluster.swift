@@ -68,7 +68,8 @@ public final class TransactionCluster: @unchecked Sendable {
         servers.startAll()
     }
 
-    /// After a crash or a long pause, a violation of isolation breaks 9B.1, and suggests other causes.
+    /// Adapts a safety failure to a run with crashes or long pauses: cites 9B.1 unless the failure is
+    /// `notSerializable`, and asks about persistence if a server has restarted.
     func notingCrashes(_ failure: LabFailure) -> LabFailure {
         guard failure.severity == .safety else { return failure }
         var failure = failure
@@ -85,7 +86,7 @@ public final class TransactionCluster: @unchecked Sendable {
         return hasCrashes && failure.kind != .notSerializable ? failure.citing("9B.1") : failure
     }
 
-    /// Declares a situation that the scenario is about, if the revision has marks.
+    /// Declares a coverage mark: a situation that the scenario should reach. Returns nil in revisions without marks.
     func mark(_ situation: String) -> Mark? { world.revision.marksTransactions ? world.mark(situation) : nil }
 
     /// The keys in a random order.
@@ -101,7 +102,8 @@ extension TransactionCluster: Cluster {
 
     package func start() { servers.startAll() }
 
-    /// The last transaction uses every list, which shows the checker what took effect, and meets every lock.
+    /// Ends all faults, and runs a final transaction on every list. Its reads show the checker which appends took
+    /// effect, and it runs into any leftover lock.
     package func recover() async throws {
         endFaults()
         try await finish()

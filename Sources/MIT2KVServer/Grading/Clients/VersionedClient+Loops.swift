@@ -33,7 +33,8 @@ extension VersionedClient {
     package func putAtLeastOnce(_ key: String, _ value: String, version: Int = 0) async throws -> Int {
         var version = version
         while try await putKnownVersion(key, value, version: version) != .ok {
-            // MIT's loop tries the next version, and never ends if a put whose result was `maybe` had no effect.
+            // Read the version instead of incrementing it. MIT's loop increments, and never ends if a `maybe` put had
+            // no effect.
             version = try await get(key)?.version ?? 0
             try clients.expectNoAbandonedPut()
         }

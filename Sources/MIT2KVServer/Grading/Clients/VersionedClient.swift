@@ -11,7 +11,7 @@ public final class VersionedClient<Clerk: VersionedOperations>: @unchecked Senda
     public let number: Int
     /// The number of the client's machine.
     public let machineNumber: Int
-    /// Calls of the clerk itself are not recorded.
+    /// The underlying clerk. Direct calls to it bypass the history.
     package let clerk: Clerk
     let platform: SimulatedPlatform
     unowned let clients: VersionedClients<Clerk>
@@ -96,7 +96,8 @@ public final class VersionedClient<Clerk: VersionedOperations>: @unchecked Senda
         // Code that still runs on a crashed machine gets no replies, so its result says nothing about the store.
         guard platform.machine.isRunning else { throw CancellationError() }
         clients.end(operation, output(result))
-        // MIT's clerk returns `noKey` unchanged after a retry, although an earlier copy can find the key later.
+        // A retried put that returns `noKey` may still take effect, if a delayed copy arrives after the key is created.
+        // MIT's clerk behaves this way, so allow it.
         if case .put = input, output(result) == .noKey, callsMade - earlierCalls > 1 {
             clients.allowLateCopy(of: operation)
         }

@@ -64,7 +64,8 @@ extension RSMCluster {
         let laggard = { [self] in servers.connectedServers.first { counter(of: $0)?.executed ?? 0 < goal.executed } }
         try await world.wait(within: limit) {
             guard laggard() != nil else { return true }
-            // A new leader cannot tell which entries are committed until it has one of its own term (section 5.4.2).
+            // Submit a read to any new leader, which cannot commit older entries without one of its own term (section
+            // 5.4.2).
             for server in servers.connectedServers {
                 guard let raft = servers.inspect(server), raft.role == .leader, raft.lastTerm < raft.term else {
                     continue
@@ -109,7 +110,7 @@ extension RSMCluster {
         return stuckCall(.unanswered, Self.responseTimeout, after: event)?.citing(Rubric.callsReturn)
     }
 
-    /// Like `expectReturns(after:)`, but a call that takes longer than `limit` is a slip.
+    /// Like `expectReturns(after:)`, but also reports `tooSlow` if a call takes longer than `limit`.
     package func expectReturns(within limit: Duration, after event: String) async throws {
         world.enforces(limit, .tooSlow)
         try await world.wait(within: limit) { pending.isEmpty }

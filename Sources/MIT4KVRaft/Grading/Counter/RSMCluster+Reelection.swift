@@ -20,7 +20,7 @@ extension RSMCluster {
             try await world.wait(within: .milliseconds(300), until: leads)
             candidacies.end()
             try await expectReturns(after: "the network healed")
-            // With PreVote, a candidate that cannot win deposes nobody.
+            // Stop if the leader was not deposed. That is expected with PreVote, because no candidate could win.
             guard isDeposed else { return }
         }
     }

@@ -22,7 +22,7 @@ extension StoreCluster {
         var counts = PutCounts()
         for _ in 0..<3 {
             async let faults: Void = partitions ? partition(until: world.now + duration) : ()
-            // Each operation costs real time. Bugs are exposed by operations that overlap, not by their number.
+            // Pause between operations to save real time. Overlap exposes bugs, and sheer volume does not.
             counts += try await clients.racePuts(
                 clients: count, keys: keys, for: duration, pause: duration * count / 15)
             try await faults
@@ -61,7 +61,7 @@ extension StoreCluster {
         while puts < 1000, world.now - start < .seconds(60) {
             let version = puts
             puts += 1
-            // The linearizability check finds a put that was refused.
+            // Only `maybe` is handled here. The linearizability check catches a wrongly refused put.
             guard try await client.put("k", "\(version)", version: version) == .maybe else { continue }
             throw world.endScenario(
                 with: LabFailure(

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Consecutive lines that together are too long to be written twice by chance.
+/// The unit of leak detection: a run of lines long enough that two files are unlikely to share it by chance.
 struct Passage {
     /// The first line's number.
     let line: Int

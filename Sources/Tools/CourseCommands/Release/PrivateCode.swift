@@ -16,9 +16,9 @@ struct PrivateCode {
     init(_ source: ReleaseSource, published: PublishedFiles) throws {
         git = source.git
         self.published = published
-        // The unit tests of a reference share idioms with the kit.
+        // Skip the references' unit tests. They share idioms with the kit, which would look like leaks.
         let solutions = source.leftOut.filter { AllowList.isSolution($0) && fnmatch("Tests/*/Reference/*", $0, 0) != 0 }
-        // Git ignores hidden tests.
+        // List hidden tests from the file system, because git does not track them.
         let hidden = (FileManager.default.subpaths(atPath: "\(git.folder)/Tests/Hidden") ?? []).sorted()
             .map { "Tests/Hidden/\($0)" }.filter { $0.hasSuffix(".swift") && AllowList.isHiddenTest($0) }
         let samples = source.leftOut.filter { fnmatch("Tests/Project/Calibration/*.swift", $0, 0) == 0 }
@@ -33,13 +33,14 @@ struct PrivateCode {
             count += 1
         }
 
-        // The clone's own skeleton is not trusted here: it may be the leak.
+        // Exempt the code that students are meant to see. Use the published versions, because the instructor's copy of
+        // the skeleton may contain a solution.
         let shown = published.current.filter { Self.isShown($0.key) }
         let contents = try git.contents(of: Set(shown.values))
         for (file, blob) in shown {
             for passage in Passage.all(in: contents[blob] ?? Data(), named: file) { origins[passage.text] = nil }
         }
-        // Hidden tests borrow from public ones, which is no leak.
+        // Code that a hidden test shares with an unmodified kit file is already public, so it is not a leak.
         for file in source.files where shown[file] == nil && source.blobs[file] == published.current[file] {
             for passage in Passage.all(in: source.contents(of: file), named: file) {
                 guard let origin = origins[passage.text] else { continue }

@@ -2,8 +2,8 @@ import Foundation
 
 /// The kit's own files, as its maintainers published them.
 ///
-/// A clone's commits do not show which of them are the instructor's, so the kit carries a list of blob IDs. Only
-/// maintainers write it, and an upgrade therefore merges without a conflict.
+/// Git history does not distinguish an instructor's commits from the maintainers', so the kit lists the blob IDs of its
+/// own files. Only maintainers edit the list, so upgrades merge without conflicts.
 struct PublishedFiles {
     static let list: String = "Tests/Project/published.txt"
     /// The last commit before the list was introduced. It and its ancestors are by the kit's maintainers.

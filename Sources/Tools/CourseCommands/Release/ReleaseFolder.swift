@@ -82,7 +82,7 @@ struct ReleaseFolder {
             try manager.createDirectory(at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
             try? manager.removeItem(at: target)
             try manager.copyItem(atPath: "\(source.folder)/\(file)", toPath: target.path)
-            // An archive's dates are those of a commit, and SwiftPM must see that the file has changed.
+            // Touch the file so that SwiftPM rebuilds it. `git archive` gave it the commit's date.
             try manager.setAttributes([.modificationDate: Date()], ofItemAtPath: target.path)
         }
         return keptLabs.filter { lab in source.files.contains { $0.hasPrefix(lab) && differs($0) } }.sorted()
@@ -101,7 +101,8 @@ struct ReleaseFolder {
     /// Adds one commit, unless nothing has changed.
     func commit(_ message: String) throws {
         if !git.isRepository { try git.run("init", "--quiet", "--initial-branch=main") }
-        // Update the recorded commit only if another file has changed too.
+        // Update the file with the kit's commit ID only if something else has changed, so that it alone causes no
+        // release.
         if released.contains(KitVersion.commitFile) { try git.run("checkout", "HEAD", "--", KitVersion.commitFile) }
         if try !git.run("status", "--porcelain").isEmpty {
             try write("\(KitVersion.current.commit ?? "")\n", to: KitVersion.commitFile)

@@ -63,7 +63,7 @@ struct ReleaseSource {
         allowList = list
         let shipped = Set(
             tracked.filter { file in
-                // A symbolic link could lead to anything.
+                // Ship only regular files, because a symbolic link could point to a solution.
                 let type = try? FileManager.default.attributesOfItem(atPath: "\(folder)/\(file)")[.type]
                 return type as? FileAttributeType == .typeRegular && list.allows(file)
             })

@@ -31,7 +31,7 @@ struct StudentPages {
         let declared = TestCatalogue(kit: release.path).tests()
         for rubric in survey.compactMap(\.rubric) where source.files.contains("Sources/\(rubric.lab)/HANDOUT.md") {
             let page = RequirementsPage(rubric: rubric, survey: survey, declared: declared, course: course)
-            // A page without the markers has no tables.
+            // Ignore the reported problems: a page without table markers is simply left unchanged.
             _ = try page.check("\(release.path)/Sources/\(rubric.lab)/HANDOUT.md", isWriting: true)
         }
     }

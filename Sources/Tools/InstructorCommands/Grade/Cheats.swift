@@ -21,7 +21,7 @@ func cheats(_ arguments: inout Arguments) throws {
     func options(grading solution: String) throws -> GradeOptions {
         var words = Arguments(
             ["Lab2", "--solution", solution, "--seeds", "2", "--build-seconds", "90", "--minutes", "2", "--home", home]
-                // Running the cheats is how a new compiler is tested.
+                // Allow an untested compiler, because this command is what tests it.
                 + ["--allow-untested-compiler"]
                 + (isUnscreened ? ["--allow", "all"] : []) + (isIsolated ? ["--isolate"] : []))
         return try GradeOptions(&words)

@@ -38,7 +38,7 @@ struct ClassGrading {
             ) {
                 if let twin = twins[intake.contents] { return twin }
                 let left = Set(entries[number...].map { $0.1.contents }).subtracting(twins.keys)
-                // The estimate leaves out this build, which happens once.
+                // Exclude this one-time build from the estimate of the remaining time.
                 start += try ContinuousClock().measure { try grading.speedUp(for: left.count) }
                 return try grading.grade(intake, as: entry.name, to: nil)
             }

@@ -6,7 +6,8 @@ final class Kept<Value> {
         self.value = value
     }
 
-    /// Never inlined, because here the type metadata comes from the object, whereas a caller would have to look it up.
+    /// Returns the value. Never inlined, because this method gets the type metadata from `self`, whereas a caller would
+    /// have to look it up.
     @inline(never)
     func get() -> Value { value }
 

@@ -62,7 +62,7 @@ final class SavedArray<Element> {
 
 /// An array of any element type.
 protocol EncodableArray {
-    /// - Parameter value: a value of this type. Casting it to the protocol would take several times as long.
+    /// - Parameter value: an array of type `Self`. It is generic, because a cast to the protocol is much slower.
     /// - Returns: false, with nothing appended, if the array is short.
     static func appendIfLong<T>(_ value: T, to output: WireOutput) throws -> Bool
 }

@@ -133,7 +133,7 @@ extension WireOutput {
         }
     }
 
-    /// Appends an array as its own `encode(to:)` would, but encodes only the elements that the last save lacked.
+    /// Appends an array as its own `encode(to:)` would, reusing the bytes of the prefix shared with the last save.
     /// - Returns: false, with nothing appended, if there is no owner.
     func append<Element: Encodable>(saved array: [Element]) throws -> Bool {
         guard let owner, depth < WireLimit.depth else { return false }

@@ -43,8 +43,8 @@ final class Board {
         var isTimer: Bool { event.isTimer || event.isCallPending == true }
     }
 
-    /// Sleeps shorter than this may model work, such as a disk write, so they end without a move. To keep polling loops
-    /// from running forever, this applies only for this long after the machine handles a message, timer or operation.
+    /// Sleeps shorter than this may model work, such as a disk write, so they end without a move. They do so only
+    /// within this time of the machine's last message, timer or operation, or a polling loop would run forever.
     static let briefSleep: Duration = .milliseconds(10)
 
     let world: World
@@ -62,7 +62,7 @@ final class Board {
     private var methodNames: [ObjectIdentifier: String] = [:]
     private var machines: [Int: PlayView.Machine] = [:]
     var details: (_ server: Int) -> [PlayView.Variable] = { _ in [] }
-    /// The operation that each leader has just received.
+    /// The operation that each leader has just received. It labels the entries that the leader appends before `until`.
     private var requests: [Int: (text: String, until: VirtualTime)] = [:]
     /// The client operation that created each log entry, keyed by index and term.
     private var commands: [[Int]: String] = [:]
@@ -130,7 +130,7 @@ final class Board {
         happen(flight.arrival)
     }
 
-    /// The kit cannot decode a solution's entries. So an entry is named after the request that its leader was handling.
+    /// Remembers a leader's current request as the label for its new log entries, which the kit cannot decode.
     func noteRequest(_ text: String?, at server: Int) {
         requests[server] = machines[server]?.role == "leader" ? text.map { ($0, world.now + Self.briefSleep) } : nil
     }

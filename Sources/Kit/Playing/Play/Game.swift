@@ -84,7 +84,7 @@ package struct Game {
         if isAnswered { return request }
         guard var request else { return nil }
         if let misfit = player.reply.misfit, result.failure == nil {
-            // An illegal move may have changed the state before it was rejected.
+            // Replay the legal moves in a new run, because the illegal one may already have changed the state.
             request.game.moves = player.reply.steps.map(\.move)
             return play(request, misfit: misfit, willMove: willMove, answer: answer)
         }
@@ -120,7 +120,7 @@ package struct Game {
         return true
     }
 
-    /// The run's record. Its usual first line would name a replay command that ignores the moves.
+    /// The run's record, with a new header, because the usual header's replay command would ignore the moves.
     private func record(_ result: RunResult) -> String {
         let header = RecordWriter()
         header.line(.run, at: 0, on: nil) { line in

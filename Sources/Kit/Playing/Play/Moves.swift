@@ -123,7 +123,7 @@ struct Moves {
             && (message.method as? any LabelledMethod.Type)?.terms(in: message.arguments).isEmpty == false
     }
 
-    /// - Returns: false if other events had to happen first.
+    /// - Returns: false if an earlier event fired instead, so the caller must try again.
     private func deliver(_ flight: Board.Flight) -> Bool {
         guard board.reach(min(flight.due, world.now + Player.latency)) else { return false }
         board.land(flight)
@@ -168,7 +168,7 @@ struct Moves {
         }
     }
 
-    /// - Returns: nil if the machines have no timer until `end`; false if other events had to happen first.
+    /// - Returns: nil if the machines have no timer due by `end`; false if an earlier event fired instead.
     private func fireTimer(of machines: [Int], until end: VirtualTime) -> Bool? {
         guard let index = board.nextTimer(of: machines), board.pending[index].time <= end else { return nil }
         guard board.reach(board.pending[index].time) else { return false }

@@ -23,7 +23,7 @@ final class Player: Event, @unchecked Sendable {
     private(set) var cluster: (any Playable)?
     /// Nil until the player has taken over.
     private(set) var moves: Moves?
-    /// What the player saw when a failure ended the run. Afterwards all machines are down.
+    /// The view at the moment when a failure ended the run. It is saved because all machines are then shut down.
     private(set) var lastView: PlayView?
     private var current: (move: String, plan: Plan)?
     /// The end of the pause after a move, which keeps moves apart in the timeline.
@@ -74,7 +74,7 @@ final class Player: Event, @unchecked Sendable {
                 world.setClockRate(1, of: number)
             }
         }
-        // The end of a run cancels this task before it crashes the servers.
+        // Save the final view on cancellation: the end of a run cancels this task before it crashes the servers.
         world.spawn {
             await withTaskCancellationHandler {
                 await Gate().wait()
@@ -128,7 +128,7 @@ final class Player: Event, @unchecked Sendable {
 
     static func words(of move: String) -> [String] { move.split(whereSeparator: \.isWhitespace).map(String.init) }
 
-    /// Whether the current move is `run`. It leaves no trace, so that two short runs equal a long one.
+    /// Whether the current move is `run`, which is left out of the trace so that two short runs equal a long one.
     private var isRunMove: Bool { current.map { Self.words(of: $0.move).first == "run" } ?? false }
 
     /// Extends the last move, a `run`, to the duration of `move`.

@@ -56,7 +56,8 @@ package struct MovesFile: Codable, Sendable {
         return String(decoding: (try? encoder.encode(self)) ?? Data(), as: UTF8.self) + "\n"
     }
 
-    /// Whether a file holds saved moves, even if it is damaged. A run record that quotes the format's name does not.
+    /// Whether a file looks like a moves file, even a damaged one. A run record is excluded, although it may contain
+    /// the format's name.
     package static func isMeant(at path: String) -> Bool {
         let head = (try? FileHandle(forReadingAtPath: path)?.read(upToCount: limits.bytesOfFile)) ?? Data()
         return head.range(of: Data("\"\(formatName)\"".utf8)) != nil && !head.starts(with: "{\"t\":".utf8)

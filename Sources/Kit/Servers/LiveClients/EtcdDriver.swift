@@ -12,7 +12,7 @@ package final class EtcdDriver: LoadDriver {
 
     private let connection: ClientConnection
     private var nextStream: Int = 1
-    /// A call succeeded if a message came before its trailers.
+    /// The pending calls, by stream ID. A call succeeds if a response message arrives before its trailers.
     private var calls: [Int: (client: Int, hasMessage: Bool)] = [:]
 
     package init(to address: Address, clients: Int) throws {

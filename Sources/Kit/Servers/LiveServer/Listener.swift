@@ -36,7 +36,7 @@ final class Listener: EventSource {
         }
     }
 
-    /// Without a free descriptor or memory, the waiting connection would wake the loop again and again.
+    /// Stops accepting briefly when descriptors or memory run out, or the pending connection would make the loop spin.
     private func pause() {
         isPaused = true
         loop.after(.milliseconds(100)) { self.isPaused = false }

@@ -14,7 +14,7 @@ final class LivePlatform: Platform, @unchecked Sendable {
     private var memory: Storage = Storage()
     private let isVerbose: Bool
     private let isGateway: Bool
-    /// The time until which all calls of a gateway's clerk fail.
+    /// The end of an injected outage, during which all calls fail. Only the gateway of `labs serve --check` has these.
     private var cutOffUntil: UInt64 = 0
 
     init(settings: ServerSettings, loop: EventLoop, transport: Transport, disk: GroupCommit?) {
@@ -57,7 +57,7 @@ final class LivePlatform: Platform, @unchecked Sendable {
         let reply = await transport.call(
             type, at: address, arguments: arguments, timeout: timeout, isFromClerk: disk == nil, isolation: isolation)
         guard isGateway, reply != nil, Int.random(in: 0..<20) == 0 else { return reply }
-        // The clerk loses this reply, and repeats its command only after snapshots and restarts have had time to occur.
+        // Test duplicate detection: drop this reply, and block retries long enough for snapshots and restarts to occur.
         cutOffUntil = uptime(after: .milliseconds(.random(in: 1000...4000)))
         return nil
     }

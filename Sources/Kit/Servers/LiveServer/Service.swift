@@ -6,7 +6,7 @@ package protocol SnapshottingServer: Actor {
 }
 
 extension SnapshottingServer {
-    /// A solution need not have this method. It then keeps the value that it was created with.
+    /// Does nothing by default, so a solution without this method keeps its initial limit.
     package func setMaxRaftState(_ bytes: Int) async {}
 }
 

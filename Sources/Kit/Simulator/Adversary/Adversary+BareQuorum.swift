@@ -1,11 +1,11 @@
 import LabRPC
 import SimulatedWorld
 
-// Healing every server hides a stall that another server can resolve, so some runs first heal only a quorum. The idea
-// is from TigerBeetle's liveness mode.
+// Reconnecting every server can hide a liveness bug, because a spare server may unblock the others. So some runs first
+// reconnect only a minimal ("bare") quorum. The idea is from TigerBeetle's liveness mode.
 extension Adversary {
-    /// The quorum's total time limit, and the final period in which no milestone may change. No requirement allows more
-    /// time.
+    /// The quorum fails if it has not finished after `total`, and no progress counter changed in the last `quiet` of
+    /// that time. No lab's requirement allows more time than this.
     private static let patience: (total: Duration, quiet: Duration) = (.seconds(30), .seconds(20))
 
     /// Connects a smallest quorum of each group, cuts off the other servers, and ends all other faults.
@@ -32,7 +32,7 @@ extension Adversary {
                 if let failure = error as? LabFailure, !world.ignores(failure) { world.fail(failure) }
             }
         }
-        // A change of membership that is under way may come to need the other servers.
+        // Stop waiting if a membership change means that the connected servers are no longer a quorum.
         let isExcused = { isDone.isSet || !zip(groups, quorums).allSatisfy { $0.isQuorum($1) } }
         if try await world.wait(within: Self.patience.total - Self.patience.quiet, until: isExcused) { return }
         let milestones = demand.milestones()
@@ -51,7 +51,7 @@ extension Adversary {
         ).citing(demand.requirement)
     }
 
-    /// Lets the group work while one server's messages are lost, so that the others are wrong about its state.
+    /// Runs writes while one server's messages are lost, so that the others have a stale view of that server.
     /// - Returns: the servers that the quorum should include.
     private func leaveBehind() async throws -> [Int] {
         try await settle()
@@ -61,7 +61,7 @@ extension Adversary {
         let receives = dice.chance(0.7)
         say("\(world.names[laggard]) cannot \(receives ? "send to" : "communicate with") the other servers")
         messages.isBlocked = { sender, receiver, _ in sender == laggard || !receives && receiver == laggard }
-        // A snapshot on the leader would replace its outdated `nextIndex` for this server.
+        // Suspend snapshots, because sending one would correct the leader's stale `nextIndex` for the laggard.
         target.holdSnapshots?(true)
         defer { target.holdSnapshots?(false) }
         for _ in 0..<dice.pick(1, 1, 2, 4) { try await complete(.write, at: leader) }
@@ -83,8 +83,8 @@ extension Adversary {
     }
 }
 
-/// Blocks every message to or from some servers. A plain Raft need not make progress beside a server that can still
-/// disrupt it.
+/// Blocks every message to or from some servers. The isolation is total, because basic Raft need not make progress
+/// while a partly connected server can disrupt elections.
 final class Isolation: ArrivalGate {
     private let servers: [Int]
     private let failsWaitingCalls: Bool

@@ -46,8 +46,8 @@ extension Adversary {
         for _ in 0..<target.servers.count + 4 where busyClients.contains(client) { try await waitForRoundTrips(1) }
     }
 
-    /// Writes at the newest leader, and then asks servers that may not know of the write. Late replies may convince
-    /// them that they are up to date.
+    /// Tries to provoke a stale read: writes at the newest leader, and then queries servers that may have missed the
+    /// write. It also delivers old replies, which may convince those servers that they are up to date.
     /// - Parameter suspects: servers to ask besides the deposed leaders.
     func probe(_ suspects: [Int] = []) async throws {
         let leader = target.leaders.first ?? anyServer()
@@ -63,7 +63,7 @@ extension Adversary {
         }
     }
 
-    /// A client misses the reply to a write, and retries only when the servers may have forgotten it.
+    /// Drops the reply to a client's write, and delays the retry until the servers may have forgotten the write.
     func suspendClient() async throws {
         try await settle()
         latestClient = nil
@@ -112,7 +112,7 @@ extension Adversary {
         for _ in 0..<dice.number(in: 2...4) { work(server, dice.pick(.write, .read)) }
         try await waitForRoundTrips(target.servers.count)
         heal()
-        // In some labs a client calls its server without a message.
+        // In some labs clients call a server directly, leaving no message to hold, so also start a request on arrival.
         let kind: Request = dice.pick(.read, .write)
         messages.meeting?.action = { [unowned self] in world.spawn { self.work(server, kind) } }
         try await wait(.milliseconds(250)) { [messages] in messages.meeting?.action == nil }
@@ -120,7 +120,7 @@ extension Adversary {
         try await waitAWhile()
     }
 
-    /// Pauses a client that keeps retrying, for longer each time. Its requests would take most of the steps of a run.
+    /// Forces exponential back-off on a retrying client, whose requests would otherwise use up the run's steps.
     func throttle(_ sender: Int) {
         guard let count = attempts[sender] else { return }
         attempts[sender] = count + 1

@@ -11,13 +11,13 @@ extension Adversary {
         let possible = target.servers.filter { $0 != former && target.runs($0) }
         let known = possible.filter(recent.suffix(4).contains)
         let electable = possible.filter { canWin($0, without: excluded) }
-        // Voters must also refuse a candidate that cannot win.
+        // Sometimes pick a candidate that should lose, to test that voters refuse it.
         guard
             let candidate = chosen ?? dice.pick(from: dice.pick(electable, electable, electable, known, possible))
                 ?? possible.first
         else { return }
         if let former, dice.chance(0.4) {
-            // The followers store the leader's last entries, but it is deposed before it finds out.
+            // Let the followers store the leader's last entries, but block their acknowledgements.
             connect(former, to: dice.some(of: target.others(than: former), dice.pick(1, 0.5)), from: [])
             work(former)
             try await waitBriefly()
@@ -42,7 +42,7 @@ extension Adversary {
         try await startElection(at: loser)
         try await wait(.milliseconds(30))
         maybeRestartServer()
-        // A voter that is asked again must remember its vote.
+        // Sometimes let the winner ask the loser's voters, to test that they do not vote twice.
         try await elect(winner, excluding: dice.chance(0.6) ? [loser] + voters : [loser], asksAll: dice.chance(0.5))
         if target.leads(winner), dice.chance(0.85) {
             let unaware = dice.some(of: [loser], 0.8) + dice.some(of: rest.filter { !voters.contains($0) }, 0.5)
@@ -51,7 +51,7 @@ extension Adversary {
         if dice.chance(0.75) { try await elect(loser, excluding: dice.chance(0.5) ? [winner] : [], asksAll: true) }
     }
 
-    /// A leader loses its leadership with work unfinished, leads again, and then gets the replies of its earlier term.
+    /// Deposes a leader with requests in flight, re-elects it, and then delivers the replies from its earlier term.
     func reelect() async throws {
         try await settle()
         guard let leader = target.leaders.first else { return }
@@ -97,12 +97,12 @@ extension Adversary {
         let target = target
         let number = moveNumber
         let others = target.others(than: leader)
-        // Servers without a vote do not count, however many there are.
+        // Keep the leader in a minority. If membership can change, its side may be larger, as some may be non-voters.
         let most = target.voters == nil ? (others.count - 2) / 2 : others.count - 1
         let side = [leader] + dice.sample(dice.pick(0, most, dice.number(in: 0...most)), of: others)
         let rest = others.filter { !side.contains($0) }
         skewClocks(against: leader)
-        // A rival that has missed the heartbeats asks for votes sooner than any other could.
+        // Make a rival time out in advance, so that its vote requests can arrive right after the leader is cut off.
         let rival = dice.chance(0.5) ? dice.pick(from: rest) : nil
         if let rival {
             let term = target.term(of: rival)
@@ -117,7 +117,7 @@ extension Adversary {
             administer(dice.chance(0.7) ? leader : anyServer())
             try await waitBriefly()
         }
-        // The leader may wrongly add up replies from different rounds.
+        // Connect one follower at a time, to catch a leader that counts replies of different rounds as a quorum.
         if dice.chance(0.2) {
             for _ in 0..<dice.number(in: 1...3) {
                 let follower = dice.sample(1, of: others)
@@ -155,7 +155,7 @@ extension Adversary {
         let isReplaced = { target.leaders.first.map(target.term) ?? 0 > term }
         maybeRestartServer()
         if !isReplaced() { try await wait(.milliseconds(1500), until: isReplaced) }
-        // The new leader is slow to take over while clients already ask it, or the old one.
+        // Slow down the new leader's takeover, while clients send requests to both leaders.
         if dice.chance(0.25), let successor = target.leaders.first, successor != leader {
             let links = messages.isBlocked
             if dice.chance(0.5) { try await waitBriefly() }
@@ -169,7 +169,7 @@ extension Adversary {
 
     // MARK: - Elections
 
-    /// The other voters whose logs let them vote for a server.
+    /// The other running voters whose logs are no more up to date than the candidate's.
     private func supporters(of candidate: Int, without excluded: [Int]) -> [Int] {
         guard let end = target.view(of: candidate)?.logEnd else { return [] }
         return target.voters(for: candidate).filter { voter in
@@ -182,7 +182,7 @@ extension Adversary {
         supporters(of: candidate, without: excluded).count >= target.voters(for: candidate).count / 2
     }
 
-    /// Lets a server ask for votes. If it wins, none of its first requests as a leader has arrived on return.
+    /// Makes a server start an election. If it wins, this returns before its first heartbeats arrive.
     func elect(_ candidate: Int, excluding excluded: [Int], asksAll: Bool = false) async throws {
         let target = target
         let canWin = canWin(candidate, without: excluded)
@@ -197,11 +197,11 @@ extension Adversary {
         let hasWon = { target.leaders.first == candidate }
         if !hasWon() { try await wait(.milliseconds(50), until: hasWon) }
         guard canWin, !hasWon() else { return }
-        // It may have had to learn the newest term first.
+        // Try again, because the candidate's first attempt may have used a stale term.
         try await startElection(at: candidate)
         if !hasWon() { try await wait(.milliseconds(50), until: hasWon) }
         guard !hasWon(), dice.chance(0.7) else { return }
-        // Voters may wait until their own clocks show that no leader has been in touch.
+        // Voters may refuse until their own election timeouts expire, so cut off the old leaders and let anyone win.
         let former = target.leaders + excluded
         let term = target.leaders.first.map(target.term) ?? 0
         say("all servers except \(names(former.uniqued())) are connected")

@@ -3,9 +3,9 @@ import SimulatedWorld
 
 // The moves that send client requests while a group has no leader or is changing leaders.
 extension Adversary {
-    /// Keeps the group without a quorum for longer than a client that gives up would wait.
+    /// Denies the group a quorum for up to 20 s, to catch clients that stop retrying.
     func outage() async throws {
-        // A client that backs off needs the rest of the run to return.
+        // Only early in a run, because a client with a long back-off needs the remaining time to finish.
         guard world.now.seconds < 20 else { return }
         try await settle()
         let target: Target = target
@@ -23,8 +23,8 @@ extension Adversary {
         try await settle()
     }
 
-    /// A failed candidate deposes a leader with work unfinished. The same server leads next, so that only the term
-    /// shows the change.
+    /// Makes a losing candidate depose a leader that has pending requests, and then re-elects that leader. Only the
+    /// term reveals that its leadership was interrupted.
     func regain() async throws {
         try await settle()
         guard let leader = target.leaders.first, let rival = dice.pick(from: target.others(than: leader)) else {
@@ -39,12 +39,12 @@ extension Adversary {
         if dice.chance(0.5) { try await restrict(leader) } else { try await serve() }
     }
 
-    /// A leader replicates some writes, and is deposed before it can commit them. Their clients lose no message, so
-    /// they receive a refusal of a write that takes effect.
+    /// Deposes a leader after it has replicated some writes, but before it can commit them. The clients receive a
+    /// refusal, although the next leader commits their writes.
     func interrupt() async throws {
         let ends: [Int] = targets.map(logEndOfLeader)
         try await settle()
-        // Among several groups, the one that took that write is likely to get the next.
+        // Attack the group whose log grew during `settle()`, because it is likely to get the next write too.
         target = dice.pick(from: zip(targets, ends).filter { logEndOfLeader(of: $0) > $1 })?.0 ?? target
         guard let leader = target.leaders.first, target.servers.count > 2 else { return }
         let others: [Int] = target.others(than: leader)
@@ -58,8 +58,8 @@ extension Adversary {
         try await settle()
     }
 
-    /// A new leader does not know that the latest write is committed. Reads arrive at the instant at which it finds
-    /// out, before it can have executed that write.
+    /// Delivers reads to a new leader just as it learns that the latest write is committed, to catch a leader that
+    /// answers before applying that write.
     func takeOver() async throws {
         try await settle()
         guard let former = target.leaders.first, target.servers.count > 2,
@@ -88,8 +88,8 @@ extension Adversary {
         try await waitForRoundTrips(2)
     }
 
-    /// A leader serves a follower's read without some of its followers' replies, and is deposed. While new reads wait,
-    /// it gets that follower's requests again, and then those replies.
+    /// Tests that a deposed leader does not confirm new reads with old replies. Holds some replies during a follower
+    /// read, deposes the leader and starts new reads. Then repeats the follower's requests and releases the replies.
     func replay() async throws {
         try await settle()
         guard let leader = target.leaders.first, target.servers.count > 2 else { return }
@@ -102,7 +102,7 @@ extension Adversary {
             number, { sender, receiver, isReply in isReply && receiver == leader && slow.contains(sender) }
         )
         messages.copying = (number, leader)
-        // Only some clients read at a follower.
+        // Start several reads, because only some clients read at a follower.
         for follower in (others + others).prefix(4) {
             steer(.read, to: follower, avoiding: target.others(than: follower))
         }
@@ -124,7 +124,7 @@ extension Adversary {
         }
     }
 
-    /// Makes a request at a server that has just asked for votes, which may lead a moment later.
+    /// Sends a client request to a candidate, once per term, so that the request races with its election.
     func askIfCandidate(_ server: Int) {
         guard target.contains(server), let view = target.view(of: server), view.role == .candidate,
             candidacies.updateValue(view.term, forKey: server) != view.term
@@ -132,7 +132,7 @@ extension Adversary {
         world.spawn { self.work(server) }
     }
 
-    /// Makes a request whose client cannot reach some servers for a moment, and loses no reply.
+    /// Starts a client request, and briefly blocks the client from the `avoided` servers. No replies are dropped.
     /// - Returns: the client's machine; nil if no client was free, or the lab has none.
     @discardableResult
     private func steer(_ kind: Request, to server: Int, avoiding avoided: [Int]) -> Int? {

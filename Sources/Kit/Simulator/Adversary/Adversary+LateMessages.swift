@@ -64,7 +64,7 @@ extension Adversary {
         releaseLate(1) { $0.move == number }
         try await waitForRoundTrips(3)
         if isCutOff || !model.separatesServers || dice.chance(0.3) { return try await probe() }
-        // What the late messages did may show only in the next election.
+        // Force an election, which may be needed to expose damage done by the late messages.
         try await depose()
     }
 }

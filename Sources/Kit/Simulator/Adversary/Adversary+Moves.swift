@@ -119,7 +119,7 @@ extension Adversary {
         if !isWholeGroup, target.leads(server) { return try await replace(server) }
         for _ in 0..<dice.number(in: 1...3) { try await keepWorking() }
         guard dice.chance(0.6) else { return }
-        // The server has fallen behind, and is needed before it has quite caught up.
+        // Reconnect the lagging server, and make it serve a read or lead before it has caught up.
         heal()
         work(server, .read)
         try await waitAWhile()
@@ -139,7 +139,7 @@ extension Adversary {
         if dice.chance(swarm.crashing) { target.restart(anyServer()) }
     }
 
-    /// The paused server finds requests, replies and expired timers all waiting for it.
+    /// Pauses a server, so that it resumes to a backlog of requests, replies and expired timers.
     private func pause() async throws {
         let server = likelyServer()
         work(server)

@@ -10,13 +10,14 @@ extension Adversary {
         if hasTime, dice.chance(0.7), !world.leavesOut("faults") { try await alternateLeaders() }
     }
 
-    /// One rival wins a term, and the other then asks the same voters in that term. They may restart in between.
+    /// Tests for double voting: one rival wins a term, the voters may restart, and the other rival asks them in the
+    /// same term.
     private func contestTerm() async throws {
         guard let leader = try await equaliseLogs() else { return }
         let rivals: [Int] = dice.sample(2, of: target.others(than: leader))
         var voters: [Int] = target.servers.filter { !rivals.contains($0) }
         guard try await campaign(rivals[0], among: voters, attempts: 1) else { return }
-        // A vote must also outlast the winner's first heartbeat, and the winner must keep its own.
+        // Also test that a heartbeat does not clear a vote, and that the winner remembers voting for itself.
         if dice.chance(0.3) { try await waitForRoundTrips(1) }
         if dice.chance(0.3) { voters.append(rivals[0]) }
         if model.crashes, dice.chance(0.8) { voters.forEach(target.restart) }
@@ -33,7 +34,7 @@ extension Adversary {
         let turns: Int = dice.pick(0, 1, 1, 2, 2, 2, 3)
         for _ in 0..<turns {
             connect(leader, to: [], from: [])
-            // The log with the older term should often be the longer one.
+            // Append several entries, to catch voters that prefer a longer log to one with a newer term.
             for _ in 0..<dice.number(in: 2...5) { work(leader) }
             guard try await campaign(rival, among: voters, attempts: 2) else { return }
             swap(&leader, &rival)
@@ -62,7 +63,7 @@ extension Adversary {
     }
 
     /// Lets a server ask some voters, whether or not it deserves their votes. A deposed leader steps down first.
-    /// - Returns: whether it has won. None of its requests as a leader has arrived yet.
+    /// - Returns: whether the candidate won. If so, its first heartbeats have not arrived yet.
     @discardableResult
     private func campaign(_ candidate: Int, among voters: [Int], attempts: Int) async throws -> Bool {
         let leads: () -> Bool = { [target] in target.leads(candidate) }

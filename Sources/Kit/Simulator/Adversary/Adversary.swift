@@ -12,8 +12,8 @@ package final class Adversary: @unchecked Sendable {
 
     /// No move starts after this time or this many steps, which leaves enough of both for recovery.
     private static let limit: (time: Double, steps: Int) = (45, 100_000)
-    /// The maximum number of commands that arriving messages trigger. No client waits for Raft's commands, so without a
-    /// limit they could multiply.
+    /// The maximum number of commands submitted as background load when messages arrive. Each Raft command causes more
+    /// messages, and no client waits for it, so the load could otherwise grow without bound.
     private static let maximumLoad: Int = 1000
 
     /// The kind of request that the adversary wants from a client. A read targets the most recent write.
@@ -41,7 +41,7 @@ package final class Adversary: @unchecked Sendable {
     var recent: [Int] = []
     /// The servers whose clocks have nearly stopped.
     var slowed: [Int] = []
-    /// By server, the last term in which it got a request as a candidate.
+    /// For each server, the last term in which `askIfCandidate` sent it a client request.
     var candidacies: [Int: Int] = [:]
     var moveNumber: Int = 0
     /// Whether the faults have ended.
@@ -65,7 +65,7 @@ package final class Adversary: @unchecked Sendable {
             case .serve: false
             case .work, .release, .delay: true
             case .suspend: model.subject != .log
-            // The swarm's load already submits Raft's commands at the instant of a message.
+            // A bare log does not need this move: `Swarm.load` already submits commands just as messages arrive.
             case .coincide: model.subject != .log && world.revision.startsOperationsAsMessagesArrive
             case .administer: hasAdministration
             case .crash: model.crashes
@@ -95,7 +95,7 @@ package final class Adversary: @unchecked Sendable {
         self.administer = administer
         messages.interrupts = { [unowned self] in willArrive($0) }
         world.network.gate = messages
-        // The closures hold the lab's clients, which hold the adversary.
+        // Break the reference cycle from these closures through the lab's clients to the adversary.
         defer {
             request = { _, _ in }
             self.administer = nil
@@ -106,11 +106,11 @@ package final class Adversary: @unchecked Sendable {
             messages.copying = nil
             messages.meeting = nil
         }
-        // The other runs inject faults into the very first election.
+        // Some runs skip this fault-free start, so that faults also hit the very first election.
         if !model.separatesServers || dice.chance(0.5) { try await serve() }
         for _ in 0..<swarm.moveCount where hasTime { try await move() }
         if model.hasRivals { try await playRivals() }
-        // A follower that is cut off would depose a leader that has to stay.
+        // Skip this if the lab needs a stable leader, because an isolated follower would depose it on returning.
         if let demand, world.revision.demandsProgressOfBareQuorums, model.separatesServers, dice.chance(0.7) {
             try await healBareQuorums(demanding: demand)
         }
@@ -172,7 +172,7 @@ package final class Adversary: @unchecked Sendable {
     }
 
     private func willArrive(_ message: Message) -> Bool {
-        // A leader may rely on its clock.
+        // Restore the clocks once a slowed server leads, because a leader may rely on its clock.
         if slowed.contains(where: target.leads) { restoreClocks() }
         if !isWaking, let waiting, waiting.isOver() {
             isWaking = true

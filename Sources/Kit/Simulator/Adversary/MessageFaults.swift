@@ -125,7 +125,7 @@ final class MessageFaults: ArrivalGate {
         late = []
     }
 
-    /// The caller of a late request either waits for it or gives up.
+    /// Keeps a message for late delivery. A request's call either stays pending, or fails before the request arrives.
     private func keep(_ message: Message, for move: Int? = nil) -> ArrivalFate {
         let isHeld = message.isReply || !chance(move == nil ? 0.5 : 0.15, "gives up", message)
         add(message, isHeld: isHeld, move: move)
@@ -138,7 +138,8 @@ final class MessageFaults: ArrivalGate {
         late.append(entry)
     }
 
-    /// Drops a message of the same kind if there are too many. What a move has captured is dropped last.
+    /// Evicts a late message if the entry's category (server or client traffic) is full. Messages that a move has
+    /// captured are evicted last.
     private func makeRoom(for entry: Late) {
         var rivals: [Int] = []
         var spare: [Int] = []

@@ -4,16 +4,16 @@ import SimulatedWorld
 /// The faults that one run enables. A random subset finds more bugs than all faults together, because faults mask each
 /// other (Groce et al., "Swarm Testing", ISSTA 2012).
 struct Swarm {
-    /// The enabled moves, each as often as its weight.
+    /// The enabled moves, each repeated according to its weight.
     let moves: [Move]
     let moveCount: Int
     /// The share of blocked messages that arrive much later.
     let keeping: Double
-    /// Whether faults also happen at random between the moves. They find other bugs, and spoil many moves.
+    /// Whether random faults also occur between moves. They find other bugs, but often disrupt a move's setup.
     let isNoisy: Bool
     let amongServers: Noise
     let withClients: Noise
-    /// The probability that a late message arrives together with any other message.
+    /// The probability that a message's arrival also releases a late message.
     let releasing: Double
     /// The probability that a client becomes active when a message arrives.
     let load: Double
@@ -116,7 +116,7 @@ enum Move: String, CaseIterable {
     case interrupt
     /// Reads reach a new leader together with the replies that let it commit.
     case takeOver
-    /// A deposed leader gets the requests of an earlier read again, and then the replies that it had not needed.
+    /// Replays an earlier read's requests and delayed replies to a deposed leader.
     case replay
 
     /// The fraction of runs that enable this move.

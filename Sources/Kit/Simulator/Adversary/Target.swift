@@ -3,7 +3,7 @@ import SimulatedWorld
 /// What the adversary may do to a lab's servers, beyond losing, delaying and repeating their clients' messages.
 package struct FaultModel {
     package enum Clocks {
-        /// The clocks of servers that do not lead may nearly stop. Nothing that a leader relies on expires sooner.
+        /// The clocks of non-leaders may nearly stop. This is safe for leases, because no timeout expires early.
         case slowFollowers
         /// Every clock is fast or slow by at most this fraction.
         case bounded(Double)
@@ -17,11 +17,11 @@ package struct FaultModel {
     /// Whether servers may be partitioned. Otherwise their messages are held only briefly, so the first leader stays.
     let separatesServers: Bool
     let clocks: Clocks
-    /// Whether a client needs replies from several servers, so that it is seldom led to just one.
+    /// Whether a client needs replies from several servers. If so, the adversary seldom restricts it to one.
     package var clientsBroadcast: Bool = false
-    /// Whether a client's request can arrive twice. It must not if a clerk may trust the reply to its first attempt.
+    /// Whether client requests may be duplicated. False if clerks may assume that only their retries cause duplicates.
     package var repeatsClientRequests: Bool = true
-    /// Whether a server also gets a request whenever it asks for votes. It suits clients that call it directly.
+    /// Whether each new candidate gets a client request. Use it in labs whose clients call servers directly.
     package var asksCandidates: Bool = false
     /// Whether a run may end with two rivals that compete for the same voters. The members must be fixed.
     package var hasRivals: Bool = false
@@ -65,7 +65,7 @@ package final class Target {
     package var voters: ((_ index: Int) -> [Int])?
     /// Whether a set of running servers must make progress without the others. Nil if every majority must.
     package var mustProgress: ((_ indexes: [Int]) -> Bool)?
-    /// Makes a server take a snapshot, if the test plays its service.
+    /// Makes a server take a snapshot. Nil unless the test provides the service on top of the log.
     package var takeSnapshot: ((_ index: Int) -> Void)?
     /// Stops or resumes the regular snapshots of that service.
     package var holdSnapshots: ((_ areHeld: Bool) -> Void)?

@@ -13,8 +13,8 @@ import Simulation
 public final class Network: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// A machine that can be reached until it crashes. Every machine crashes when the run is over, so that a handler
-    /// that holds the network is freed then.
+    /// A reachable machine and its request handler. A crash detaches it. Every machine crashes at the end of the run,
+    /// which breaks any reference cycle between the handler and the network.
     final class Host: BoundToMachine {
         let machine: Machine
         let handler: any RequestHandler

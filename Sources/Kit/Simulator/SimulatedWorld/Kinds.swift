@@ -5,18 +5,19 @@ extension LabFailure.Kind {
     public static let stateTooLarge = Self(rawValue: "stateTooLarge", severity: .efficiency)
     /// The disks hold too few bytes to contain the data that was acknowledged to clients.
     ///
-    /// Sound because the values are random letters and digits, which no encoding stores in five bits each. The bound
-    /// counts only the copies on a majority, and everything on the disks counts towards it.
+    /// Sound because the values are random letters and digits, which cannot be compressed to five bits a character. The
+    /// check requires only a majority's copies, and counts every byte on the disks.
     public static let stateTooSmall = Self(precursor: "stateTooSmall")
     /// After a crash, a server had state that was not on its disk (Figure 2, persistent state).
     ///
-    /// Sound because it compares two servers that were created on equal disks, before either ran or received anything.
+    /// Sound because the check compares two servers created from identical disks, before either has run or received
+    /// anything.
     public static let stateOutsideDisk = Self(precursor: "stateOutsideDisk")
     /// A crash made a server lose state that others rely on, or would do so (Figure 2, persistent state).
     ///
-    /// Sound because it inspects servers that restarted, or copies that were restarted from their disks. With a log, a
-    /// quorum must lack a leader's votes or a committed entry, or a saved entry must have left the disk without a
-    /// conflict; a message that merely leaves before a save is a hint.
+    /// Sound because the check inspects only servers, or copies of them, that were restarted from disk. In a lab with a
+    /// log, it fails only if a leader's votes or a committed entry are not durable on a quorum, or a saved entry was
+    /// removed without a conflict. Merely sending a message before a save produces only a hint.
     public static let notDurable = Self(precursor: "notDurable")
     /// The cluster did not recover after all faults had ended.
     public static let notRecovered = Self(rawValue: "notRecovered")

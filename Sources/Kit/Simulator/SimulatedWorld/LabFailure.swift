@@ -13,7 +13,7 @@ public struct LabFailure: Error, Sendable, Equatable {
         public let rawValue: String
         /// How serious the failure is.
         public let severity: Severity
-        /// Whether this safety violation, such as a forgotten vote, only risks harm, such as a lost committed entry.
+        /// Whether this violation can lead to harm but is not harm itself: a forgotten vote, say, and not a lost entry.
         package private(set) var isPrecursor: Bool = false
 
         /// Creates a kind with the severity `liveness`.

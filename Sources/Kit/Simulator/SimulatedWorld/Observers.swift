@@ -7,7 +7,7 @@ package protocol LifecycleObserver: AnyObject {
     func serverWillStart(_ server: Int)
     /// A server has been created; its `run()` has not begun.
     func serverDidStart(_ server: Int, isRestart: Bool)
-    /// A server loses power right after a save, in the middle of a step. Nothing that it sends afterwards leaves it.
+    /// A server loses power right after a save, in the middle of a step. Messages that it sends afterwards are dropped.
     func serverWillLosePower(_ server: Int)
     func serverDidCrash(_ server: Int)
     /// A server that is down has been given an empty disk.
@@ -65,7 +65,7 @@ package final class SenderObserver: StepObserver {
         self.look = look
     }
 
-    /// The sending task may belong to no actor, and such steps are not reported unless that is requested.
+    /// Requests a `serverDidStep` call, which the simulator would skip if the sending task is nonisolated.
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
         sender = server
         world.simulator.lookAfterThisStep()

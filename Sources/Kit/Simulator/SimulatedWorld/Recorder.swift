@@ -11,8 +11,8 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     private unowned let simulator: Simulator
     private var names = MachineNames()
     private let lines = RecordWriter()
-    /// The lines of the current step, and its number. They wait for the step's `state` line, which is known only at
-    /// the end of the step but belongs before the messages that it sent.
+    /// The current step's buffered record lines, and the step's number. The `state` line must precede them, but is
+    /// known only when the step ends.
     private let stepLines = RecordWriter()
     private var step = -1
     /// The highest number of a message that has a `send` line.
@@ -217,7 +217,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     private func record(_ message: Message, _ event: TraceEvent) {
         let number = message.number
-        // The test can hold a message before the trace says that it was sent.
+        // Record the send at the message's first event, because a "held" event can precede the "sent" event.
         if isSeenFirst(number) { recordSending(of: message) }
         switch event.kind.code {
         case TraceKind.requestSent.code, TraceKind.replySent.code: break
@@ -229,7 +229,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         case TraceKind.requestHeld.code, TraceKind.replyHeld.code:
             stepLine(.held, on: name(message.sender)) { $0.append("id", .number(number)) }
         default:
-            // A handler that returned nothing sent no reply that could be lost.
+            // If the handler sent no reply, record the loss under the request's ID.
             let id = number > 0 ? number : message.requestNumber ?? 0
             line(.lost, on: name(message.receiver)) { line in
                 line.append("id", .number(id))
@@ -283,7 +283,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         return String(text.drop { $0 != "(" })
     }
 
-    /// Nil once a run has had so many different messages that describing more would take seconds.
+    /// A message's cached description. Describing is slow, so new messages get nil once the cache is full.
     private func description(of message: Message) -> String? {
         let key =
             Array(name(of: message.method).utf8) + [message.isReply ? 1 : 0] + (message.reply ?? message.arguments)

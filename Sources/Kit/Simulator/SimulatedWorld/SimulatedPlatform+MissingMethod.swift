@@ -2,7 +2,7 @@ import LabKit
 import Simulation
 
 extension SimulatedPlatform: MissingMethodObserver {
-    /// Adds a hint to the report, and a note to the record. An ordinary note would change the digest.
+    /// Reports that the solution lacks a method. The note goes only to the record, so that the digest does not change.
     package func defaultDidRun(for signature: String) {
         guard machine.isOnRunThread(), machine.isRunning, !isTrial else { return }
         let fact: String = "`\(signature)` is not implemented, so LabKit's default ran and did nothing"

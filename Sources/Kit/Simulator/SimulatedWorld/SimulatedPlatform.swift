@@ -98,7 +98,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     /// A request has arrived for which the server has no handler.
     package func missesHandler(for method: String) {
         log("no handler for \(method)")
-        // At the instant at which a server starts, a request can be handled before `run()`.
+        // Give no hint for misses at the first instant: a request may arrive just before `run()` registers handlers.
         firstMiss = firstMiss ?? world.now
         guard firstMiss != world.now else { return }
         world.hint(

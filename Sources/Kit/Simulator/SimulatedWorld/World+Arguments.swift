@@ -49,7 +49,7 @@ extension World: ArgumentChecker {
         check((0...1).contains(probability), "\(probability) is not a probability from 0 to 1.", in: call)
     }
 
-    /// Without a pause between its rounds, a loop would never let time pass.
+    /// Requires a positive pause, because a polling loop would otherwise never advance virtual time.
     package func check(pause: Duration, in call: StaticString = #function) {
         check(pause > .zero, "the pause is \(pause), but must be longer than zero.", in: call)
     }
@@ -63,7 +63,7 @@ extension World: ArgumentChecker {
 }
 
 extension ReplicaGroup {
-    /// Whether the group has a server. If not, the run ends after the current step.
+    /// Whether the server index is valid. If not, the run ends after the current step.
     package func has(_ server: Int, in call: StaticString = #function) -> Bool {
         numbers.indices.contains(server) || world.accepts(false, absence(of: server), in: call)
     }

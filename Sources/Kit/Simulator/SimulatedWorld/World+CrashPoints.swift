@@ -26,7 +26,7 @@ extension World {
         crashPoints = []
         let injector = CrashPointInjector(faults, outage: outage, in: self)
         let rule = messages.drop(MessageMatch { injector.loses($0) })
-        // Otherwise a crash after a reply would only lose that reply, and could never show that a save was missing.
+        // Deliver the replies of crashed servers, to expose a server that replies before it saves.
         let repliesOutlivedServers = network.conditions.repliesOutliveServers
         network.conditions.repliesOutliveServers = true
         defer {
@@ -103,7 +103,7 @@ private final class CrashPointInjector: @unchecked Sendable {
             fault = "\(sender) is paused for \(outage.inMilliseconds) ms right after \(subject) has left"
             world.pause(message.sender, for: outage)
         }
-        // Otherwise all runs of a seed would continue with the same random choices.
+        // Reseed, so that each crash point of a seed continues with different random choices.
         world.random = world.stream(for: "test after crash point \(messages) \(action.rawValue)")
         world.note("crash point: \(fault)", by: MachineNames.tester)
         world.hint("this run has a fault at message \(messages + 1) of the operation under test: \(fault).")

@@ -27,9 +27,9 @@ package enum Ruling: Sendable {
     case fatal
 }
 
-/// The findings that have not ended a run, and the bounds that the run has enforced.
+/// A run's non-fatal findings, and the numeric limits that its test has enforced.
 package struct Findings {
-    /// A bound as a requirement states it, with the failure for exceeding it.
+    /// A limit in the requirement's wording, such as `30 RPCs`, and the kind of failure for exceeding it.
     package struct Bound: Hashable {
         package let text: String
         package let kind: LabFailure.Kind
@@ -42,9 +42,9 @@ package struct Findings {
     package var circumstances: Circumstances = []
     /// Whether the test's own expectations still apply under `.harmOnly`, even those that detect only a precursor.
     package var keepsExpectations: Bool = false
-    /// The first finding of each kind and requirement, in order.
+    /// The non-fatal findings, in order. Only the first of each kind and requirement is kept.
     package fileprivate(set) var tolerated: [LabFailure] = []
-    /// Nil unless `labs requirements` compares the bounds with the requirements.
+    /// The enforced limits, collected only when `labs requirements` checks them against the requirements' text.
     package var bounds: Set<Bound>?
     /// The reasons why safety checks accepted behaviour that looked unsafe. Only the first of each kind is kept.
     package fileprivate(set) var excuses: [LabFailure] = []
@@ -84,7 +84,7 @@ extension World {
         tolerates(failure) ? ScenarioEnded() : failure
     }
 
-    /// Asks for a ruling, and keeps the finding if the run continues after it.
+    /// Returns whether the run may continue after a finding. If so, the finding is recorded unless it is ignored.
     private func tolerates(_ failure: LabFailure) -> Bool {
         if checks.excludes(failure), failure.isOfRule || !findings.keepsExpectations { return true }
         let ruling = findings.ruling(failure, findings.circumstances)

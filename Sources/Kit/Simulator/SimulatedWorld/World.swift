@@ -27,7 +27,7 @@ public final class World: @unchecked Sendable {
     /// Observations that may explain a failure, in the order in which they were made.
     package private(set) var hints: [String] = []
 
-    /// The findings that have not ended the run.
+    /// The run's non-fatal findings.
     package var findings: Findings = Findings()
 
     /// Whether each declared `Mark` has been reached.
@@ -38,7 +38,7 @@ public final class World: @unchecked Sendable {
 
     /// The fault that `atEveryCrashPoint` injects in this run, if any.
     package var crashPoint: CrashPoint?
-    /// The points that `atEveryCrashPoint` has passed; nil unless the scenario has called it.
+    /// The crash points that `atEveryCrashPoint` has collected so far; nil unless the scenario has called it.
     package internal(set) var crashPoints: [CrashPoint]?
 
     /// The number of servers that shrinking has removed from the test.
@@ -310,8 +310,8 @@ public final class World: @unchecked Sendable {
     /// Boots a machine with an old or new disk.
     package func boot(_ number: Int, disk: SimulatedDisk) -> SimulatedPlatform {
         boots += 1
-        // Removing a crash must not change the random numbers of later incarnations. The XOR makes the choice zero when
-        // servers boot in order.
+        // The boot count seeds the machine's random numbers. Record it as a choice, so that shrinking can remove a
+        // crash without changing later incarnations. The XOR makes the choice zero when servers boot in order.
         let usual = number + 1
         let life = stream(for: "lives").decide(boots ^ usual, below: .max, about: ChoiceTopic("", number)) ^ usual
         let machine = simulator.boot(

@@ -143,8 +143,8 @@ public final class Machine: @unchecked Sendable {
         simulator.resume(on: self, isActorWaiting: isActorWaiting, body)
     }
 
-    /// Lets a task of the test call into this machine. Nonisolated code and child tasks then run here too, and not on
-    /// the test's machine, where they would escape a pause and take steps that the optimiser can remove.
+    /// Runs a test's call on this machine, including its nonisolated code and child tasks. On the test's machine, that
+    /// code would ignore this machine's pauses, and its number of steps would depend on the optimiser.
     @inline(never)
     package func host<Value>(_ body: () async throws -> Value) async rethrows -> Value {
         try await withTaskExecutorPreference(taskExecutor, operation: body)

@@ -41,8 +41,8 @@ public final class Simulator: @unchecked Sendable {
     public var didRunOut: (() -> Void)?
     /// Called after the run's last step, while the machines are still running. The trace is already closed.
     package var willShutDown: (() -> Void)?
-    /// While it is set, no event happens by itself and the end of the run's body does not end the run. It is called
-    /// whenever no job is ready, and must eventually stop the run or unset itself. `labs play` sets it.
+    /// Lets `labs play` drive the run. While this is set, no event fires by itself, and the run outlasts its body. The
+    /// closure is called whenever no job is ready, and must eventually stop the run or clear this property.
     package var director: (() -> Void)?
     /// The number of jobs that have run.
     public private(set) var steps = 0
@@ -309,7 +309,8 @@ public final class Simulator: @unchecked Sendable {
         running = Unmanaged.passUnretained(machine)
         run(next.work, on: machine, isIsolated: next.isIsolated)
         running = nil
-        // A step that can hop may have visited an actor. Whether it did would depend on the optimiser.
+        // Under `waitOnly`, any step may have hopped to an actor. Assume so, as the actual hops depend on the
+        // optimiser.
         let isIsolated = next.isIsolated || stepRule == .waitOnly
         if isAlive, ending == nil, isIsolated || isDidStepRequested || !machine.isRunning {
             didStep?(machine, isIsolated)

@@ -76,7 +76,8 @@ final class StaticVariables {
 }
 
 extension Simulator {
-    /// False if the program's symbol table is missing. The portable path needs none: its servers share their variables.
+    /// False if the symbol table, which locates the static variables, is missing. Always true in a portable build (such
+    /// as on macOS), which does not try to separate them.
     package static var separatesStaticVariables: Bool { quorum_is_portable() || Symbol.table.isComplete }
 }
 
@@ -117,7 +118,7 @@ private struct Symbol {
     /// Whether the variable never changes after initialisation. A mangled name ends with the variable's type.
     func isConstant(_ setters: Set<String>) -> Bool {
         if name.hasSuffix("_Wz") { return true }
-        // Only a static variable ends in Z. A global one has no setter, so it looks like a constant.
+        // Only a static variable's name ends in Z. Assume that a global is mutable, as it never has a setter symbol.
         guard name.hasSuffix("Z") else { return false }
         let stem = name.dropLast(2)
         return Self.simpleTypes.contains { stem.hasSuffix($0 + "v") } && !setters.contains(stem + "sZ")

@@ -22,7 +22,7 @@ extension BuildLayout {
         /// How many times to try a build that ends in a segmentation fault, as Swift 6.3's swiftbuild sometimes does.
         package var attempts: Int { self == .swiftbuild ? 5 : 1 }
 
-        /// SwiftPM checks its options before it prints its version.
+        /// Whether SwiftPM supports this build system. `--version` is enough, because SwiftPM validates options first.
         private var isAccepted: Bool {
             let process = Process()
             process.executableURL = URL(fileURLWithPath: "/usr/bin/env")

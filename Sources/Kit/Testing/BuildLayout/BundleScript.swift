@@ -41,7 +41,7 @@ struct BundleScript {
         try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
     }
 
-    /// A copy of the script looks for the bundles beside itself.
+    /// Copies the test bundles, which must be in the same folder as a copy of the script.
     func copyBundles(to destination: String) throws {
         for name in bundles {
             try FileManager.default.copyItem(atPath: "\(folder)/\(name)", toPath: "\(destination)/\(name)")

@@ -38,7 +38,7 @@ package struct GradersProgram {
             return try script.write(tests: Self.tests(in: run(list + (isRelease ? ["-c", "release"] : []))))
         }
         guard layout.system == .swiftbuild else { return }
-        // The products can include runners that an earlier LAB_ONLY left behind.
+        // Ask SwiftPM for the targets, because the products folder may hold stale runners from another LAB_ONLY.
         let targets = try Self.testTargets(
             in: run(["swift", "package", "--package-path", package, "--scratch-path", layout.scratch, "dump-package"]))
         let objects = Data(try objectFiles(of: targets).joined(separator: "\n").utf8)

@@ -39,7 +39,7 @@ extension ChoiceScript {
     /// Omits a random part of the actions of one kind.
     mutating func omitSome(of name: String, _ spare: Spare, using random: inout SeededGenerator) {
         guard spare.count > 1 else { return raise([0], to: 1 + random.next(below: spare.most), of: name) }
-        // The changed run may perform the action more often.
+        // Cover twice as many occurrences, because the changed run may perform the action more often.
         let all = 0..<2 * spare.count
         let first = Int(random.next(below: UInt64(spare.count)))
         let second = Int(random.next(below: UInt64(all.count)))

@@ -55,7 +55,7 @@ public struct MomentSearch {
     private static let steps: Int = 100_000
     private static let mostRuns: Int = 20
     private static let fewestRuns: Int = 10
-    /// A smaller difference between two points may be chance.
+    /// The smallest rise in the failure rate that is not treated as noise.
     private static let leastRise: Double = 0.3
     /// How many other seeds must fail before the failure counts as independent of the seed.
     package static let seeds: Int = 12
@@ -114,7 +114,7 @@ public struct MomentSearch {
                 let middle = try middle(of: open, and: sealed)
                 if middle.share < 1 { open = middle } else { sealed = middle }
             }
-            // A rerun that the bisection skipped may still pass.
+            // Confirm the result with all reruns, because the bisection repeats only some of them.
             let found = try points(at: [open.step, sealed.step])
             if found[1].share == 1 || sealed.step == end.step { return Jump(before: found[0], after: sealed) }
             open = found[1]
@@ -161,7 +161,7 @@ public struct MomentSearch {
         for value in [seed, UInt64(number)] { digest.mix(value) }
         let turn = ChoicePlan.Turn(step: step, seed: digest.value)
         var experiment = Experiment(seed: seed, plan: ChoicePlan(script: original.script, turn: turn))
-        // A much later failure has another cause.
+        // Limit the rerun, because a much later failure probably has a different cause.
         experiment.steps = original.steps + original.steps / 2 + 200
         return experiment
     }

@@ -98,8 +98,8 @@ public struct Shrinker {
         canOmit ? best.outcome.spare.filter { $0.key != Spare.expectations }.sorted { $0.key < $1.key } : []
     }
 
-    /// Tries the run without the test's expectations, which also ends it at a bad read. A wrong value that the test
-    /// noticed then shows as a history that is not linearizable, and that becomes the failure to preserve.
+    /// Tries the run with the test's assertions disabled. A wrong value that an assertion caught is then reported as a
+    /// linearizability violation at that read, and this becomes the failure to preserve.
     private mutating func omitExpectations() throws {
         guard let failure = best.outcome.failure, failure.isOfRule || failure.isUnsafe, !canOmit else { return }
         var script = best.script
@@ -141,8 +141,8 @@ public struct Shrinker {
 
     // MARK: - Random changes
 
-    /// Any change to a long run alters everything after it, so a rare failure seldom survives. But a much smaller
-    /// test is cheap to run, and fails again with some other choices.
+    /// Tries random changes, such as a much smaller test with fresh choices. A rare failure seldom survives an edit to
+    /// a long run, but a small test is cheap to rerun until it fails again.
     private mutating func tryRandomChanges() throws {
         while true { _ = try take((0..<4).map { _ in randomChange() }) }
     }
@@ -161,7 +161,7 @@ public struct Shrinker {
             change.seed = seed
             change.plan = .init(script: script.omissions, turn: .init(step: 0, seed: seed))
         }
-        // Each doubling of the limit is half as frequent, so short and long attempts get equal shares of the budget.
+        // Draw a step limit. Twice the limit is half as likely, so short and long attempts share the budget equally.
         if canOmit { change.steps = min(stepLimit, 3000 << min(random.next().trailingZeroBitCount, 16)) }
         return change
     }
@@ -201,7 +201,7 @@ public struct Shrinker {
 
     // MARK: - Running
 
-    /// A run with fewer events may take a few more steps.
+    /// A candidate run's step limit. It has some slack, because a run with fewer events may take more steps.
     private var stepLimit: Int { best.outcome.steps + best.outcome.steps / 8 + 20 }
 
     private func experiment(with script: ChoiceScript) -> Experiment {
@@ -213,7 +213,7 @@ public struct Shrinker {
 
     /// Runs a pass until it ends, or has taken `patience` steps without shrinking the run. It gets at least a few runs.
     private mutating func pass(patience: Int, _ body: (inout Shrinker) throws -> Void) throws {
-        // Little is left to gain in a run that fits on a screen.
+        // Give up sooner if the run already fits on a screen.
         allowance = patience * min(max(best.outcome.eventCount, 5), 50) / 50
         renewPatience()
         do { try body(&self) } catch is Stalled {}

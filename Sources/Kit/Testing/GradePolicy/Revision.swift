@@ -1,7 +1,7 @@
-/// How the simulator and the graders behave. Each version of a profile keeps one revision for good.
+/// A version of the simulator's and the graders' behaviour. Each profile version is pinned to one revision.
 ///
-/// A change that alters runs or tightens a check applies only from the open revision on, guarded by a named property of
-/// `world.revision`. A fix for a false alarm applies to all revisions.
+/// A change that alters runs or tightens a check goes only into the unpublished (`open`) revision, behind a named
+/// property of `world.revision`. A fix for a false alarm applies to all revisions.
 package enum Revision: Int, Comparable, Sendable {
     case first = 1
     /// An `await` that stays on one actor does not suspend, and the adversary and the invariants are stronger.
@@ -39,7 +39,7 @@ extension Revision {
     package var startsOperationsAsMessagesArrive: Bool { self >= .second }
     /// Whether the adversary requires minimal quorums to make progress before it ends all faults.
     package var demandsProgressOfBareQuorums: Bool { self >= .second }
-    /// Whether a call whose handler is waiting fails when the adversary cuts its server off, as it does for a cut link.
+    /// Whether a pending call fails when the adversary isolates the server that is handling it, as with a cut link.
     package var failsCallsToIsolatedServers: Bool { self >= .third }
     /// Whether the adversary also causes long outages, and times requests to coincide with leader changes.
     package var attacksChangesOfLeader: Bool { self >= .third }

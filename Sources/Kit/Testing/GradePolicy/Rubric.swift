@@ -9,8 +9,8 @@ package struct Rubric: Codable, Sendable {
     package let standardPoints: [String: Int]
     /// The tests that only the standard profile has.
     package let standardOnly: [String]
-    /// The numbers of the requirements that a published design violates. From the second revision on, violating one is
-    /// only a warning in the standard profile, and also in the mit profile unless MIT's tester enforces it.
+    /// The numbers of the advisory requirements, which some published design violates. From the second revision on, a
+    /// violation is only a warning in the standard profile, and in the mit profile unless MIT's tester checks it.
     package let advice: [String]
     /// The rubrics of earlier labs whose requirements also apply to this lab, with direct dependencies first.
     package let buildsOn: [Rubric]

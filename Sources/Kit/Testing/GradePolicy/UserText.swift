@@ -77,7 +77,7 @@ package enum UserText {
                 continue
             }
             guard fallback == .always || looksWestern(line) && !looksLikeMacRoman(line) else {
-                // Where lines end in CR alone, the whole file is one piece.
+                // Count CRs too for the line number, because the file was split only at LF.
                 let pieces = line.split(separator: 0x0d, omittingEmptySubsequences: false)
                 let number = index + 1 + pieces.prefix { String(validating: $0, as: UTF8.self) != nil }.count
                 throw Problem(reason: "has characters in an unknown encoding in line \(number): save it in UTF-8.")
@@ -117,7 +117,7 @@ package enum UserText {
             0x82, 0x83, 0x84, 0x86, 0x87, 0x88, 0x89, 0x8a, 0x8b, 0x8c, 0x8e, 0x95, 0x98, 0x9f,
         ]
         return line.indices.contains { index in
-            // Hawaiʻi is often typed with an opening quotation mark.
+            // Allow 0x91 (‘) inside a word, because names such as Hawaiʻi are often typed with it.
             if line[index] == 0x91 { return isLetter(index - 1, lower) && !isLetter(index + 1, lower, upper) }
             return neverInWords.contains(line[index])
                 && (isLetter(index - 1, lower) || isLetter(index - 1, upper) && isLetter(index + 1, lower))

@@ -11,7 +11,7 @@ final class DataDirectory: FileLayer {
 
     /// - Parameters:
     ///   - path: an absolute path.
-    ///   - mustExist: whether a directory without any file of a journal is refused. Otherwise it is created if needed.
+    ///   - mustExist: whether to throw if there are no journal files. If false, a missing directory is created.
     init(_ path: String, mustExist: Bool = false) throws {
         self.path = path
         if mustExist, Journal.fileNames.allSatisfy({ access("\(path)/\($0)", F_OK) != 0 && errno == ENOENT }) {
@@ -43,7 +43,7 @@ final class DataDirectory: FileLayer {
             }
             let descriptor = open(parent, O_RDONLY | O_DIRECTORY)
             defer { close(descriptor) }
-            // An ancestor that cannot be read, or whose file system does not sync, was not changed by this user.
+            // Skip an ancestor that is unreadable or does not support syncing: this user has not changed it.
             guard descriptor < 0 || retrying({ fsync(descriptor) }) == 0 || errno == EINVAL || errno == EROFS else {
                 throw LiveError.system("sync \(parent)", remedy: remedy)
             }

@@ -24,7 +24,7 @@ final class GroupCommit {
     /// The bytes of Raft's state, the snapshot and the service's state at the last sync.
     var savedSizes: [Int] { journal.blocks.map(\.count) }
 
-    /// Saves that no output depends on yet can wait for a later sync.
+    /// Whether any output is waiting for a sync. Until then, saves can stay in memory.
     var needsCommit: Bool { !held.isEmpty }
 
     /// Runs an action that reveals the node's state, as soon as every save so far is durable.

@@ -31,20 +31,21 @@ final class Journal {
         self.slack = slack
         let wasUsed = try files.read(Self.ownerName) != nil
         if var file = try files.read(Self.name) {
-            // No record ends in a zero.
+            // Strip the zero padding. This cannot shorten a record, because none ends in a zero.
             file.removeSubrange((file.lastIndex { $0 != 0 }.map { $0 + 1 } ?? 0)...)
             try recover(file)
         } else if wasUsed {
             throw damaged("is missing")
         }
-        // This drops a torn tail, and syncs what a killed process left in the page cache before anyone acts on it.
+        // Rewriting drops a torn tail. It also makes the recovered state durable, in case a killed process left that
+        // state only in the page cache.
         try rewrite(blocks)
         guard !wasUsed else { return }
         // The owner file lets a later start detect that the journal has gone missing.
         try files.create(Self.ownerName)
         try files.append(ArraySlice("\(owner)\n".utf8))
         try files.sync()
-        // Appends go to the file that was created last.
+        // Rewrite the journal again, because appends go to the most recently created file.
         try rewrite(blocks)
     }
 
@@ -77,7 +78,7 @@ final class Journal {
             try append(Self.payload(from: Self.emptyBlocks, to: blocks))
             try files.sync()
         } catch {
-            // On a full disk, the unfinished file would take the space that other servers and the next start need.
+            // Truncate the unfinished file. If the disk is full, other servers and the next start need the space.
             try? files.create(Self.newName)
             throw error
         }

@@ -13,7 +13,7 @@ final class BufferBudget {
         let key = ObjectIdentifier(connection)
         total += size - (shares[key]?.size ?? 0)
         shares[key] = size == 0 ? nil : (connection, size)
-        // A connection that closes reports a size of zero, which repeats this check.
+        // Closing a connection calls this method again, so connections close until the total is within the limit.
         if total > limit { shares.values.max { $0.size < $1.size }?.connection.close() }
     }
 }

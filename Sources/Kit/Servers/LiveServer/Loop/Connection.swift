@@ -73,7 +73,7 @@ final class Connection: EventSource {
 
     func handle(events: Int32) {
         guard events & POLLIN != 0 else { return events & (POLLERR | POLLHUP) != 0 ? close() : () }
-        // Little is read ahead for a client, so that a long pipeline waits in the kernel.
+        // Read only one piece at a time from a client, so that a long pipeline stays in the kernel's buffer.
         let reading = socket?.read(into: &input, pieces: budget == nil ? 16 : 1)
         guard let reading, reading != .failed else { return close() }
         defer { updateBudget() }

@@ -31,8 +31,8 @@ final class EventLoop {
         let start = uptime()
         let end = executor.isIdle ? min(timers.nextDeadline ?? .max, uptime(after: longest)) : 0
         let count = quorum_poll(&descriptors, Int32(descriptors.count), end > start ? end - start : 0)
-        // Only timers that were due when the sockets were polled fire, and only after that input is handled. A server
-        // that has stalled thus sees the heartbeats that wait for it before it sees its election time-out.
+        // Handle input first, and then fire only the timers that were due at the time of the poll. After a stall, a
+        // server thus processes its queued heartbeats before its election time-out.
         let due = count < 0 ? 0 : count == 0 ? max(start, end) : start
         for (source, descriptor) in zip(sources, descriptors) where descriptor.revents != 0 {
             source.handle(events: Int32(descriptor.revents))

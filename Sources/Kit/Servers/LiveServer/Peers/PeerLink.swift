@@ -31,7 +31,7 @@ final class PeerLink {
             // Many leaders repeat a request with each heartbeat. The first copy is enough, so the others are dropped.
             if let large, large.method == method, large.arguments == arguments { return fail(waiter) }
             if large == nil {
-                // The request waits for a connection, because a caller that fails would encode it again and again.
+                // Hold the request until the link is up. If the call failed, every retry would encode it again.
                 let isConnected = channel?.isReady == true
                 large = (id, method, arguments, isConnected ? nil : waiter)
                 guard isConnected else { return }

@@ -17,7 +17,7 @@ enum RedisReply {
     func bytes(version: Int) -> [UInt8] {
         switch self {
         case .status(let text): Array("+\(text)\r\n".utf8)
-        // An error may quote the client's input, which must not end the line.
+        // Replace control characters, because an error may quote client input that contains a line break.
         case .error(let text): "-\(text)".utf8.map { max($0, 0x20) } + "\r\n".utf8
         case .integer(let number): Array(":\(number)\r\n".utf8)
         case .string(let bytes): Array("$\(bytes.count)\r\n".utf8) + bytes + "\r\n".utf8

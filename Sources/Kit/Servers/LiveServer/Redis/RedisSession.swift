@@ -12,7 +12,7 @@ final class RedisSession {
     private var version: Int = 2
     private var isBusy: Bool = false
     private var isProceeding: Bool = false
-    /// Clients send a transaction's commands without waiting for the answer to `MULTI`. None of them may run.
+    /// Whether `MULTI` was refused. Clients pipeline a transaction's commands, so those must be refused too.
     private var isInRefusedTransaction: Bool = false
 
     /// - Parameter onEnd: called when the connection is closed and its last command is over.
@@ -60,7 +60,7 @@ final class RedisSession {
         let name = Self.keyword(nameBytes)
         switch name {
         case "POST", "HOST:":
-            // A web page can make a browser post to a loopback port, with commands in the body.
+            // Reject HTTP, because a malicious web page could make a browser post commands to a loopback port.
             send(.error("ERR Protocol error: this is not an HTTP server"))
             connection.finishAfterDraining()
         case "QUIT":

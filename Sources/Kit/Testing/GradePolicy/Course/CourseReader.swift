@@ -153,7 +153,7 @@ package struct CourseReader {
             profile = text.lowercased().replacing(/([a-z])_?([0-9])/) { "\($0.1) \($0.2)" }
             guard profile.flatMap({ Profile($0) }) != nil else {
                 let hasVersion = text.contains(where: \.isNumber)
-                // The newest published version wins a tie.
+                // List the newest versions first, so that they win a tie for the suggested name.
                 let names = Profile.all.reversed().filter { !$0.isOpen }.map {
                     hasVersion ? $0.label : $0.name.rawValue
                 }
@@ -263,7 +263,7 @@ package struct CourseReader {
     private mutating func test(named name: String) throws(Course.Problem) -> TestCatalogue.Test? {
         let pieces = name.trimmingCharacters(in: CharacterSet(charactersIn: "()")).split(separator: "/").map(\.trimmed)
         let part = pieces.count == 2 ? lab(pieces[0]) ?? pieces[0] : nil
-        // The 6.5840 track reuses the names of other labs' tests.
+        // Without a part, skip opt-in labs that the course lacks, because the 6.5840 track reuses test names.
         let candidates = tests.filter { part != nil || !course.leavesUnrequested($0.part) }
         let similar = candidates.filter {
             pieces.count <= 2 && $0.method.lowercased() == pieces.last?.lowercased() && part ?? $0.part == $0.part

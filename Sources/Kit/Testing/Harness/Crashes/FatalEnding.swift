@@ -34,7 +34,7 @@ enum FatalEnding {
     nonisolated(unsafe) private static var notice = SignalSafeBytes()
     nonisolated(unsafe) private static var resultsLine = SignalSafeBytes()
     nonisolated(unsafe) private static var noteLine: SignalSafeBytes = SignalSafeBytes()
-    /// Nil if this process simply dies, because `labs grade` starts the next one itself.
+    /// Runs the remaining tests after a crash. Nil if this process should just die, as under `labs grade`.
     nonisolated(unsafe) private static var successor: Successor?
     /// A C string; empty if there is no results file.
     nonisolated(unsafe) private static var resultsPath = SignalSafeBytes()
@@ -158,7 +158,7 @@ enum FatalEnding {
     }
 
     private static func text(of result: RunResult, _ test: String, at source: SourceLine) -> String {
-        // XCTest can no longer print its two lines, and editors and scripts look for them.
+        // Imitate XCTest's two failure lines, which editors and scripts parse, because XCTest cannot print them now.
         let name = test.drop { $0 != "." }.dropFirst().replacing("/", with: ".")
         let rest =
             successor?.hasTests == true ? "The other tests run in a new process; XCTest counts only those.\n" : ""
@@ -306,7 +306,7 @@ enum FatalEnding {
         guard case .failure(let first as LabFailure)? = world?.simulator.ending else {
             return report(failure, of: world)
         }
-        // A test that has passed an invalid argument may go on to unwrap the result.
+        // Blame the test if it passed an invalid argument: it probably crashed by force-unwrapping the result.
         if first.kind == .testError, first.requirement == nil { return report(first, of: world) }
         failure.message = "\(first.message) That ended the run (\(first.kind.rawValue)). Then \(failure.message)"
         failure.question = first.question

@@ -12,13 +12,13 @@ final class WarmupOperation: @unchecked Sendable {
     let key: String
     /// The letter to append; nil for a get.
     let letter: Character?
-    /// The letters of the appends to its key that had returned when it began.
+    /// The letters of the appends to the same key that returned before this operation began.
     let predecessors: [Character]
     /// The operation's ID in the run's record; nil if the run is not recorded.
     var recordNumber: Int?
     var hasReturned: Bool = false
     var stage: Stage = .unsent
-    /// Whether its clerk ran another operation at the same time. Its messages cannot be identified then.
+    /// Whether the clerk ran another operation concurrently, so that messages cannot be attributed to this one.
     var sharedItsClerk: Bool = false
     /// Whether the server has crashed since the operation began.
     var sawCrash: Bool = false
@@ -45,7 +45,8 @@ final class WarmupOperation: @unchecked Sendable {
         events.append((time, event))
     }
 
-    /// Records a change of the server's value. It is seen when the step ends, but it came before that step's reply.
+    /// Records a change of the server's value. The monitor notices it only after the step, so it is inserted before any
+    /// reply from that step.
     func recordChange(_ event: String, at time: VirtualTime) {
         let hasJustReplied = stage == .replySent && events.last?.time == time
         events.insert((time, event), at: events.count - (hasJustReplied ? 1 : 0))

@@ -14,7 +14,7 @@ final class Lab1Play: PlayableLab {
 
 extension WarmupCluster: Playable {
     package func makeRules(for part: LabName, in world: World) -> PlayRules {
-        // The checks tell appends apart by their letters. A test that the player takes over may use A to F.
+        // Each append needs a unique letter. A to F are reserved, because a player may take over a test that used them.
         var letters: [String: Substring] = [:]
         let key = PlayOperation.Parameter("key", "x", choices: ["x", "y", "z"])
         var rules = PlayRules()

@@ -1,8 +1,8 @@
 import LabKit
 import SimulatedWorld
 
-/// The entry with the index and term that `start` returned holds that command, and the command is applied nowhere else
-/// (sections 5.3 and 8). Any other entry is a leader's no-op, which is safe.
+/// A command is applied only at the index and term that `start` returned, and no other command is applied there
+/// (sections 5.3 and 8). An entry that no `start` returned is a leader's no-op, which is safe.
 ///
 /// `AppliedLog` shows that an applied command is never lost: no other may be applied at its index, and all servers must
 /// have applied everything by the end of a scenario.
@@ -57,7 +57,7 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
             .min { ($0.term, $0.index) < ($1.term, $1.index) }
         if promise == nil, command.isEmpty || ownPosition == nil {
             noOps.insert(position)
-            // An entry that a server keeps from its service arrives here as an empty command.
+            // A no-op that Raft hides from its service arrives here as an empty command.
             let action = command.isEmpty ? "applied or skipped an empty entry" : "applied \(oneLine(bytes: command))"
             throw LabFailure(
                 .extraEntry, nodes: [server], term: term, index: index, section: "5.3",

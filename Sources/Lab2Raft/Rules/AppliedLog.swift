@@ -50,7 +50,7 @@ package struct AppliedLog {
     /// - Throws: `wrongSnapshot` if that is not the snapshot that the log begins after.
     package mutating func readSnapshotFromDisk(on server: Int, mayOverlap: Bool = false) throws(LabFailure) {
         guard let (index, bytes) = restored.removeValue(forKey: server) else { return }
-        // A solution may wrap the service's bytes in a format that only its own service can read.
+        // Accept bytes that cannot be decoded, because a solution may wrap the snapshot in its own format.
         let made = Self.index(ofSnapshot: bytes)
         if mayOverlap, let made, made > index { return advance(server, to: made) }
         guard bytes.isEmpty || made ?? index != index else { return advance(server, to: index) }
@@ -124,7 +124,7 @@ package struct AppliedLog {
                     to apply, in order.
                     """)
         }
-        // A snapshot at the service's last applied index changes nothing.
+        // A snapshot exactly at the last applied index is allowed, because it changes nothing.
         guard index >= lastApplied[server] else {
             throw violation(
                 .applyOrder,

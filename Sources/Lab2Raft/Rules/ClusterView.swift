@@ -30,7 +30,7 @@ struct Change {
 
     /// The indexes that the server now counts as committed and didn't before.
     var newlyCommitted: Range<Int> {
-        // The commit index may have run ahead of the log, if that precursor is not checked.
+        // Clamp to the log, because the commit index can point past its end when precursor checks are disabled.
         let first = isRestart ? 1 : max(0, min(before.commitIndex, before.lastIndex)) + 1
         return first..<max(first, min(after.commitIndex, after.lastIndex) + 1)
     }
@@ -92,7 +92,7 @@ package final class ClusterView {
     /// For each term, each voter's first vote that it has not released. A server may set `votedFor` to the elected
     /// leader of its term, which does not count as a vote.
     package private(set) var votes: [Int: [Int: Int]] = [:]
-    /// The votes that servers gave up when they could no longer elect anyone.
+    /// Votes that were withdrawn after their candidate had lost the election.
     private var releasedVotes: Set<Vote> = []
     /// Whether this solution is known to give up its vote for itself before the term has a leader.
     private var releasesEarly: Bool = false
@@ -150,7 +150,7 @@ package final class ClusterView {
         (votes[term] ?? [:]).filter { $0.value == candidate }.keys.sorted()
     }
 
-    /// Whether a server gave up a vote that could no longer elect anyone.
+    /// Whether a voter withdrew its vote after the candidate had lost the election.
     func hasReleased(_ voter: Int, from candidate: Int, in term: Int) -> Bool {
         releasedVotes.contains(Vote(term: term, voter: voter, candidate: candidate))
     }
@@ -160,8 +160,8 @@ package final class ClusterView {
         isQuorum(for: candidate) { votes[term]?[$0] == candidate || unseenVotes.contains($0, for: candidate, in: term) }
     }
 
-    /// Whether a server appended an entry as the leader, and no commit depends on its copy. A later leader counts that
-    /// copy only together with an entry of its own term.
+    /// Whether a former leader can safely discard an entry: it appended the entry itself, and no commit relies on its
+    /// copy. A later leader would count that copy only after replicating a newer entry to this server.
     func isAbandoned(at index: Int, term: Int, before change: Change) -> Bool {
         let leads = change.before.role == .leader && change.before.term == term
         return term == change.before.lastTerm && leaders[term] == change.server
@@ -211,7 +211,7 @@ package final class ClusterView {
         var index = state.lastIndex
         while index > 0 {
             let isReplaced = index < state.snapshotIndex
-            // A server can commit entries and replace them within one step.
+            // An entry committed and compacted within one step is not in `committed` yet, so its term needs a fallback.
             let term =
                 isReplaced && index <= committed.count
                 ? committed[index - 1].term
@@ -242,8 +242,7 @@ package final class ClusterView {
 
     func noteCrash(of server: Int) { servers[server].isDown = true }
 
-    /// A server has restarted without its votes in this term and later ones. If a candidate counts one of them, it
-    /// lacks a quorum.
+    /// Discards the votes that a server lost in a crash, from term `first` on, so that they count towards no quorum.
     func takeBackVotes(of server: Int, since first: Int) {
         for term in votes.keys where term >= first { votes[term]?[server] = nil }
     }
@@ -279,7 +278,7 @@ package final class ClusterView {
         let sender = servers[request.sender].state
         switch sender.role {
         case .leader: requestKinds.leader(of: sender.term, didSend: request, to: receiver)
-        // A former leader's request may have been in flight for a long time.
+        // Skip former leaders, which may have sent the request while they still led.
         case .follower where !leaders.values.contains(request.sender): requestKinds.followerDidSend(request)
         case .follower, .candidate: break
         }
@@ -289,9 +288,9 @@ package final class ClusterView {
         requestKinds.didBringVote(request)
     }
 
-    /// A follower may give up its vote for a candidate that has lost. It may release its vote for itself unless it led
-    /// the term. Once the term has a leader, it may release a vote for any other server, because a second leader would
-    /// need one of that leader's voters.
+    /// Records that a follower has withdrawn its vote for a defeated candidate. That is safe for its own failed
+    /// candidacy. It is safe for any loser once the term has a leader, because a second leader would need one of the
+    /// winner's voters.
     private func releaseVote(of server: Int, _ state: RaftState) {
         let term = state.term
         let leader = leaders[state.term]
@@ -318,10 +317,11 @@ package final class ClusterView {
         {
             votes[state.term, default: [:]][server] = candidate
         }
-        // A server may ask itself over the network, as raft.tla allows; then it is a candidate before it has its own
-        // vote.
+        // Check the role too. A candidate may request its own vote over the network, as raft.tla allows, so `votedFor`
+        // may not be set yet.
         if state.role == .candidate || change.newVote == server {
-            // The same step may have cut its log, and a server that lost its term in a crash is a candidate twice.
+            // Keep the most up-to-date log seen. This step may have truncated the log after requesting votes, and a
+            // server that lost its term in a crash can campaign twice in that term.
             let known = candidates[state.term]?[server] ?? (change.isRestart ? state : change.before).logEnd
             candidates[state.term, default: [:]][server] = max(known, state.logEnd)
             if change.concernsElections, !change.isRestart { hiddenEntries.noteCandidate(server, servers[server]) }

@@ -17,7 +17,7 @@ final class CommitRule: ChangeRule {
         // A leader that removes itself steps down in the step that commits the removal (Lab 7).
         let leads = leader.role == .leader || change.before.role == .leader && change.before.term == leader.term
         guard leads, !change.isRestart, leader.commitIndex > change.before.commitIndex else { return }
-        // A leader may learn from any server what is committed already. `StateMachineSafety` compares the entries.
+        // Skip indexes that some server has already committed. `StateMachineSafety` checks those.
         guard leader.commitIndex > change.committedBefore, !cluster.mayHaveMissedMembership(in: change) else { return }
         let isStored = { (index: Int, term: Int) in
             cluster.canCommit(for: change.server) { cluster.term(at: index, on: $0) == term }
@@ -61,8 +61,8 @@ final class CommitRule: ChangeRule {
                 """)
     }
 
-    /// A server that lacks an entry, and for which a quorum would vote. Where members change, it counts the voters of
-    /// the last membership in its own log, so it need not be a member for the leader.
+    /// Finds a server that lacks an entry but could still be elected. Each candidate uses the membership in its own
+    /// log, so the rival need not belong to the current leader's membership.
     private func rival(toEntryAt index: Int, term: Int, in cluster: ClusterView) -> Int? {
         cluster.servers.indices.first { server in
             let end = cluster.logEnd(of: server)

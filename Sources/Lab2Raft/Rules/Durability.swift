@@ -35,8 +35,8 @@ struct Durability {
         lastTrials = Array(repeating: nil, count: size)
     }
 
-    /// A leader that commits may have counted its own copy. Entries that a follower removes were acknowledged to an
-    /// earlier leader, and need no longer be durable.
+    /// Updates which entries must be durable. Those include a leader's own copy if a commit needed it, and exclude
+    /// entries that a follower has truncated.
     mutating func didChange(_ change: Change, in cluster: ClusterView) {
         if change.after.role == .leader, let last = change.newlyCommitted.last,
             let term = cluster.term(at: last, on: change.server),
@@ -54,8 +54,7 @@ struct Durability {
         }
     }
 
-    /// A server has lost power in the middle of a step, after a save. That save may already lack the conflicting
-    /// entries that the step removed from the log.
+    /// Handles a power failure just after a save in mid-step. Entries that the step truncated need not be on the disk.
     mutating func powerDidFail(on server: Int, _ state: RaftState, in cluster: ClusterView, logTerm: (Int) -> Int?) {
         let confirmed = (0..<revealed[server].lastIndex).map { $0 + 1 }
         let removed = confirmed.first {
@@ -84,14 +83,14 @@ struct Durability {
             lastIndex: state.role == .leader ? 0 : state.lastIndex)
     }
 
-    /// Only replies acknowledge entries.
+    /// Records the state that a message reveals. Only a reply can acknowledge log entries.
     package mutating func didSend(_ message: LeavingMessage, from server: Int, in cluster: ClusterView) {
         var inMessage = current(server, in: cluster)
         if let step = message.handledSince {
             if let pending = pendingReplies[server].removeValue(forKey: step) { inMessage = pending }
         } else {
             inMessage.lastIndex = 0
-            // Only the reply to another candidate reveals a vote for it.
+            // A request can reveal only the sender's vote for itself. Other votes are revealed in replies.
             if inMessage.votedFor != server { inMessage.votedFor = nil }
             // A request that was built in an earlier term does not reveal the current one.
             if inMessage.term > revealed[server].term,

@@ -25,10 +25,10 @@ struct DurableQuorum {
         self.restart = restart
     }
 
-    /// A server has sent a request. If it leads, it now relies on its election.
+    /// Checks a leader's votes at its first request, which is when the election starts to affect other servers.
     mutating func didSendRequest(_ server: Int) throws(LabFailure) {
         let state = cluster.servers[server].state
-        // Once it has committed an entry of its own, it may have changed the membership that elected it.
+        // Skip a leader that has committed in its term, because the membership that elected it may have changed.
         guard state.role == .leader, cluster.term(at: state.commitIndex, on: server) != state.term,
             elections.insert(state.term).inserted
         else { return }

@@ -36,7 +36,7 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
 
     /// When each server last changed its term or became a follower.
     private var changes: [VirtualTime]
-    /// When each server sent its latest answered request since then, unless it was the leader. That may be a PreVote.
+    /// When each non-leader sent its latest possible PreVote: any answered request sent after its time in `changes`.
     private var preVotes: [VirtualTime?]
 
     /// Whether `votedFor` shows when a vote is granted. It does not if servers keep it from term to term.
@@ -62,13 +62,13 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
         if cluster.requestKinds.areHeartbeats(request.method), cluster.leaders[newTerm] == request.sender {
             heartbeats[server] = Heartbeat(request: request, term: newTerm, time: time)
         } else if cluster.leaders[oldTerm] == request.sender {
-            // It is not a heartbeat, or it has moved the server to a newer term. Either way it may be a `TimeoutNow`.
+            // The leader's request is not a heartbeat, or it raised the server's term, so it may be a `TimeoutNow`.
             transferRequests[server] = time
         }
     }
 
-    /// With PreVote (section 9.6 of Ongaro's thesis), an election starts when the replies arrive. The timeout had
-    /// elapsed when the server asked, and a heartbeat may have arrived since.
+    /// Treats any reply as a possible PreVote reply (section 9.6 of Ongaro's thesis). Such a reply can start an
+    /// election even just after a heartbeat, because the timeout had elapsed when the server sent its request.
     func didReceiveReply(_ server: Int, from other: Int, term: Int, asked: VirtualTime, in cluster: ClusterView) {
         heartbeats[server] = nil
         if asked > changes[server], cluster.servers[server].state.role != .leader { preVotes[server] = asked }
@@ -93,7 +93,7 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
             last = (.leader, heartbeat)
         }
         guard let last, change.time - last.time < Self.shortest else { return }
-        // A round of PreVote that began before it granted a vote may end just after it.
+        // Allow an election just after the server granted a vote, if its PreVote round was already under way.
         if let preVote, last.cause == .vote, preVote <= last.time { return }
         if let transfer = transferRequests[server], change.time - transfer < Self.shortest { return }
         throw LabFailure(

@@ -14,8 +14,8 @@ extension ClusterView {
         return servers.indices.count(where: condition) >= majority
     }
 
-    /// Whether copies on these servers make an entry safe, because every election needs one of them. Half of an even
-    /// number of fixed members is enough. Where members change, half may miss a quorum of the next membership.
+    /// Whether these servers intersect every election quorum, so that an entry on all of them is safe. Exactly half of
+    /// a fixed cluster is enough. With membership changes it is not, because the next membership has other quorums.
     func canCommit(for server: Int, _ condition: (_ server: Int) -> Bool) -> Bool {
         if let electorate { return electorate.isQuorum(for: server, condition) }
         return servers.indices.count(where: condition) > servers.count - majority

@@ -30,11 +30,11 @@ final class EntriesOfTheLeader: ChangeRule {
                 """,
                 in: cluster)
         }
-        /// Whether one of the leaders may have that entry, or may lack it.
+        /// Whether some leader's log could explain the change, by having an added entry or by lacking a removed one.
         func isExplained(_ index: Int, _ term: Int?, isAdded: Bool) -> Bool {
             leaders.contains { leader in
                 if leader.server == server { return isAdded && term == leader.term }
-                // A leader that crashed or was deposed may have another log by now.
+                // Accept the change if the leader has crashed or been deposed, because its log may have changed since.
                 let seen = cluster.servers[leader.server]
                 guard !seen.isDown, seen.state.role == .leader, seen.state.term == leader.term else { return true }
                 return (cluster.term(at: index, on: leader.server) == term) == isAdded

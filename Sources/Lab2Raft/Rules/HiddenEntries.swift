@@ -3,8 +3,8 @@ import SimulatedWorld
 
 /// Finds a leader's no-op that a server has saved, but that its `inspect()` and `logTerm(at:)` leave out.
 ///
-/// Such an entry can justify a vote or a commit that looks unsafe. The disks are read only then, and the entry must be
-/// on the very servers that the vote or the commit depends on.
+/// Such an entry can justify a vote or a commit that looks unsafe. Only in that case does the checker read the disks,
+/// and it must find the entry on the servers that the vote or the commit depends on.
 struct HiddenEntries {
     /// A server's log at one moment, as it was saved and as it was reported.
     private struct Log {
@@ -18,8 +18,9 @@ struct HiddenEntries {
             return terms.first { term in columns.contains { $0.contains(term) && matches($0, before: term) } }
         }
 
-        /// Whether a column has the term of each reported entry, and at most one no-op for each term. That tells the
-        /// log from other lists. Later entries may be unsaved, and a snapshot may have replaced earlier ones.
+        /// Whether this saved list of integers is the log's terms: it matches the reported entries, with at most one
+        /// extra no-op per term. Terms from `end` on may be unsaved and those in a snapshot are gone, so both are
+        /// ignored.
         private func matches(_ column: [Int], before end: Int) -> Bool {
             let start: Int = reported.logTerms.prefix(max(0, reported.state.snapshotIndex)).last ?? 0
             var surplus: [Int: Int] = [:]

@@ -11,7 +11,7 @@ struct HighestCommitIndex {
     private var isReported: Bool = false
 
     /// Restores a commit index that has decreased.
-    /// - Returns: a slip, the first time that this happens in a run.
+    /// - Returns: a minor violation, the first time that this happens in a run.
     mutating func correct(
         _ state: inout RaftState, of server: Int, isRestart: Bool, in cluster: ClusterView
     ) -> LabFailure? {

@@ -14,7 +14,7 @@ struct KeptVotes {
 
     /// Hides a vote that is left over.
     /// - Parameter sender: the sender of the request that the server began to handle in this step.
-    /// - Returns: the slip, when the server enters the term.
+    /// - Returns: a minor violation, if the server has just entered a new term with its old vote.
     mutating func correct(
         _ state: inout RaftState, of server: Int, isRestart: Bool, sender: Int?, in cluster: ClusterView
     ) -> LabFailure? {

@@ -11,7 +11,7 @@ final class OneVotePerTerm: ChangeRule {
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let server = change.server
         let term = change.after.term
-        // `MonotonicTerms` names the cause of a vote in an earlier term.
+        // If the term decreased, `MonotonicTerms` reports that as the root cause.
         if !change.isRestart, term < change.before.term { return }
         guard let first = cluster.votes[term]?[server], first != change.after.votedFor else { return }
         // `Durability` reports a vote that was lost in a crash, if it had been sent.

@@ -27,7 +27,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     private var durableQuorum: DurableQuorum?
     /// Each server's disk when its latest message left.
     private var earlierDisks: [Storage?]
-    /// A separate random stream, so that trials and the scenario do not affect each other's choices.
+    /// Decides when to run a trial restart (see `Durability`), without affecting the scenario's random choices.
     private var trialChoices: ChoiceStream
     private let trialShare: Double
     /// What each server has sent in the current step: a reply if there is one, and otherwise the last request.
@@ -146,8 +146,8 @@ package final class RaftRules: LifecycleObserver, StepObserver {
 
     package func diskWasReplaced(of server: Int) { monitor?.forget(server) }
 
-    /// The step in which a server lost power is not checked, because no other server sees its result. But the last save
-    /// may lack entries that the step was about to replace.
+    /// Ends a step in which a server lost power. No other server sees the result, so it is not checked. The monitor
+    /// must still learn which entries the step truncated, because the last save may lack them.
     package func stepWithoutPowerDidEnd() {
         guard let (server, probe) = poweredOff else { return }
         poweredOff = nil
@@ -194,7 +194,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         return receiver == server && step == world.simulator.steps ? request : nil
     }
 
-    /// The state that a message reveals must survive a crash from now on. Some messages are followed by a trial.
+    /// Records the state that a message reveals, and sometimes restarts a copy of the server to check that it is saved.
     private func remember(_ message: LeavingMessage, of server: Int) {
         defer { earlierDisks[server] = disks[server].storage }
         monitor?.didSend(message, from: server)
@@ -206,7 +206,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
             check { (monitor) throws(LabFailure) in
                 try monitor.checkTrial(of: server, trial.state(), logTerm: trial.logTerm)
             }
-            // Restoring a long log is slow, so keep an older disk with a short log.
+            // Keep this disk for `StateOutsideDisk` only if its log is short, because restoring a long log is slow.
             if trial.state().lastIndex <= 50 { outside.remember(server, storage, trial.state()) }
         }
     }
@@ -242,7 +242,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         report { () throws(LabFailure) in try durableQuorum?.checkEarlierDecisions() }
     }
 
-    /// Whether the suspect entry was saved, and then left the disk within one term although the server kept it.
+    /// Whether the missing entry was on the disk earlier in this term, so that a later save must have erased it.
     private func isErased(_ suspicion: LabFailure, in cluster: ClusterView) -> Bool {
         guard let index = suspicion.index, let server = suspicion.nodes.first, let earlier = earlierDisks[server],
             let term = stateAfterRestart(of: server)?.term, term == cluster.servers[server].state.term
@@ -258,9 +258,9 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         guard let durableQuorum else { return }
         let cluster = durableQuorum.cluster
         let state = cluster.servers[server].state
-        // Where members change, the quorum is that of the leader's last membership, unless a newer entry replaced it.
+        // With membership changes, the commit's quorum is known only for a leader whose whole log is committed.
         if cluster.electorate != nil, state.role != .leader || state.lastIndex > state.commitIndex { return }
-        // Reading a long log back takes time.
+        // Check long logs less often, because restoring them is slow.
         guard trialChoices.chance(min(1, 200 / Double(before + 1))) else { return }
         report { () throws(LabFailure) in try durableQuorum.checkEntries(committedBy: server) }
     }
@@ -269,8 +269,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
 
     /// A server's `start` has returned to the test, between two steps.
     package func didSubmit(_ command: [UInt8], to server: Int, _ submission: Submission) {
-        // The state comes first: a server that appends without leading also returns a wrong index, but that is only a
-        // symptom.
+        // Check the state first. If a non-leader appends, that is the bug, and its wrong index is only a symptom.
         didAsk(server)
         check { (monitor) throws(LabFailure) in try monitor.didSubmit(command, to: server, submission) }
     }

@@ -36,7 +36,8 @@ struct RequestKinds {
     /// The types with which leaders have changed other servers' logs.
     private var entryCarriers: Set<ObjectIdentifier> = []
 
-    /// Whether repetition alone proves nothing, because an adversary repeats old requests of any kind.
+    /// Whether a type counts as a leader's only once it has carried entries. Set under an adversary, whose duplicates
+    /// make repetition meaningless.
     var needsEntries: Bool = false
 
     /// Whether only leaders send requests of this kind, as far as is known.

@@ -4,9 +4,9 @@ import GradePolicy
 extension Revision {
     /// Whether the invariants accept the habits of etcd and hashicorp/raft that depart from Figure 2.
     package var acceptsLibraryHabits: Bool { self >= .second }
-    /// Whether an election that outdated candidates have delayed is a slip, not a stall.
+    /// Whether an election delayed by outdated candidates is a minor violation instead of a liveness failure.
     package var excusesOutdatedCandidates: Bool { self >= .second }
-    /// Whether repairing a log by one entry in each round trip is a slip, not a stall.
+    /// Whether repairing a log by one entry per round trip is a minor violation instead of a liveness failure.
     package var excusesRepairByOneEntry: Bool { self >= .second }
     /// Whether a few extra RPCs per command and heartbeat count only as a minor violation of the batching requirement.
     package var excusesRPCsForEachCommand: Bool { self >= .second }

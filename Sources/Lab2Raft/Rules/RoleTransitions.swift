@@ -21,7 +21,7 @@ final class RoleTransitions: ReplyRule, ChangeRule {
     private static let recently = Duration.milliseconds(200)
     /// The longest period over which a leader is expected to count replies.
     static let period: Duration = .seconds(1)
-    /// No election timeout is shorter.
+    /// A lower bound on any valid election timeout.
     static let shortestCandidacy = Duration.milliseconds(100)
 
     /// Terms that were seen to have a leader.

@@ -4,7 +4,7 @@ import Simulation
 
 /// An invariant of Raft. It observes the servers and throws when it is violated.
 ///
-/// The run may continue after a slip, so an invariant updates its own state before it throws one.
+/// The run may continue after a minor violation (a *slip*), so an invariant updates its own state before it throws one.
 ///
 /// Each protocol below subscribes to one kind of event. Unless a `Source` says otherwise, its specification is Ongaro's
 /// raft.tla with the proofs by D. Ricketts. CCF's `ccfraft.tla` extends both.

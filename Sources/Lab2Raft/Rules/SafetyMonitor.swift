@@ -24,7 +24,7 @@ package final class SafetyMonitor {
     // These two correct what a server reports before the rules see it.
     private var keptVotes: KeptVotes = KeptVotes()
     private var highestCommitIndex: HighestCommitIndex = HighestCommitIndex()
-    /// Receives slips, so that the other invariants are still checked. If it is nil, slips are thrown.
+    /// Receives minor violations, so that the other invariants are still checked. If it is nil, they are thrown.
     var didSlip: ((LabFailure) -> Void)?
     /// Receives the violations that `Durability` suspects. If it is nil, they are thrown.
     var didSuspect: ((LabFailure) -> Void)?
@@ -34,7 +34,7 @@ package final class SafetyMonitor {
         self.checks = checks
         cluster = ClusterView(names: names)
         cluster.reliesOnLogMatching = checks == .all
-        // Casting each invariant to find its protocols would take a quarter of a short test's instructions.
+        // The lists are written out, because building them with dynamic casts would take a quarter of a short test.
         let termExchange = TermExchange(size: names.count)
         let followsLeader = FollowsLeader()
         let stateMachineSafety = StateMachineSafety()
@@ -250,8 +250,8 @@ package final class SafetyMonitor {
         return cluster.electorate != nil || acknowledgedCommands.isPromised(index: index, term: own) ? nil : own
     }
 
-    /// Whether an index was committed by a later leader than its entry's own, or holds no command. The invariants have
-    /// checked such a commit, and a scenario cannot rule it out.
+    /// Whether a committed entry is a no-op, or was committed in a later term than its own. A scenario that expects no
+    /// commit must allow these cases, which the invariants have already checked.
     package func isCommittedUnasked(_ index: Int) -> Bool {
         guard cluster.committed.indices.contains(index - 1) else { return false }
         let entry = cluster.committed[index - 1]

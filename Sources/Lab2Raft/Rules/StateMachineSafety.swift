@@ -45,7 +45,7 @@ final class StateMachineSafety: ChangeRule, WaitingRule, ApplyRule {
     func didInspect(
         at server: Int, isRestart: Bool, time: VirtualTime, in cluster: ClusterView
     ) throws(LabFailure) {
-        // After a restart, the entry was applied by the previous incarnation.
+        // Skip the check after a restart, because the previous incarnation's commit index is gone.
         guard let (index, term) = applied.removeValue(forKey: server), !isRestart else { return }
         let commitIndex = cluster.servers[server].state.commitIndex
         guard index > commitIndex else { return }

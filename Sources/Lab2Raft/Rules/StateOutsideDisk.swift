@@ -9,7 +9,7 @@ import SimulatedWorld
 struct StateOutsideDisk {
     static let sources = [Source(paper: "Figure 2", specification: "Restart", finds: .stateOutsideDisk)]
 
-    /// The state with which a server started on a disk, before it received any message.
+    /// A disk's contents, and the state that a server restored from them before receiving any message.
     struct InitialState {
         let storage: Storage
         let raft: RaftState
@@ -35,7 +35,7 @@ struct StateOutsideDisk {
         onEmptyDisk[server] = InitialState(storage: Storage(), raft: raft, service: service, isEmpty: true)
     }
 
-    /// Records the state with which a server started on a copy of its disk.
+    /// Records the state that a server restored from this disk, as the baseline for later checks.
     mutating func remember(_ server: Int, _ storage: Storage, _ raft: RaftState) {
         onOlderDisk[server] = InitialState(storage: storage, raft: raft, service: nil, isEmpty: false)
     }

@@ -22,9 +22,9 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
         var since: VirtualTime?
     }
 
-    /// The longest time that a server may take to handle a reply. It allows for waiting until the next one arrives.
+    /// The time allowed for handling a reply. It is long enough for a server that reacts only to the next reply.
     static let patience = Duration.milliseconds(150)
-    /// Long enough for a leader's next request that is not a heartbeat.
+    /// A longer limit for leaders, which may ignore the term in replies to heartbeats.
     static let leadersPatience: Duration = .milliseconds(400)
 
     /// For each server, the first reply with a newer term than its own.
@@ -53,7 +53,7 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
         guard before.term != after.term || before.role != after.role else { return }
         changes[server] = change.time
         if cluster.acceptsLibraryHabits, before.role == .leader, before.term == after.term { newer[server] = nil }
-        // Something else that arrived at the same instant may have made the answer stale before it was read.
+        // The server may discard the reply if a simultaneous event ended its term or candidacy first.
         let isOver = before.term != after.term || before.role == .candidate && cluster.leaders[after.term] != nil
         if isOver, newer[server]?.since ?? change.time == change.time { newer[server] = nil }
     }

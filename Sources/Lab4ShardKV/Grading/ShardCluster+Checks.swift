@@ -154,7 +154,7 @@ extension ShardCluster {
         let latest = master.configurations.log.latest
         let shard = latest.shard(of: waiting.input.key)
         let owner = latest.shards[shard]
-        // A group that is behind holds up the others. If none is, the key's own group is not answering.
+        // Blame the group that lags furthest, because it blocks the others. If none lags, blame the key's owner.
         let positions = groupNumbers.map { (group: $0, number: furthest(in: $0)?.configuration.number ?? 0) }
         let behind = positions.min { ($0.number, $0.group == owner ? 0 : 1) < ($1.number, $1.group == owner ? 0 : 1) }
         let isBehind = behind.map { $0.number < latest.number } ?? false

@@ -30,7 +30,7 @@ extension ShardCluster {
             }
             _ = try await administrators.finish(within: .seconds(10))
             try await expectMigrationsToEnd(within: .seconds(12), afterLeadersOf: group)
-            // The periodic check of all clients detects a longer wait.
+            // Ignore a timeout here, because `failIfClientsWait` reports stuck clients.
             _ = try await clients.finish(within: .seconds(25))
         }
     }

@@ -52,7 +52,7 @@ extension ShardCluster: MeasuredCluster {
         try await change()
         let start = world.now
         let latest = master.latestNumber
-        // A group that has not applied the change yet would still answer.
+        // Wait for every group to apply the change, or the old owners would answer the reads before any shard moves.
         try await world.wait(within: .seconds(30), lookingEvery: .milliseconds(1)) {
             groupNumbers.allSatisfy { reached(by: $0) >= latest }
         }

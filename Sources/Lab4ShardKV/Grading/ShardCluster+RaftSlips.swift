@@ -21,7 +21,7 @@ extension ShardCluster {
         let idle = machines(of: groupNumbers.suffix(1))
         let heartbeats = idle.reduce(0) { $0 + traffic.requestsReceived[$1] - before.requestsReceived[$1] }
         let allowed = Int(duration / .milliseconds(100) + 1) * (idle.count - 1)
-        // Every group runs the same Raft, and so does the shard master.
+        // Extrapolate the idle group's excess heartbeats to all groups and the shard master, which run the same Raft.
         let excess = max(0, heartbeats - allowed) * (groupNumbers.count + 1)
         let isRafts = traffic.calls - before.calls - excess <= bound
         if !isRafts, world.revision.attributesExtraRPCsToRaft, let (count, client) = appends {

@@ -47,12 +47,12 @@ extension ShardCluster {
             }
         }
         try await administrators.finish()
-        // A client waits for as long as its shard has no owner.
+        // Make sure that some group owns the shards, or the clients would wait forever.
         if master.configurations.log.latest.groups.isEmpty { try await join(groupNumbers[0]) }
         try await workload.finish()
     }
 
-    /// Once the configuration is final, a new client must read the keys. Any number of migrations may come first.
+    /// The requirement that a new client can read the keys after the last reconfiguration and its migrations.
     private func answers(about keys: [String], after administrators: ClientPool<Administrator<MasterClerk>>)
         -> ProgressRequirement
     {

@@ -64,7 +64,7 @@ struct ShardRules: Sendable {
         if demandsService, let former, former.number < current.number {
             checkService(from: former, to: current, server, name, group, configurations)
         }
-        // A server that has restarted goes through earlier configurations again.
+        // Skip a server that is behind its group, such as one that replays its log after a restart.
         guard state.configuration.number == reached(by: group) else { return [] }
         released[group, default: []].formUnion(
             state.configuration.shards.indices.filter { !current.serves.contains($0) })

@@ -3,8 +3,8 @@ import Harness
 extension LabFailure.Kind {
     /// Two different configurations have the same number.
     ///
-    /// Sound because it compares configurations that servers reported or returned as executed, and the contract says
-    /// that they are numbered consecutively and never change.
+    /// Sound because servers reported or returned both configurations as executed, and the contract says that
+    /// configurations are numbered consecutively and never change.
     public static let configurationsDiffer = Self(harm: "configurationsDiffer")
     /// A shard belongs to a group that is not in its configuration, or has no owner although there are groups.
     public static let shardWithoutOwner = Self(rawValue: "shardWithoutOwner")

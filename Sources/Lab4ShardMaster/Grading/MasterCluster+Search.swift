@@ -44,8 +44,8 @@ private final class AdministratorWorkload<Master: ShardMasterServer, Clerk: Shar
     let administrators: ClientPool<Administrator<Clerk>>
     private let cluster: MasterCluster<Master, Clerk>
     private let adversary: Adversary
-    /// The log of configurations cannot tell which of two overlapping requests made a change, if either could have. So
-    /// a run has either one change at a time, which may name anything, or several that name different groups.
+    /// Whether changes may run concurrently. If so, they must involve different groups, so that the checker can tell
+    /// which request produced each configuration.
     private let overlaps: Bool
     private let restarts: Double
     /// The groups that pending configuration changes involve.

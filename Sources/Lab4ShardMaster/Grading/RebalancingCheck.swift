@@ -66,7 +66,7 @@ struct RebalancingCheck<Master: ShardMasterServer> {
                 question: """
                     Does rebalanced reassign the shards of groups that have left, and the shards that have no owner?
                     """)
-            // MIT's tester does not check the owners when there are no groups.
+            // With no groups this need not be fatal, because MIT's tester does not check that case.
             if groups.isEmpty { return try world.report(failure) }
             throw failure
         }

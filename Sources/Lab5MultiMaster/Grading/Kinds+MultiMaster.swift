@@ -18,8 +18,8 @@ extension LabFailure.Kind {
     public static let ballotReused = Self(precursor: "ballotReused")
     /// A replica gave two writes the same slot.
     ///
-    /// Sound because both requests were observed, and a receiver keeps the dependencies from when it first learned of
-    /// the slot, which are too few for a later write.
+    /// Sound because both requests were observed. A receiver keeps the dependencies from when it first learned of the
+    /// slot, so the second write would get outdated ones.
     public static let slotReused = Self(precursor: "slotReused")
     /// A replica accepted a value that does not follow from the two replicas' states, or misreported or invented a
     /// vote.
@@ -30,8 +30,8 @@ extension LabFailure.Kind {
     public static let wrongVote = Self(precursor: "wrongVote")
     /// A replica's promise or vote went back to a smaller ballot.
     ///
-    /// Sound because it compares values that only grow within one incarnation, so missed states do not matter, and it
-    /// ignores a slot once it is decided. A vote counts as a promise of its ballot, whether or not it is stored as one.
+    /// Sound because these ballots only grow within one incarnation, so unobserved states do not matter. Decided slots
+    /// are exempt. A vote counts as a promise of its ballot, whether or not it is stored as one.
     public static let voteWentBack = Self(precursor: "voteWentBack")
     /// Neither of two decided slots depends on the other.
     ///
@@ -43,7 +43,7 @@ extension LabFailure.Kind {
     /// Sound because every call of `apply` is observed, and each incarnation must deliver the same slots from the first
     /// one on.
     public static let ordersDiffer = Self(harm: "ordersDiffer")
-    /// A write was applied after another that began only when the first had returned.
+    /// Two writes were applied out of real-time order: one returned before the other began, but was applied later.
     ///
     /// Sound because the test itself saw one write return before it first issued the other, and it observes every call
     /// of `apply`.
@@ -66,9 +66,9 @@ extension LabFailure.Kind {
     public static let returnedTooEarly = Self(precursor: "returnedTooEarly")
     /// A read returned from a store that lacked an earlier write, or something that an earlier read had seen.
     ///
-    /// Sound because it compares the writes applied up to the moment of return with those that a client had seen before
-    /// the call, and ignores a crashed replica's result. A replica that is cut off cannot know what the other two have
-    /// decided.
+    /// Sound because the checker compares the writes applied when the read returns with those that a client had seen
+    /// before the call, and ignores a crashed replica's result. A replica that is cut off must not answer, because it
+    /// cannot know what the other two have decided.
     public static let readTooEarly = Self(harm: "readTooEarly")
     /// A replica accepted a request that it had to refuse.
     ///
@@ -81,8 +81,8 @@ extension LabFailure.Kind {
     public static let notSettled = Self(rawValue: "notSettled")
     /// A replica's store does not contain what was written.
     ///
-    /// Sound because the store is built from the calls of `apply` alone, and it may lack a write that had not returned
-    /// when the read began.
+    /// Sound because the store is built from the calls of `apply` alone, and the checker requires only the writes that
+    /// had returned when the read began.
     public static let wrongStore = Self(harm: "wrongStore")
     /// A ballot lacks a positive number or its sender as the proposer, so it cannot be checked.
     public static let malformedBallot = Self(rawValue: "malformedBallot")

@@ -15,7 +15,7 @@ package struct ClientHistory<Object: RecordedModel>: Sendable {
     /// The record's number for each operation, by its index; empty if the run is not recorded.
     var recordNumbers: [Int: Int] = [:]
     private var lastTime = -1
-    /// The indexes of operations that have returned, but of which another copy may still take effect.
+    /// The indexes of completed operations whose delayed duplicates may still take effect.
     private var lateCopies: [Int] = []
 
     package init() {}
@@ -60,7 +60,7 @@ extension ClientHistory {
     /// - Returns: `notLinearizable` with the evidence; `undecided` if the budget ran out; otherwise nil.
     package func failure(question: String, section: String?) -> LabFailure? {
         guard let failure = failureOfOperations(question: question, section: section) else { return nil }
-        // Late copies seldom matter, and would make every search longer.
+        // Delayed duplicates seldom matter and slow the search, so add them only after a check without them fails.
         return lateCopies.isEmpty ? failure : withLateCopies.failureOfOperations(question: question, section: section)
     }
 

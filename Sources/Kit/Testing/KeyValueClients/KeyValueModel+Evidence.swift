@@ -30,7 +30,7 @@ extension KeyValueModel {
             guard !write.value.isEmpty, found[write.value] == nil, operation.end ?? .max < read.call else {
                 return false
             }
-            // A later or concurrent put may have replaced it.
+            // The write does not count as missing if a later or concurrent put may have overwritten it.
             return !writes.contains {
                 $0.isPut && $0.index != write.index && history[$0.index].end ?? .max > operation.call
             }

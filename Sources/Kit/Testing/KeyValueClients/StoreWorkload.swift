@@ -12,7 +12,7 @@ package protocol SearchClient: Sendable {
 extension KVClient: SearchClient {}
 
 extension ProgressRequirement {
-    /// A new client must write and read a key that no other client uses.
+    /// The requirement that a new client can write and read a key that no other client uses.
     package static func newClient(
         citing requirement: String, question: String, situation: @escaping () -> String = { "" },
         make: @escaping @Sendable () -> some SearchClient

@@ -94,7 +94,7 @@ package final class LeaderChurn: @unchecked Sendable {
         }
     }
 
-    /// - Returns: whether it has won. Its first messages as a leader have not arrived yet.
+    /// - Returns: whether the candidate won. If so, its first heartbeats have not arrived yet.
     private func elect(_ candidate: Int) async throws -> Bool {
         let canWin = canWin(candidate)
         // A candidate that cannot win asks every server, so that each has to reject it.
@@ -108,7 +108,7 @@ package final class LeaderChurn: @unchecked Sendable {
             try await campaign(over: links, for: .milliseconds(canWin ? 1600 : 900), until: leads)
         }
         if hasWon || !canWin { return hasWon }
-        // With PreVote, voters may wait until their own clocks show that no leader has been in touch.
+        // Retry with normal clocks, because with PreVote a voter may refuse until its own election timer expires.
         return try await campaign(over: links, for: .milliseconds(1200), until: leads)
     }
 
@@ -141,7 +141,7 @@ package final class LeaderChurn: @unchecked Sendable {
         while world.now < end {
             if state(of: candidate).role == .candidate { releaseLateMessages(at: candidate) }
             try await network.pass { message in
-                // A leader's requests would reset the candidate's timer.
+                // Drop a leader's requests to the candidate, because they would reset its election timer.
                 let (sender, receiver) = ends(of: message)
                 let isFromLeader = !message.isReply && receiver == candidate && state(of: sender).role == .leader
                 return isFromLeader ? .lost : fate(of: message, links)
@@ -218,7 +218,7 @@ package final class LeaderChurn: @unchecked Sendable {
         return chance(message.isReply ? 0.6 : 0.15) ? .held : .lost
     }
 
-    /// Late messages do the most harm if they are to or from the current candidate or leader.
+    /// Randomly delivers delayed messages. It favours those to or from `hub`, which are likeliest to expose a bug.
     private func releaseLateMessages(at hub: Int) {
         network.review { message in
             let (sender, receiver) = ends(of: message)

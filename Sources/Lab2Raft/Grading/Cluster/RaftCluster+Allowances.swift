@@ -39,8 +39,8 @@ extension RaftCluster {
         return true
     }
 
-    /// Whether a slow election or a long repair explains why a command is not applied yet. Both take many round trips,
-    /// so the network then stops losing and reordering messages.
+    /// Whether a slow election or a long log repair explains why a command is not applied yet. If so, this makes the
+    /// network reliable, because both need many round trips to finish.
     func excusesSlowAgreement(sinceTerm term: Int) throws -> Bool {
         guard try excusesSlowElection(among: connectedServers, sinceTerm: term) || excusesSlowRepair() else {
             return false
@@ -69,8 +69,8 @@ extension RaftCluster {
         return true
     }
 
-    /// Whether etcd's messages explain why the servers made too many RPCs: for each command and follower, one with the
-    /// entry and one with the commit index, and a message of its own for every reply. A heartbeat may trigger a retry.
+    /// Whether etcd-style replication explains the excess RPCs. etcd sends each follower the entry and the commit index
+    /// separately, and sends each reply as its own RPC. A heartbeat may also trigger a retry.
     /// - Parameters:
     ///   - count: the RPCs that the servers made.
     ///   - bound: the usual limit for them.

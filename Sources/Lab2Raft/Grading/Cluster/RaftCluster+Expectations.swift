@@ -27,7 +27,7 @@ extension RaftCluster {
                     """))
     }
 
-    /// Checks that no server has applied an index, unless it holds a leader's own entry or a later leader committed it.
+    /// Checks that no server has applied an index, unless it holds a no-op or a later leader committed it.
     /// - Parameter reason: why it can't be committed, to end the sentence "it can't be committed, because …".
     public func expectNothingCommitted(at index: Int, because reason: String) throws {
         let count = committedCount(at: index)
@@ -151,7 +151,7 @@ extension RaftCluster {
         world.enforces(grace, .noAgreement)
         if try await world.wait(within: limit, until: { committedCount(at: index) == size }) { return }
         try world.report(failure(.tooSlow, after: limit))
-        // A new leader may not know what is committed before it has a command of its own.
+        // Submit a command, because a new leader commits older entries only along with one of its own term.
         for server in connectedServers { _ = submit("after \(world.now), at S\(server)", to: server) }
         if try await world.wait(within: grace, until: { committedCount(at: index) == size }) { return }
         throw failure(.noAgreement, after: limit + grace)
@@ -190,7 +190,7 @@ extension RaftCluster {
     /// - Parameter reason: ends the sentence "only S1 could be elected, because …".
     public func expect(_ leader: Int, isOneOf candidates: [Int], because reason: String) throws {
         guard !candidates.contains(leader) else { return }
-        // The invariants have seen no vote for an outdated log, so the leader changed while the test did not expect it.
+        // The invariants found every vote valid, so this is only a needless election, not a safety violation.
         if rules.areChecked {
             return try world.report(
                 LabFailure(

@@ -18,7 +18,7 @@ extension RaftCluster {
     package func idleTraffic(of leader: Int, from start: VirtualTime, _ before: Traffic) -> IdleTraffic {
         let seconds: Double = (world.now - start) / .seconds(1)
         let rounds: Int = (callsMade(by: leader) - before.callsMade[leader]) / (size - 1)
-        // The period can begin and end with a heartbeat, and one more round may announce the last commit.
+        // Allow ten rounds a second, plus one at the period's boundary and one that announces the last commit.
         let allowed: Int = Int(seconds * 10) + 2
         guard rounds > allowed else { return IdleTraffic(heartbeatRate: 0, excessBytesPerCall: 0) }
         let bytesPerCall: Int = (bytesSent - before.bytes) / (traffic.calls - before.calls)

@@ -131,7 +131,7 @@ extension RaftCluster: MeasuredCluster {
         for number in 0..<Raft5.conflictLength { _ = submit("lost \(number)", to: stale) }
         let second = try await electLeader(among: connectedServers) { _ in }
         try await commit(Raft5.conflictLength, at: second)
-        // Only a third leader's nextIndex starts after the conflict.
+        // Elect a third leader, whose nextIndex starts past the conflicting entries, so that it has to backtrack.
         disconnect(second)
         try await commit(at: electLeader(among: connectedServers) { _ in })
         let term = inspect(stale)?.lastTerm ?? 0

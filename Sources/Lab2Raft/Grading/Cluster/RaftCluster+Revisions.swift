@@ -8,7 +8,7 @@ extension RaftCluster {
         .milliseconds(world.revision.waitsLongerAfterStaleRefusal ? 650 : 400)
     }
 
-    /// How long a leader gets to stop waiting for a reply that the network holds.
+    /// The time allowed for a leader to time out a request whose reply is delayed.
     package var timeToAbandonRequest: Duration { .milliseconds(world.revision.allowsOneRequestAtATime ? 1300 : 300) }
 
     /// The probability of a power failure after each save, in a test with random faults.

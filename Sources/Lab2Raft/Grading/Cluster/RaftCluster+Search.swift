@@ -44,7 +44,7 @@ extension RaftCluster {
         return target
     }
 
-    /// Lets the test's service take a snapshot between its regular ones, which all servers take at the same indexes.
+    /// Takes an extra snapshot on one server, so that the servers' snapshot indexes differ.
     private func snapshotNow(at server: Int) {
         guard snapshotInterval != nil, let running = group.running[server] else { return }
         running.platform.machine.spawn(on: running.replica.raft) { [self] in
@@ -72,7 +72,7 @@ extension RaftCluster {
         }
     }
 
-    /// A quorum must commit a command, which is submitted again as a client would.
+    /// The requirement that a quorum commits a new command. The check resubmits it, as a client would.
     package func newCommand(citing requirement: String, situation: @escaping () -> String) -> ProgressRequirement {
         ProgressRequirement(
             .noAgreement, citing: requirement, lack: "no new command was applied",

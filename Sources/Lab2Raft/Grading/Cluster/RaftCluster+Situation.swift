@@ -120,7 +120,7 @@ extension RaftCluster {
 
     // MARK: - Terms
 
-    // These explain a term that ended unexpectedly because a server started the next one.
+    // Helpers that explain an unexpected election.
 
     /// The time at which a server first entered a later term; nil if none has, or if invariants are not checked.
     package func end(ofTerm term: Int) -> VirtualTime? { successor(ofTerm: term)?.time }

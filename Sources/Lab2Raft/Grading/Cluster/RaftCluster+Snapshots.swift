@@ -117,8 +117,7 @@ extension RaftCluster {
                 """)
     }
 
-    /// A server that has restarted must soon hand its snapshot to the service, or else have it on its disk for the
-    /// service to read.
+    /// Checks that a restarted server's service gets its snapshot in time, either from Raft or from the disk.
     package func expectRestored(upTo index: Int, on server: Int) async throws {
         let limit = Duration.seconds(2)
         if try await world.wait(within: limit, until: { lastApplied(on: server) >= index }) { return }

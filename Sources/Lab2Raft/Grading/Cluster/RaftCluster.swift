@@ -339,7 +339,7 @@ extension RaftCluster: LifecycleObserver {
     package func serverDidStart(_ server: Int, isRestart: Bool) { connect(server) }
 
     package func serverDidCrash(_ server: Int) {
-        // Before the first election there is nothing to save.
+        // Empty disks suggest missing persistence, except in term 0, when there is nothing to save.
         let terms = (0..<size).compactMap { inspect($0)?.term }
         guard group.disks.allSatisfy(\.isNew), terms.max() ?? 1 > 0 else { return }
         world.hint(

@@ -65,7 +65,7 @@ extension MultiMasterCluster {
     /// The first slot of each column that some replica knows of, and whose decision this replica lacks.
     private func openSlots(of replica: Int) -> [Slot] {
         Frontier.columns.compactMap { column in
-            // A broken replica may report every slot as decided.
+            // Bound the search, because a broken replica may report every slot as decided.
             (1...100_000).lazy.map { Slot(column: column, number: $0) }.first {
                 inspect(replica, $0)?.isCommitted != true
             }

@@ -149,7 +149,8 @@ extension MultiMasterCluster: StepObserver, LifecycleObserver {
         }
     }
 
-    /// Checks a call that returns. A replica that loses power finishes its step, but what it returns reaches nobody.
+    /// Checks a returning call. If the replica lost power in this step, no client sees the result, so an invalid return
+    /// is ignored instead of reported.
     /// - Returns: whether the call counts as returned.
     private func checkReturn(of master: Master, _ body: (inout MasterRules) throws(LabFailure) -> Void) -> Bool {
         guard !replicas.running.contains(where: { $0?.replica === master }) else {
@@ -157,7 +158,7 @@ extension MultiMasterCluster: StepObserver, LifecycleObserver {
             return true
         }
         var trial = rules
-        // A premature return must not count, even if this run reports only harm that clients can see.
+        // Enable all checks, so that a premature return is discarded even if this run's precursor checks are off.
         trial.checks = .all
         guard (try? body(&trial)) != nil else { return false }
         trial.checks = rules.checks

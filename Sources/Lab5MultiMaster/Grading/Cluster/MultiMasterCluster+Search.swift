@@ -58,7 +58,7 @@ extension MultiMasterCluster {
         var writes: [ClientCall] = []
         var calls: [(call: ClientCall, machine: Machine?)] = []
         try await adversary.run(demanding: writesAndReads) { [unowned self] replica, kind in
-            // A long backlog would only make recovery slow.
+            // Limit the pending calls, because a long backlog would only slow the recovery.
             calls.removeAll { $0.call.isOver || $0.machine?.isRunning != true }
             guard calls.count < 8 else { return }
             let machine = replicas.running[replica]?.platform.machine

@@ -48,7 +48,7 @@ struct Attempts {
                 question: "Do ballot numbers start at 1 or above? Is the ballot's proposer `me + 1`?")
         }
         guard let first = asked[attempt] else { return asked[attempt] = (receiver, request) }
-        // The same receiver votes only once in a ballot, whatever a later request says.
+        // Resending to the same receiver is safe, because a replica votes only once in a ballot.
         if first.receiver == receiver { return }
         throw LabFailure(
             .ballotReused, nodes: [sender], section: "step 1",

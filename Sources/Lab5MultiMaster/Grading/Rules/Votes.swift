@@ -42,7 +42,7 @@ struct Votes {
     /// A replica's state for a slot when this incarnation was last inspected.
     func lastState(of replica: Int, at slot: Slot) -> SlotState { seen[replica]?[slot] ?? SlotState() }
 
-    /// A crash may undo what a replica had not reported, such as a decision that it had only learned.
+    /// Forgets a restarted replica's last inspected state, because a crash may lose anything that it had not reported.
     mutating func replicaDidStart(_ replica: Int) { seen[replica] = nil }
 
     /// Checks a replica's state between two steps.

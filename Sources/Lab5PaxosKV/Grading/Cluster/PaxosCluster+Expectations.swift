@@ -56,7 +56,7 @@ extension PaxosCluster {
     public func expect(_ proposal: Proposal, _ expected: String?, within roundTrips: Double = 100) async throws {
         let value = try await end(of: proposal, within: roundTrips)?.content
         guard value != expected else { return }
-        // The result satisfies the invariants. If a scripted Accept was refused, Paxos does not force the expected one.
+        // If an acceptor refused the test's own Accept, Paxos allows another result, so report the refusal instead.
         guard !refusedScripts.contains(proposal.instance) else {
             throw LabFailure(
                 .wrongReply, section: "2.2",

@@ -52,7 +52,7 @@ extension PaxosCluster {
         var contested = Instance(key: "x", version: 1)
         var calls: [(proposal: Proposal, machine: Machine?)] = []
         try await adversary.run(demanding: demand) { [unowned self] server, kind in
-            // Dozens of proposers would only preempt each other.
+            // Limit the concurrent proposals, because dozens would only preempt each other.
             calls.removeAll { $0.proposal.isOver || $0.machine?.isRunning != true }
             guard calls.count < 4 else { return }
             if rules.chosen.value(at: contested) != nil, dice.chance(0.4) { contested.version += 1 }

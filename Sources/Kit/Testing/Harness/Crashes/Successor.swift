@@ -21,7 +21,7 @@ struct Successor {
         let words = [CommandLine.arguments[0]] + TestProcess.current.arguments(running: [])
         arguments = Self.strings(words)
         filterIndex = words.lastIndex(of: "") ?? 1
-        // Each backtrace takes seconds, so later crashes refer to their replay commands instead.
+        // A backtrace takes seconds, so only the first crash prints one. Later crashes refer to their replay commands.
         let variables = ProcessInfo.processInfo.environment
             .merging([CrashNote.variable: "\(note.descriptor)", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
         environment = Self.strings(variables.map { "\($0.key)=\($0.value)" })

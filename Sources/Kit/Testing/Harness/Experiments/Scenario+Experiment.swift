@@ -49,7 +49,7 @@ extension Scenario {
 extension Outcome.Failure {
     init(_ failure: LabFailure) {
         let place: [Int?] = failure.nodes.map { $0 } + [failure.term, failure.index]
-        // Like the test's own expectations, a monitor's time bound is valid only if the whole test runs.
+        // A missed time bound does not count as an invariant violation, because it assumes that the whole test runs.
         let isInvariant = failure.isOfRule && (failure.severity != .liveness || failure.isMisbehaviour)
         self.init(rule: failure.kind.rawValue, place: place, message: failure.message, isOfRule: isInvariant)
         isSlip = failure.severity.isSlip

@@ -1,14 +1,14 @@
 /// Decides when so many runs of a test have failed that the remaining seeds can be skipped.
 struct FailureBudget {
-    /// The steps that failed runs may take together, unless `LAB_FAILURES` sets a number of runs. A run of the
-    /// reference takes fewer.
+    /// The total step budget for failed runs, unless `LAB_FAILURES` limits their number instead. It exceeds the length
+    /// of one run of the reference solution.
     private static let mostSteps: Int = 100_000
 
     private let mostFailures: Int?
     /// Whether to keep trying seeds for a safety violation, which caps the lab's score. `labs grade` must search as far
     /// as `swift test` does.
     private let looksForHarm: Bool
-    /// Whether points are at stake. Otherwise `LAB_FAILURES` asks only for the first failures.
+    /// Whether the runs are being scored. False if the user set `LAB_FAILURES` just to see the first failures.
     private let isScoring: Bool
     private var steps: Int = 0
     private var failures: Int = 0

@@ -59,7 +59,8 @@ struct Gradebook: Sendable {
                 return list.append(Occurrences(citation: citation, runs: 1, seed: result.seed, steps: result.steps))
             }
             list[index].runs += 1
-            // Workers do not report steps, and the seed that is shown must not depend on which process ran it.
+            // Compare only failed runs. A passing run from a worker has no step count, so the chosen seed would depend
+            // on which process ran it.
             guard result.failure != nil, result.steps < list[index].steps, citation == result.finding?.citation else {
                 return
             }

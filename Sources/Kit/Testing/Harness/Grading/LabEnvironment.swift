@@ -152,7 +152,7 @@ struct LabEnvironment: Sendable {
         return demand {
             let variables = ProcessInfo.processInfo.environment
             let order = try RunOrder.take()
-            // A process that grades a submission applies the course itself.
+            // Under `labs grade`, ignore the course file, because the parent process applies it.
             let course = try Course(ofKit: kit, override: order == nil ? variables[Course.variable] : "none")
             return try LabEnvironment(variables, order: order, course: course)
         }

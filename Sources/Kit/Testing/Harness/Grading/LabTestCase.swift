@@ -46,7 +46,7 @@ open class LabTestCase: XCTestCase {
         public required init(name: String, testClosure: @escaping XCTestCaseClosure) {
             super.init(name: name) { test in
                 try testClosure(test)
-                // A test's own method need not throw, so it cannot skip itself.
+                // Throw the `XCTSkip` here, because the test method may not be declared `throws`.
                 if let omission = (test as? LabTestCase)?.omission { throw omission }
             }
             StepOrder.add(self)
@@ -99,7 +99,7 @@ open class LabTestCase: XCTestCase {
             if let mistake { return Series(failingWith: .mistake(mistake, in: call), judge: judge) }
             let scenario = Scenario(
                 cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
-            // The strict profile has no retries, because its runs must not change.
+            // The strict profile's runs are frozen, so it does not retry a run that missed a `Mark`.
             return Series(retries: LabEnvironment.current.profile.name != .strict) { _ in scenario }
         }
     }
@@ -190,7 +190,8 @@ open class LabTestCase: XCTestCase {
         let worst = results.compactMap(\.finding?.citation).min()
         let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: source.file) }
         logbook.testDidEnd(summary: summary)
-        // The labs' own tests have no assertions, and the results of many seeds take much memory.
+        // Keep the results in case a later XCTest assertion fails. The labs' own tests use no assertions, so they save
+        // the memory.
         if judge.isAdded { assertions.didScore(results, in: logbook) }
         let failed: [RunResult] = results.filter { $0.failure != nil && $0.finding?.citation == worst }
         if let worst, var first = failed.first(where: { $0.sequel?.finding != nil }) ?? failed.first {

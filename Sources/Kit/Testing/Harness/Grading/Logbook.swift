@@ -36,7 +36,7 @@ struct Logbook {
         FatalEnding.install()
     }()
 
-    /// Servers that share static variables could pass without messages or a disk, so no test may run then.
+    /// Refuses to run tests if servers would share static variables, which lets them bypass the network and the disk.
     private static func checkStaticVariables() throws {
         guard !Simulator.separatesStaticVariables else { return }
         throw LabEnvironment.Problem(

@@ -4,7 +4,7 @@ import Foundation
 /// A `swift test --parallel`. It starts a process for each test, so only its own command line shows which tests the
 /// user has asked for.
 struct ParallelRun {
-    /// Nil if another command has started this process, or on the portable path.
+    /// Nil unless `swift test --parallel` started this process. Always nil in a portable build.
     static let current: ParallelRun? = {
         guard let folder = quorum_process_folder() else { return nil }
         let path: String = "\(String(cString: folder))/\(getppid())/cmdline"

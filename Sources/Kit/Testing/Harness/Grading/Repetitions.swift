@@ -8,7 +8,7 @@ enum Repetitions {
         var lastReply: String?
     }
 
-    /// Fewer copies than this are not a repetition.
+    /// The minimum number of copies for a request to count as repeated.
     private static let fewest: Int = 3
     private static let requests: [UInt64] = [TraceKind.requestArrived, .requestLost, .unanswered].map(\.code)
 

@@ -42,7 +42,7 @@ package struct RunResult: Sendable {
     var sequel: Sequel?
     /// The findings that do not affect the verdict.
     package var warnings: [Finding] = []
-    /// The first warning that says why a safety check accepted something that looked unsafe.
+    /// The first warning about unsafe-looking behaviour that a safety check tolerated.
     var excuse: Finding?
 
     /// Whether each `Mark` of the test was reached.

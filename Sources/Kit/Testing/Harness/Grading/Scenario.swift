@@ -62,8 +62,8 @@ package struct Scenario<Subject: Cluster>: Sendable {
         result.warnings = warnings
         result.excuse = world.findings.excuses.first.map(judge.cite)
         if showsVariables, let failure = result.failure {
-            // Rerun to capture the variables at an earlier failure. A stall needs no rerun, because it lasts until the
-            // end. A run with a `ChoiceBook` allows none, because a `ChoiceBook` can be used only once.
+            // If the failure came before the end of the run, rerun up to it to capture the variables. A stall lasts
+            // until the end, so it needs no rerun. A `ChoiceBook` is single-use, so it prevents one.
             let isOver: Bool = finalVariables == nil || failure.lastEvent != nil && failure.severity != .liveness
             result.variables =
                 isOver && choices == nil
@@ -108,7 +108,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             if let failure = cluster?.timeLimitFailure { world.simulator.stop(with: failure) }
         }
         willStart?(cluster, world)
-        // The wait varies, so that a scenario gets no credit for merely letting time pass.
+        // The empty baseline for `labs vet`. Its length varies, so that merely waiting does not beat the baseline.
         let idle: @Sendable (Subject) async throws -> Void = { _ in try await world.sleep(for: .seconds(world.seed % 3))
         }
         let body = LabEnvironment.current.emptiesScenarios ? idle : body

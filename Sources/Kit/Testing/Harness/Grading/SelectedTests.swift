@@ -48,7 +48,7 @@ enum SelectedTests {
             func names(in test: XCTest) -> [String] { (test as? XCTestSuite)?.tests.flatMap(names) ?? [name(of: test)] }
             return names(in: XCTestSuite.default)
         #else
-            // Here XCTest lists its tests only on the command line.
+            // On this platform XCTest has no API that lists the tests, so run the program with `--list-tests`.
             let listing = TestProcess.current.program.flatMap { output(of: $0, "--list-tests") } ?? Data()
             return String(decoding: listing, as: UTF8.self).components(separatedBy: "\n").filter { $0.contains("/") }
         #endif

@@ -27,14 +27,14 @@ struct Sequel: Sendable {
 }
 
 extension Series {
-    /// If a precursor has ended a seed's runs, repeats them without the invariants' checks for precursors.
+    /// If the run ended at a precursor, reruns the seed with the precursor checks disabled.
     ///
     /// Checks do not affect a run, so this is equivalent to continuing it. The report and the timeline still end at the
     /// precursor, which is closest to the bug.
     func continuing(_ first: RunResult, seed: UInt64, isRecorded: Bool) -> RunResult {
         guard let precursor = first.finding, precursor.failure.kind.isPrecursor else { return first }
         let failed: any Runnable = scenario(first.seed)
-        // A test that replays saved moves targets any violation that they cause, so it does not continue.
+        // A test that replays saved moves exists to catch the violation that they cause, so it stops there.
         guard failed.willStart == nil, let cost = failed.judge.cost(ofPrecursor: precursor.failure) else {
             return first
         }

@@ -67,7 +67,7 @@ enum StepOrder {
         let lines = page.components(separatedBy: "\n")
         let start = lines.firstIndex { $0.hasPrefix("#") && $0.contains("# Step ") } ?? 0
         return lines[start...].compactMap { line in
-            // In a sentence, a command is between backticks.
+            // Skip commands that are only mentioned in prose, where they appear between backticks.
             guard let command = line.range(of: "swift test --filter "), !line.contains("`") else { return nil }
             let pattern = line[command.upperBound...].prefix { !$0.isWhitespace }.filter { $0 != "'" }
             return try? NSRegularExpression(pattern: String(pattern))

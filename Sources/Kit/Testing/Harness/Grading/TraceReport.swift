@@ -33,7 +33,7 @@ enum TraceReport {
         var shapes: [String: Int] = [:]
         for number in events.indices.reversed() where isShown(events[number], about: nodes) {
             let sentence = sentence(for: events[number], names)
-            // A restart is not a repetition of the first start.
+            // Never merge start events, so that every restart stays visible.
             if let index = lineIndexes[sentence], events[number].kind.code != TraceKind.started.code {
                 lines[index].count += 1
                 continue

@@ -18,7 +18,7 @@ struct Workers {
     /// The workers of this process. Only the thread that runs the tests uses them.
     nonisolated(unsafe) static var current: Workers = Workers()
 
-    /// The minimum number of steps that justifies a worker. They take about five times as long as starting a process.
+    /// The least work, in steps, that justifies a worker: about five times the cost of starting a process.
     private static let minimumStepsPerWorker: Int = 25_000
     /// The estimated number of steps in a run of a test that has not run yet.
     private static let estimatedStepsPerRun: Int = 2_500

@@ -29,7 +29,7 @@ package struct Judge: Sendable {
 
     /// Decides the effect of a finding. A table in maintaining.md summarises this and `cost(ofPrecursor:)`.
     func ruling(on finding: LabFailure, in circumstances: Circumstances) -> Ruling {
-        // MIT's tester checks progress less often, and its tests end before the recovery.
+        // A stall that MIT's tester might miss, because it checks progress less often and has no recovery phase.
         let isBeyondMIT = profile.name == .mit && isMITs && finding.severity == .liveness && !finding.isMisbehaviour
         if circumstances.contains(.hasEnded) {
             return isBeyondMIT && circumstances.contains(.inRecovery) ? .warning : .fatal

@@ -79,7 +79,7 @@ struct PropertyDump {
         if value is NodeClock.Instant, let time = Mirror(reflecting: value).children.first?.value as? UInt64 {
             return "\(VirtualTime(nanoseconds: time))"
         }
-        // Events show a random ID in this form.
+        // A number this large is probably a random ID. Abbreviate it as the event list does.
         if let number = value as? any BinaryInteger, let id = UInt64(exactly: number), id > 1 << 53 {
             return "0x…\(String(id, radix: 16).suffix(4))"
         }
@@ -87,7 +87,8 @@ struct PropertyDump {
         return isPlain ? "\(value)" : nil
     }
 
-    /// In a collection or an optional, even the presence of a task or a continuation matters.
+    /// Formats an element of a collection or optional. An opaque one, such as a task, is shown by its type name,
+    /// because its presence matters.
     private mutating func element(_ value: Any, level: Int) -> String {
         if let text = text(of: value, level: level) { return text }
         let name: Substring = "\(type(of: value))".prefix { $0.isLetter || $0.isNumber }

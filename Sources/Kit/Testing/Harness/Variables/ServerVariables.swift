@@ -41,7 +41,7 @@ struct ServerVariables: Sendable {
 }
 
 extension Scenario {
-    /// Repeats a run up to a failure that did not end it, such as a slip or a stale read.
+    /// Reruns a seed to capture the variables at a failure that did not end the run, such as a stale read.
     func variables(at time: VirtualTime, of machines: [Int], seed: UInt64) -> ServerVariables? {
         let world: World = world(seed: seed, choices: nil)
         var variables: ServerVariables?

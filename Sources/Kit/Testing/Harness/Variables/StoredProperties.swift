@@ -39,7 +39,7 @@ package struct StoredProperties {
         return children.flatMap { [$0] + descendants(of: $0.value, level: level + 1) }
     }
 
-    /// The direct properties of a value. Nil if its type is not the solution's, or if the object was opened before.
+    /// The direct properties of a value. Nil if its type is not the solution's, or if the object was already visited.
     mutating func open(_ value: Any) -> [Property]? {
         let owner: String = Self.module(of: value)
         guard owner == module || LabName(startOf: owner) != nil else { return nil }

@@ -153,7 +153,7 @@ final class ReportTests: XCTestCase {
         XCTAssert(replay(["LAB_ONLY": "Lab2"]).hasPrefix("LAB_ONLY=Lab2 LAB_SEED=0x2a swift test"))
     }
 
-    func testCommandForMITTestSelectsItsLabForBuild() {
+    func testCommandForMITTestSetsLabOnlyVariable() {
         func line(_ filter: String, only: String) -> String {
             TestCommand(filter: filter, environment: ["LAB_ONLY": only], executable: "T").line
         }

@@ -42,7 +42,7 @@ final class MasterCheckTests: XCTestCase {
         }
     }
 
-    func testAcceptanceFailsWhenRefusalIsExpected() {
+    func testUnexpectedAcceptanceIsReported() {
         expect(.wrongAnswer, of: NoFault.self) { cluster in
             cluster.crash(1)
             var frontier = Frontier()

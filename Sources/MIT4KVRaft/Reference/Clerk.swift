@@ -27,7 +27,7 @@ public actor Clerk: ReplicatedStoreClerk {
     /// Replaces a key's value, if `version` is the key's current one.
     public func put(_ key: String, _ value: String, version: Int) async throws -> PutResult {
         let (response, wasResent) = try await send(.put(key: key, value: value, version: version))
-        // A refusal says nothing about earlier copies, even those that a server answered with `wrongLeader`.
+        // An earlier attempt may have succeeded and changed the version, even if its reply was `wrongLeader`.
         return wasResent && response.outcome == .wrongVersion ? .maybe : response.outcome
     }
 

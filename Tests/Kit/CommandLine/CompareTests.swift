@@ -44,7 +44,7 @@ final class CompareTests: XCTestCase {
         XCTAssert(page.contains("got &lt;b&gt;"), page)
     }
 
-    func testBugIndexFindsEditedOverloadRegardlessOfComments() {
+    func testBugIsLinkedToTheOverloadThatItChanges() {
         let bugs = [("grant", "Servers vote twice."), ("store", "Entries vanish.")].map {
             "Bug: \($1)\nExpect: Lab2ATests.A/testOther\n@@ Lab A.answer\n-\($0)()"
         }

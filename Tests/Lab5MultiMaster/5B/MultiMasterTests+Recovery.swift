@@ -144,7 +144,7 @@ extension MultiMasterTests {
     /// A write that loses its slot must be proposed again, with the replica's current view as its dependencies.
     ///
     /// R0 learns late that its slot was left empty, and has accepted one of R2's writes in the meantime. R1, which it
-    /// asks next, does not know that write. Another write loses its second slot too, and needs a third.
+    /// asks next, does not know that write. Finally, a new write loses two slots in a row, and needs a third.
     func testALostSlot() {
         masters(Master.self, points: 5) { cluster in
             try await cluster.pair([0: 1])

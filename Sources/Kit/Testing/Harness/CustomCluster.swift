@@ -17,7 +17,7 @@ public final class CustomCluster: @unchecked Sendable {
     /// The run's clock, network and randomness.
     public let world: World
     private var serverCount: Int = 0
-    /// Keeps the groups alive, which the world holds only weakly.
+    /// Keeps the groups alive, because the world holds them only weakly.
     private var groups: [AnyObject] = []
 
     package init(_ setup: Void, in world: World) {

@@ -80,7 +80,7 @@ final class HiddenEntriesTests: XCTestCase {
         XCTAssertEqual(commit(leader: [4], follower: [4]), [.committedOldTerm])
     }
 
-    func testNoOpExcusesVoteOnlyIfCandidateHadItWhenAsking() {
+    func testHiddenNoOpJustifiesVoteOnlyIfSavedBeforeRequestVote() {
         XCTAssertEqual(vote(whenAsking: [1, 2], whenGranted: [1]), [.extraEntry])
         XCTAssertEqual(vote(whenAsking: [1], whenGranted: [1, 2]), [.votedForOutdated])
     }

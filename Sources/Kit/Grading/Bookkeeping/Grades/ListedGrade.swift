@@ -54,8 +54,8 @@ struct ListedGrade: Codable, Equatable {
     /// - Parameter worth: the column's maximum; nil if it takes the points as they are.
     func cell(worth: Double?) -> String? { maximum.map { decimalText(numbers[0] * ((worth ?? $0) / $0)) } ?? value }
 
-    /// The inputs of a submission's score.
-    /// - Parameter isEarlier: whether the result is one that an earlier version stored.
+    /// Everything that a submission's score depends on, by the name that explains a changed grade.
+    /// - Parameter isEarlier: whether an earlier version of the kit stored the grade.
     static func inputs(of record: GradeRecord?, sheet: ScoreSheet?, isEarlier: Bool) -> [String: String] {
         var inputs = record?.basis?.inputs ?? ["the kit": "an earlier version"]
         inputs["the roster, the course file or the adjustments"] = isEarlier ? "not stored" : ""

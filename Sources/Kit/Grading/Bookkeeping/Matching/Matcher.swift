@@ -245,7 +245,7 @@ struct Matcher {
         }
         let direct = student(name, as: Roster.Kind.ids, "the ID")
         if direct.status != .unknown {
-            // The match is ambiguous if the text is also another student's name or, in a Canvas download, Canvas ID.
+            // The match is ambiguous if the text is also another student's name. In Canvas, their ID counts too.
             let others = systems.contains(.canvas) ? roster.find(name, as: [.canvas]) : []
             let all = Set(others + direct.candidates + roster.find(name, as: [.name])).sorted()
             return all == direct.candidates ? direct : ambiguous(all, name.debugDescription)

@@ -6,7 +6,7 @@ import Simulation
 /// what to check, followed by the evidence and the commands that replay the run.
 enum Report {
     /// The line for a test that passed, with the figures of an average run.
-    /// - Parameter elapsed: the test's real time. The sum of the runs' times exceeds it if workers ran some of them.
+    /// - Parameter elapsed: the test's real time. Runs can be parallel, so their times may add up to more.
     package static func passed(_ results: [RunResult], test: String, elapsed: Duration? = nil) -> String {
         let method = test.split(separator: "/").last.map(String.init) ?? test
         func average(_ value: (RunResult) -> Double) -> Double {

@@ -161,8 +161,8 @@ const checks = {
     await stopPlay(play);
     const file = JSON.parse(fs.readFileSync(progress));
     delete file.puzzles[7];
-    // This solved an earlier version of puzzle 13, through the mistake that puzzle 20 is about.
-    file.puzzles[13] = { solution: ['elect S2', 'ask C0 put x 1', 'settle', 'elect S0', 'ask C1 get x', 'settle'] };
+    // A stored solution that does not solve its puzzle.
+    file.puzzles[13] = { solution: ['elect S2', 'ask C0 put x 1', 'settle'] };
     fs.writeFileSync(progress, JSON.stringify(file));
     await open(24);
     await isAt(3);

@@ -39,7 +39,7 @@ help::
 	@echo "make requirements [LAB=Lab2] [WRITE=1]"
 	@echo "                        Check the requirements; WRITE updates the pages' tables"
 	@echo "make profiles           Show how points and runs differ from the published versions"
-	@echo "make zoo [LAB=Lab2 | ZOO=DIR] [QUICK=1] [SHRINK=1] [AFRESH=1] [JSON=FILE]"
+	@echo "make zoo [LAB=Lab2 | ZOO=DIR] [QUICK=1] [HARM=1] [SHRINK=1] [AFRESH=1] [JSON=FILE]"
 	@echo "                        Check that the graders catch known bugs"
 	@echo "make right [LAB=Lab2 | RIGHT=DIR] [SEEDS=500 | MINUTES=N [SEED=S]]"
 	@echo "                        Check that the correct alternatives pass"
@@ -143,7 +143,7 @@ ZOO ?= $(wildcard $(FOLDERS:%=Tests/%/Bugs) $(FOLDERS:%=Sources/%/BugZoo))
 zoo:
 	$(BUILD_LABS)
 	.build/reference/debug/labs zoo $(ZOO) $(if $(QUICK),--quick) $(if $(SHRINK),--shrink) $(if $(AFRESH),--afresh) \
-	    $(JSON:%=--json '%')
+	    $(if $(HARM),--harm) $(JSON:%=--json '%')
 
 # The labs' correct alternatives, which must pass with many seeds.
 RIGHT ?= $(wildcard $(FOLDERS:%=Tests/%/Alternatives) $(FOLDERS:%=Sources/%/RightSolutions))

@@ -21,6 +21,17 @@ final class SequelTests: XCTestCase {
         return Series(retries: false) { _ in scenario }.run(seed: 1)
     }
 
+    func testResultsNameHarmButNoPrecursorOrStall() throws {
+        let results = [
+            run(), run(at: .third), run { _ in throw LabFailure(.timeLimit, message: "a stall") },
+            run { $0.violate(LabFailure(.init(harm: "twoLeaders"), message: "two leaders")) },
+        ]
+        let lines = try results.map {
+            try JSONDecoder().decode(ResultLine.self, from: ResultsFile.line(for: $0, test: "T", points: 1))
+        }
+        XCTAssertEqual(lines.map(\.failure?.harm), [nil, nil, nil, "twoLeaders"])
+    }
+
     func testHarmlessViolationFailsTestAndCapsLabScore() throws {
         var entry = Gradebook.Entry(test: "Lab9ATests.T/testPlain", points: 100)
         entry.add(run())

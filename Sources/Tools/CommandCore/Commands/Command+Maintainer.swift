@@ -14,6 +14,7 @@ extension Command {
         options: [
             Option("--only NAME,...", "Take only these variants."),
             Option("--quick", "Run the test that a bug names, and the others only if that one passes."),
+            Option("--harm", "Also look for the harm that each unsafe bug does, in its test and the lab's searches."),
             Option("--shrink", "Also apply labs shrink and labs why to the run that caught each bug."),
             Option("--release", "Build in release mode, for many seeds."),
             Option("--afresh", "Ignore the results that were kept."),

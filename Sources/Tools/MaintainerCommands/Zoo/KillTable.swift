@@ -10,7 +10,10 @@ enum KillTable {
         let unreached = (result.isAlternative ? result.unreached ?? [] : []).map { "\n    never reached in \($0)" }
             .joined()
         let shrunk = result.shrunk.map { "; \($0.words)" } ?? ""
-        return "\(name) \(verdict), " + String(format: "%.1f s", result.seconds) + deaths + shrunk + unreached
+        let harm: String =
+            result.harm.map { $0.isEmpty ? "; no harm seen" : "; harm: " + $0.joined(separator: ", ") } ?? ""
+        return "\(name) \(verdict), " + String(format: "%.1f s", result.seconds)
+            + "\(deaths)\(harm)\(shrunk)\(unreached)"
     }
 
     /// A bug's result: which test caught it first, and whether the expected test did.
@@ -64,6 +67,10 @@ enum KillTable {
         }
         if !right.isEmpty {
             parts.append("\(right.count { $0.isAsExpected }) of \(count(right.count, "correct alternative")) passed")
+        }
+        let harm: [[String]] = results.compactMap(\.harm)
+        if !harm.isEmpty {
+            parts.append("\(harm.count { !$0.isEmpty }) of \(count(harm.count, "unsafe bug")) did harm")
         }
         let shrunk = results.compactMap(\.shrunk)
         if !shrunk.isEmpty { parts.append(ShrunkRun.summary(shrunk)) }

@@ -37,6 +37,8 @@ struct VariantResult: Codable {
     let problem: String?
     /// The result of shrinking the first failing run; nil without `--shrink`.
     var shrunk: ShrunkRun?
+    /// The kinds of harm that the bug did; nil without `--harm`, or if it caused no safety finding.
+    var harm: [String]?
 
     /// The coverage marks that no seed reached, each with the name of its test.
     let unreached: [String]?

@@ -9,12 +9,12 @@ struct VariantResultCache {
     /// The fingerprints of the sources that all variants of a lab have in common.
     private var sources: [String: Fingerprint] = [:]
 
-    init(configuration: String, isQuick: Bool, isShrinking: Bool) {
+    init(configuration: String, isQuick: Bool, isShrinking: Bool, seeksHarm: Bool) {
         let environment = ProcessInfo.processInfo.environment
         settings =
             ["LAB_SEED", "LAB_SEEDS", "LAB_WATCHDOG", "LAB_PROFILE"].map { "\($0)=\(environment[$0] ?? "")" }
             .joined(separator: " ") + " " + configuration + (isQuick ? " quick" : "")
-            + (isShrinking ? " shrunk" : "")
+            + (isShrinking ? " shrunk" : "") + (seeksHarm ? " harm" : "")
     }
 
     /// The cached result of a variant; nil if there is none.

@@ -8,11 +8,14 @@ final class VariantRun {
     let grader: Grader
     /// The tests whose results do not count.
     var ignoredTests: Set<String> = []
+    /// Whether a `HarmSearch` follows if the bug is unsafe.
+    var seeksHarm: Bool = false
 
     private let tree: SourceTree
     private let planted: Planter.Planted
     private let start: Date = Date()
     private var runs: [Grader.Run] = []
+    private var harmSearch: HarmSearch?
 
     /// Prepares the run without starting a process.
     init(_ job: Planter.Job, in planted: Planter.Planted) {
@@ -37,6 +40,7 @@ final class VariantRun {
     ///   - confirmer: makes a debug build to confirm the findings of a release build.
     /// - Returns: nil while the graders are running.
     func result(isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws -> VariantResult? {
+        if let harmSearch { return try harmSearch.poll() }
         guard runs.allSatisfy(\.isOver) else { return nil }
         var outcome = try grader.finish(runs, environment: environment)
         outcome.results.removeAll { ignoredTests.contains($0.test) }
@@ -45,7 +49,12 @@ final class VariantRun {
             runs = try grader.startAll(environment: environment)
             return nil
         }
-        return try result(of: outcome, isShrinking: isShrinking, confirmedBy: confirmer)
+        let result: VariantResult = try result(of: outcome, isShrinking: isShrinking, confirmedBy: confirmer)
+        guard seeksHarm, !result.isAlternative, result.killers.contains(where: { $0.severity == .safety }) else {
+            return result
+        }
+        harmSearch = try HarmSearch(after: result, with: outcome.results, grader: grader, environment: environment)
+        return nil
     }
 
     func result(of outcome: Grader.RunResults, isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws
@@ -88,6 +97,7 @@ final class VariantRun {
     }
 
     func giveUp() {
+        harmSearch?.giveUp()
         for run in runs where !run.isOver { run.giveUp() }
         for run in runs { run.kill() }
     }

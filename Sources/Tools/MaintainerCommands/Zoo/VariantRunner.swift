@@ -8,6 +8,7 @@ struct VariantRunner {
     private let isAfresh: Bool
     private let isQuick: Bool
     private let isShrinking: Bool
+    private let seeksHarm: Bool
     /// By the variant's number, which counts from 1.
     private var running: [Int: VariantRun] = [:]
     private var ended: [Int: (result: VariantResult, isKept: Bool)] = [:]
@@ -19,12 +20,15 @@ struct VariantRunner {
     ///   - isAfresh: whether to ignore cached results.
     ///   - isQuick: whether a bug's expected test runs first, and the others only if it finds nothing.
     ///   - isShrinking: whether the run that killed a bug is made as small as possible.
-    init(configuration: String, isAfresh: Bool, isQuick: Bool, isShrinking: Bool) {
-        records = VariantResultCache(configuration: configuration, isQuick: isQuick, isShrinking: isShrinking)
+    ///   - seeksHarm: whether a `HarmSearch` follows for each unsafe bug.
+    init(configuration: String, isAfresh: Bool, isQuick: Bool, isShrinking: Bool, seeksHarm: Bool) {
+        records = VariantResultCache(
+            configuration: configuration, isQuick: isQuick, isShrinking: isShrinking, seeksHarm: seeksHarm)
         self.configuration = configuration
         self.isAfresh = isAfresh
         self.isQuick = isQuick
         self.isShrinking = isShrinking
+        self.seeksHarm = seeksHarm
         confirmer = configuration == "release" ? VariantBuilder(configuration: "debug") : nil
     }
 
@@ -46,6 +50,7 @@ struct VariantRunner {
                 note("running \(job.number) of \(variants.count): \(job.variant.name)")
                 running[job.number] = try VariantRun(job, in: planted, isQuick: isQuick)
                 running[job.number]?.ignoredTests = unfair
+                running[job.number]?.seeksHarm = seeksHarm
             } catch let error as CommandError {
                 ended[job.number] = (VariantResult(job.variant, problem: error.message), false)
             }

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 import StudentCommands
 
 /// `labs zoo`: runs the graders against each variant in some folders. Bugs must be caught, and correct alternatives
@@ -9,6 +10,10 @@ func zoo(_ arguments: inout Arguments) throws {
     let json = try arguments.option("--json") ?? jsonFile(namedBy: "ZOO_JSON")
     let isAfresh = arguments.flag("--afresh")
     let isQuick = arguments.flag("--quick")
+    let seeksHarm: Bool = arguments.flag("--harm")
+    guard !seeksHarm || Profile.chosen.name == .standard && Profile.chosen.revision.continuesAfterPrecursors else {
+        throw CommandError("--harm does not work in \(Profile.chosen.label). Set LAB_PROFILE='standard 4'.", status: 2)
+    }
     let isShrinking = arguments.flag("--shrink")
     let isRelease = arguments.flag("--release")
     let isChecking = arguments.flag("--check")
@@ -34,7 +39,8 @@ func zoo(_ arguments: inout Arguments) throws {
     Interruption.watch()
     if let reports { return try BugReports(folder: reports).write(of: variants) }
     var runner = VariantRunner(
-        configuration: isRelease ? "release" : "debug", isAfresh: isAfresh, isQuick: isQuick, isShrinking: isShrinking)
+        configuration: isRelease ? "release" : "debug", isAfresh: isAfresh, isQuick: isQuick, isShrinking: isShrinking,
+        seeksHarm: seeksHarm)
     var results: [VariantResult] = []
     var kept = 0
     var isInterrupted = false

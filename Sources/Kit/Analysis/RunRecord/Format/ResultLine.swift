@@ -46,6 +46,8 @@ package struct ResultLine: Codable, Sendable {
         /// forgotten vote.
         package var afterwards: String?
         package var keepsPoints: Bool?
+        /// The kind of harm that the run showed, either as this failure or afterwards.
+        package var harm: String?
 
         /// A line without a severity counts as a failure of liveness.
         package var citation: Citation {

@@ -35,6 +35,7 @@ enum ResultsFile {
         var failure: ResultLine.Failure? = result.finding.map(ResultLine.Failure.init)
         failure?.afterwards = result.sequel?.sentence
         failure?.keepsPoints = result.sequel?.keepsPoints
+        failure?.harm = result.harm?.rawValue
         var line = ResultLine(
             test: test, seed: result.seed, passed: result.failure == nil, points: points,
             virtualSeconds: result.virtualSeconds, servers: result.servers, rpcs: result.rpcs, bytes: result.bytes,

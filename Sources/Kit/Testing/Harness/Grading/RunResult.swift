@@ -58,6 +58,12 @@ package struct RunResult: Sendable {
     /// Whether the run counts towards its test's points.
     var earnsPoints: Bool { failure == nil || sequel?.keepsPoints == true }
 
+    /// The kind of harm that the run showed, either as its failure or after a precursor.
+    var harm: LabFailure.Kind? {
+        guard let last: LabFailure = sequel?.finding?.failure ?? failure else { return nil }
+        return last.severity == .safety && !last.kind.isPrecursor ? last.kind : nil
+    }
+
     /// Whether a failure ended the run. Minor failures (`isSlip`) do so only in the strict profile.
     var wasEnded: Bool {
         failure.map { !$0.severity.isSlip || LabEnvironment.current.profile.name == .strict } ?? false

@@ -161,7 +161,8 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         let other = MasterCluster<Master, MasterClerk>(
             size: 3, shards: ShardConfig.shardCount, world: world, letter: "N", administratorsLetter: "B")
         other.servers.startAll()
-        try await other.makeClerk().clerk.join(names(of: [groupNumbers[0]]))
+        let clerk = other.makeClerk().clerk
+        try await clerk.hosted { try await clerk.join(names(of: [groupNumbers[0]])) }
         return (0..<count).map { _ in
             clients.make { Clerk(node: $0, masters: other.peers(of: $0), connect: self.directory.connect(from: $0)) }
         }

@@ -7,7 +7,7 @@ import SimulatedWorld
 package enum Swaps {
     /// Starts a swap that expects no value.
     package static func begin(at key: String, by clerk: some CurpClerk) -> Task<Bool, any Error> {
-        Task { try await clerk.compareAndSwap(key, old: "", new: "swapped") }
+        Task { try await clerk.hosted { try await clerk.compareAndSwap(key, old: "", new: "swapped") } }
     }
 
     package static func expectMismatchesToFail(by clerk: some CurpClerk) async throws {
@@ -34,21 +34,23 @@ package enum Swaps {
         let swaps = try await withThrowingTaskGroup(of: Int.self) { group in
             for clerk in clerks {
                 group.addTask {
-                    var swaps = 0
-                    for _ in 0..<attempts {
-                        let value = try await clerk.get("count")
-                        let next = (Int(value) ?? 0) + 1
-                        guard try await clerk.compareAndSwap("count", old: value, new: "\(next)") else { continue }
-                        swaps += 1
-                        let seen = try await clerk.get("count")
-                        if Int(seen) ?? 0 < next { throw Self.missed(next, seen) }
+                    try await clerk.hosted {
+                        var swaps = 0
+                        for _ in 0..<attempts {
+                            let value = try await clerk.get("count")
+                            let next = (Int(value) ?? 0) + 1
+                            guard try await clerk.compareAndSwap("count", old: value, new: "\(next)") else { continue }
+                            swaps += 1
+                            let seen = try await clerk.get("count")
+                            if Int(seen) ?? 0 < next { throw Self.missed(next, seen) }
+                        }
+                        return swaps
                     }
-                    return swaps
                 }
             }
             return try await group.reduce(0, +)
         }
-        let total = try await clerks[0].get("count")
+        let total = try await clerks[0].hosted { try await clerks[0].get("count") }
         guard total != "\(swaps)" else { return }
         throw LabFailure(
             .wrongValue, section: "3.2.1",

@@ -13,14 +13,17 @@ public struct LockHandle: Sendable {
 
     /// Waits until the client holds the lock.
     public func acquire() async throws {
-        guard try await monitor.perform("acquire", on: self, { try await lock.acquire() }) else { return }
+        let isAcquired: Bool = try await monitor.perform("acquire", on: self) {
+            try await lock.hosted { try await lock.acquire() }
+        }
+        guard isAcquired else { return }
         monitor.didAcquire(self)
     }
 
     /// Gives up the lock, which the client must hold.
     public func release() async throws {
         monitor.willRelease(self)
-        _ = try await monitor.perform("release", on: self) { try await lock.release() }
+        _ = try await monitor.perform("release", on: self) { try await lock.hosted { try await lock.release() } }
     }
 }
 

@@ -94,7 +94,7 @@ public final class ControllerClient<Controller: ShardMapController>: @unchecked 
         let operation: Int? = world.recorder?.operationDidBegin(on: machineNumber, [("op", .text(description))])
         let result: ShardMap?
         do {
-            result = try await body()
+            result = try await controller.hosted(body)
         } catch  where platform.machine.isRunning && world.simulator.ending == nil && !Task.isCancelled {
             throw LabFailure(
                 .misuse, nodes: [machineNumber], message: "\(name)'s \(description) threw an error: \(error).",

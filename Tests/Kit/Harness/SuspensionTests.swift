@@ -83,6 +83,20 @@ final class SuspensionTests: XCTestCase {
         XCTAssertEqual(steps(hops: 10, .second), steps(hops: 1, .second) + 18)
     }
 
+    func testAHopInAHostedClerkEndsAStepOnlyInEarlierRevisions() {
+        func steps(hops: Int, _ revision: Revision) -> Int {
+            let world = World(seed: 1, timeLimit: .seconds(60), revision: revision)
+            let failure = world.run {
+                let clerk = Self.host(in: world)
+                await clerk.hosted { await clerk.hopInCallersTask(times: hops) }
+            }
+            XCTAssertNil(failure)
+            return world.simulator.steps
+        }
+        XCTAssertEqual(steps(hops: 10, .fourth), steps(hops: 1, .fourth))
+        XCTAssertEqual(steps(hops: 10, .third), steps(hops: 1, .third) + 18)
+    }
+
     func testPollingWithExecutorHopsDoesNotStarveOtherTasks() {
         let world = World(seed: 1, timeLimit: .seconds(60), revision: .third)
         let isDone = Flag()
@@ -165,6 +179,11 @@ private actor Host: NodeActor {
             var hops = 0
             while goesOn(hops) { hops = await concurrentSuccessor(of: hops) }
         }.value
+    }
+
+    func hopInCallersTask(times: Int) async {
+        var hops = 0
+        while hops < times { hops = await concurrentSuccessor(of: hops) }
     }
 
     func serve(_ work: @escaping @Sendable () async -> Void) {

@@ -25,6 +25,9 @@ extension Revision {
     package var suspendsWithinActor: Bool { self == .first }
     /// Whether a hop between an actor and nonisolated code lets other tasks run. The optimiser removes some of those.
     package var dependsOnOptimiser: Bool { self < .third }
+    /// Whether a clerk's nonisolated code runs on its own machine in every lab. On the test's machine, each hop to that
+    /// code ends a step, so the optimiser can change the run.
+    package var hostsClerks: Bool { self >= .fourth }
     /// Whether the 6.5840 track has tests.
     package var hasTrack: Bool { self >= .second }
     /// Whether elective labs have tests.

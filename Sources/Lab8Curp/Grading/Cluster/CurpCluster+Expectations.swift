@@ -261,7 +261,8 @@ extension CurpCluster {
     /// strings, a prefix and an extension.
     /// - Throws: `wrongValue`.
     public func expectMismatchedSwapsToFail() async throws {
-        try await Swaps.expectMismatchesToFail(by: makeClerk())
+        let swapper: Clerk = makeClerk()
+        try await swapper.hosted { try await Swaps.expectMismatchesToFail(by: swapper) }
     }
 
     /// Checks that a server has taken a snapshot after its log grew far beyond the limit.

@@ -92,7 +92,7 @@ public final class VersionedClient<Clerk: VersionedOperations>: @unchecked Senda
         let operation = clients.begin(input, of: machineNumber, by: client)
         defer { clients.abandon(operation) }
         let earlierCalls: Int = callsMade
-        let result = try await perform()
+        let result = try await clerk.hosted(perform)
         // Code that still runs on a crashed machine gets no replies, so its result says nothing about the store.
         guard platform.machine.isRunning else { throw CancellationError() }
         clients.end(operation, output(result))

@@ -30,7 +30,8 @@ final class SubmissionGrading: SheetMaker {
     /// Changes to the fast build, if the submissions so far show that it will save time.
     /// - Parameter left: how many submissions may still be graded.
     func speedUp(for left: Int) throws {
-        guard isFast == nil, builder.allowsFast, !seconds.isEmpty,
+        // Without hosted clerks the builds can differ, and a grade would depend on the order of the submissions.
+        guard isFast == nil, builder.allowsFast, !seconds.isEmpty, options.profile.revision.hostsClerks,
             FastBuild.pays(
                 forRunsOf: seconds.reduce(0, +) / Double(seconds.count), solutions: left, hasKit: builder.hasFastKit,
                 in: options.profile)

@@ -92,7 +92,7 @@ shows 'failed: testError \(a mistake in the test\)'
 holds "no step of the solution is blamed" lacks "violating step"
 
 # The crash checks that a corrected score reaches the next process.
-for profile in 'standard 1' 'mit 3'; do
+for profile in 'standard 1' 'mit 4'; do
     LAB_PROFILE=$profile expect 1 "Lab2A: 0 of 5 points, 0 of 5 tests" run 'FalseAssertions/|RareFailures/'
     holds "the results have five failures" test "$(grep -c '"kind":"assertionFailed"' "$LAB_RESULTS")" -eq 5
 done

@@ -23,7 +23,7 @@ graders=$zoo_scratch/debug/QuorumPackageTests.xctest
 )
 
 # Each transcript of the debugging guide is what its command prints. A line with "…" marks an omission.
-expect 0 "1 of 1 bug killed" "$labs" zoo Tests/Lab2Raft/Bugs --only no-election-restriction --quick --afresh
+expect 0 "1 of 1 unsafe bug did harm" "$labs" zoo Tests/Lab2Raft/Bugs --only no-election-restriction --quick --harm --afresh
 while IFS= read -r line <&3; do
     if [[ $line == '$ swift run labs '* ]]; then
         read -ra words <<<"${line#'$ swift run labs '}"
@@ -38,15 +38,14 @@ holds "the guide's transcripts are real" test "${#words[@]}" -gt 0
 expect 0 "shrunk.json" env -C "$work" "$labs" shrink testFailAgree --seed 0x1 --to shrunk.json --graders "$graders"
 holds "labs shrink marks the step that breaks the invariant" grep -q '^  > .*RequestVote' "$work/output"
 
-# catches NAME TEST PROFILE: a graded test catches a bug from a public report with the default ten seeds.
+# catches NAME TEST: a graded test catches a bug from a public report with the default ten seeds.
 catches() {
     sed "1a Expect: $2" "$cases/$1.patch" >"$work/cases/$1.patch"
-    expect 0 "1 of 1 bug killed" env LAB_PROFILE="$3" "$labs" zoo "$work/cases" --only "$1" --quick
+    expect 0 "1 of 1 bug killed" "$labs" zoo "$work/cases" --only "$1" --quick
 }
 if [ -d "$cases" ]; then
-    catches refusal-tells-last-terms-vote Lab2CTests.SearchTests/testSearchPersistence 'standard 3'
-    # Version 3 misses this bug with these seeds.
-    catches lease-returns-when-a-transfer-is-given-up Lab6BTests.LeaseTests/testALeaseDoesNotComeBack 'standard 4'
+    catches refusal-tells-last-terms-vote Lab2CTests.SearchTests/testSearchPersistence
+    catches lease-returns-when-a-transfer-is-given-up Lab6BTests.LeaseTests/testALeaseDoesNotComeBack
 else
     echo "skipped: the bugs from public reports, because ../shared is missing"
 fi

@@ -50,7 +50,7 @@ final class SummaryTests: XCTestCase {
               convention, 9A.2 (tooSoon): Nobody is early.
                   in 2 runs of 1 test. Replay one with:
             \(TestCommand.replay("Lab9ATests.B/testSpeed", seed: 4).line)
-            Score, with 10 seeds for each test (profile standard 3)
+            Score, with 10 seeds for each test (profile standard 4)
               Lab9A: 5 of 17 points, 1 of 5 tests
               MIT's tests: 0 of 6 points, 0 of 1 test
             Next, replay the shortest run of the first failure:
@@ -84,7 +84,7 @@ final class SummaryTests: XCTestCase {
         var summary = summary()
         summary.isOver = false
         let score = """
-            Score so far, with 10 seeds for each test (profile standard 3)
+            Score so far, with 10 seeds for each test (profile standard 4)
               Lab2A: 29 of 40 points, 1 of 2 tests (capped, because a run violated safety)
               Lab2B: 46 of 60 points, 1 of 1 test (capped, because a run violated safety)
               Lab3A: 10 of 10 points, 1 of 1 test

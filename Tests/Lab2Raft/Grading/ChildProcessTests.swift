@@ -41,7 +41,7 @@ final class ChildProcessTests: XCTestCase {
         let replay = TestCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
         let score = """
                   testFails
-            Score, with 2 seeds for each test (profile standard 3)
+            Score, with 2 seeds for each test (profile standard 4)
               GradingRaftTests: 4 of 8 points, 1 of 2 tests
             Next, replay the shortest run of the first failure:
             \(replay)

@@ -12,9 +12,9 @@ package enum Revision: Int, Comparable, Sendable {
     case fourth
 
     /// The default, which is the newest published revision.
-    package static let newest: Revision = .third
+    package static let newest: Revision = .fourth
     /// The revision that can still change, because its profiles are not published yet. Nil if all are published.
-    package static let open: Revision? = .fourth
+    package static let open: Revision? = nil
 
     package static func < (left: Revision, right: Revision) -> Bool { left.rawValue < right.rawValue }
 }

@@ -12,6 +12,7 @@ class ClassTestCase: FolderTestCase {
     var part = "Lab2A"
     /// The points of the two tests. The second test is hidden.
     var points = [22, 8]
+    var profile = Profile.standard
     var isForced = false
     var showsReplay = false
     var format = SheetFormat.text
@@ -51,7 +52,7 @@ class ClassTestCase: FolderTestCase {
         ran = []
         for entry in list.entries {
             basis.submission = try source(of: entry)
-            var blank = ScoreSheet(entry.name, exam: exam, seeds: 1, notes: [])
+            var blank = ScoreSheet(entry.name, exam: exam, seeds: 1, notes: [], profile: profile)
             blank.safetyCap = options.course.safetyCap ?? records.implicitSafetyCap(of: assignment) ?? blank.safetyCap
             blank.showsReplay = showsReplay
             _ = try records.update(

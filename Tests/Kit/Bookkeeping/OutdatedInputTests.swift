@@ -124,6 +124,8 @@ final class OutdatedInputTests: ClassTestCase {
         let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Facts").standardized.path
         try FileManager.default.copyItem(atPath: stored, toPath: grades)
         try useCourse(course)
+        // `labs grade` continues with the folder's version.
+        profile = Profile(.standard, at: .third)
         XCTAssertEqual(try values(of: "Lab2A"), ["al": "19 of 30", "ed": "25 of 30", "jo": "24 of 30"])
         options.course.partPoints["Lab2A"] = 60
         try preview(["al/a": "22", "jo/a": "0"])

@@ -28,6 +28,7 @@ final class ResultsFileTests: XCTestCase {
         let expected: NSDictionary = [
             "kind": "applyMismatch", "severity": "safety", "nodes": [0, 2], "term": 4, "index": 7, "virtualTime": 3.25,
             "message": "S2 applied 'b' at index 7, where S0 had applied 'a'. How could that be?",
+            "harm": "applyMismatch",
         ]
         XCTAssertEqual(line["failure"] as? NSDictionary, expected)
     }

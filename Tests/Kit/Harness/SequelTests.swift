@@ -23,7 +23,7 @@ final class SequelTests: XCTestCase {
 
     func testResultsNameHarmButNoPrecursorOrStall() throws {
         let results = [
-            run(), run(at: .third), run { _ in throw LabFailure(.timeLimit, message: "a stall") },
+            run(), run(at: .third), run { _ in throw LabFailure(.noLeader, message: "a stall") },
             run { $0.violate(LabFailure(.init(harm: "twoLeaders"), message: "two leaders")) },
         ]
         let lines = try results.map {

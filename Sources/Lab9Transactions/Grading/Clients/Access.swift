@@ -8,5 +8,8 @@ struct Access {
     /// When the put was called, or the get returned.
     let time: VirtualTime
 
-    var words: String { isPut ? "put '\(key)' = \(oneLine(value))" : "get '\(key)' returns \(oneLine(value))" }
+    var words: String { isPut ? "put \(quoted(key: key)) = \(oneLine(value))" : "get \(quoted(key: key)) returns \(oneLine(value))" }
 }
+
+/// Quotes a key for a report, and escapes its control characters.
+func quoted(key: String) -> String { "'\(key.debugDescription.dropFirst().dropLast())'" }

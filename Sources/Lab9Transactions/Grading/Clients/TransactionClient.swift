@@ -63,11 +63,13 @@ public final class TransactionClient: @unchecked Sendable {
         try requireTransaction()
         let value = try await call("get", key: key, output: { $0 }, { try await clerk.get(key) })
         guard value.isEmpty || history.wasPut(value, at: key) else {
-            throw impossibleValue("get of '\(key)' returned \(oneLine(value)), which nobody has put there.")
+            throw impossibleValue("get of \(quoted(key: key)) returned \(oneLine(value)), which nobody has put there.")
         }
         history.add(Access(isPut: false, key: key, value: value, time: world.now), to: transaction)
         if let own = ownPuts[key], !own.utf8.elementsEqual(value.utf8) {
-            missedPut = "T\(transaction) put \(oneLine(own)) at '\(key)', then got \(oneLine(value)), and committed."
+            missedPut = """
+                T\(transaction) put \(oneLine(own)) at \(quoted(key: key)), then got \(oneLine(value)), and committed.
+                """
         }
         return value
     }
@@ -184,7 +186,7 @@ public final class TransactionClient: @unchecked Sendable {
         func record(_ output: @autoclosure () -> String?) {
             if let number { world.recorder?.operationDidEnd(number, on: machineNumber, output: .optional(output())) }
         }
-        pending = (key.map { "\(operation) of '\($0)' in T\(transaction)" } ?? operation, world.now)
+        pending = (key.map { "\(operation) of \(quoted(key: $0)) in T\(transaction)" } ?? operation, world.now)
         defer { pending = nil }
         do {
             let result = try await platform.machine.host(perform)

@@ -159,7 +159,8 @@ final class TransactionHistory {
         let verdict: OrderSearch.Verdict = OrderSearch(candidates, isolation: isolation).verdict()
         guard case .unexplained(let number) = verdict else { return verdict == .undecided ? Self.undecided : nil }
         let last: RecordedTransaction = entries[number].transaction
-        let shown: ArraySlice<Int> = numbers.filter { entries[$0].transaction.start < last.end ?? .max }.suffix(5)
+        let latest: ArraySlice<Int> = numbers.filter { entries[$0].transaction.start < last.end ?? .max }.suffix(5)
+        let shown: [Int] = Set(latest + [number]).sorted()
         let order: String = isolation == .snapshot ? "order that snapshot isolation allows" : "serial order"
         return makeFailure(
             isolation == .snapshot ? .notIsolated : .notSerializable, of: [number],

@@ -34,6 +34,9 @@ extension TransactionCluster {
         guard !writer.isRunning else { return try await finish() }
         let order = shuffled(Self.keys + ["y-read"])
         let read = order.prefix(1 + world.random(below: order.count))
+        if world.revision.hasLongOutages, faults == [.clientCrash], writer.isCommitting, world.random.chance(0.6) {
+            try await readDuringSilence(shuffled(keys)[0])
+        }
         try await expectUnblocked { client in
             // Run a read-only transaction first. A writer that saw a partial commit would probably abort, and the reads
             // of aborted transactions are not checked.
@@ -84,7 +87,7 @@ extension TransactionCluster {
         }
         if repeatsRequests {
             if isLong { try await abortAfterOutage() }
-            let spared = servers.numbers[KeyPlacement.server(of: order[0], among: servers.size)]
+            let spared = machine(of: order[0])
             for request in sent.requests where request.receiver != spared {
                 request.repeatRequest()
                 try await world.sleep(for: .milliseconds(1))

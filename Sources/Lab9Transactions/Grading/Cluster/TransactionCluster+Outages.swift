@@ -18,19 +18,40 @@ extension TransactionCluster {
 
     /// Gives a client time to retry and give up while its link is blocked after the loss of `message`.
     func outlastSilence(after message: Message, of writer: TransactionClient) async throws {
-        // A clerk may give up after a number of attempts or at a deadline. Allow some retries, and then pause the
-        // client, which passes the deadline without simulating more of them.
-        let retries: MessageRule = world.messages.count(
-            .requests(from: [writer.machineNumber], to: Set(servers.numbers)))
-        let limit: Int = message.isReply && writer.isCommitting ? 100 : 10
-        try await world.wait(within: .seconds(30), lookingEvery: .milliseconds(200)) { retries.count >= limit }
-        writer.pause(for: Self.longOutage)
-        try await world.sleep(for: Self.longOutage + .milliseconds(200))
+        try await exhaustPatience(of: writer, retries: message.isReply && writer.isCommitting ? 100 : 10)
         // If requests are delayed, run other clients only sometimes. They tend to roll the transaction back, which
         // makes the late requests harmless.
         guard writer.isCommitting, message.isReply || world.random.chance(0.3) else { return }
         writer.pause(for: Self.longOutage * 2)
         try await overwriteDuringOutage(keyOn: message.isReply ? message.sender : message.receiver)
+    }
+
+    /// Loses all requests to some servers until a client has finished its work, or has had time to give up.
+    func silence(_ silent: Set<Int>, during job: Job) async throws {
+        let senders: Set<Int> = Set(servers.numbers + [job.client.machineNumber]).subtracting(silent)
+        let rule: MessageRule = world.messages.drop(.requests(from: senders, to: silent))
+        defer { rule.end() }
+        if try await wait(within: .seconds(2), lookingEvery: .milliseconds(100), for: [job]) { return }
+        let names: String = silent.sorted().map { world.names[$0] }.joined(separator: " and ")
+        world.hint("\(job.client.name)'s requests to \(names) are lost for over a minute. Silence is not an answer.")
+        try await exhaustPatience(of: job.client, retries: 100)
+    }
+
+    /// Reads one key while the other servers are silent, so that nobody can learn the fate of a lock on it.
+    func readDuringSilence(_ key: String) async throws {
+        let job: Job = start(makeClient()) { client in try await client.attempt { try await client.read(key) } }
+        try await silence(Set(servers.numbers).subtracting([machine(of: key)]), during: job)
+        try await finish()
+    }
+
+    /// A clerk may give up after a number of attempts or at a deadline. This allows some retries, and then pauses the
+    /// client, which passes the deadline without simulating more of them.
+    private func exhaustPatience(of client: TransactionClient, retries: Int) async throws {
+        let end: VirtualTime = world.now + Self.longOutage
+        let sent: MessageRule = world.messages.count(.requests(from: [client.machineNumber], to: Set(servers.numbers)))
+        try await world.wait(within: .seconds(30), lookingEvery: .seconds(1)) { sent.count >= retries }
+        client.pause(for: end - world.now)
+        try await world.sleep(for: end - world.now + .milliseconds(200))
     }
 
     /// Appends to one server's key at the start and the end of a long wait, during which a reader stays open. Any of

@@ -25,6 +25,9 @@ extension TransactionCluster {
         if world.revision.putsArbitraryValues, world.random.chance(0.3) {
             return try await useArbitraryValues(rounds: 8, hasFailures: hasFailures)
         }
+        if world.revision.putsArbitraryValues, world.random.chance(0.2) {
+            return try await overtakeTransactions(hasFailures: hasFailures)
+        }
         // Half of the runs never partition the servers, so that more faults hit the clients' messages.
         var model = FaultModel(.service, crashes: hasFailures, separatesServers: world.random(below: 2) == 0)
         model.clientsBroadcast = true

@@ -47,7 +47,7 @@ extension TransactionCluster {
         try await runAlone(on: workers[0]) { for key in keys { try await $0.get(key) } }
     }
 
-    /// One transaction of up to six calls. Its pauses let others commit between any two of them.
+    /// One transaction of up to six steps. Its pauses let others commit between any two of them.
     private func useValues(at keys: [String], by client: TransactionClient, dies: Bool) async throws {
         let count: Int = world.random.pick(0, 1, 2, 2, 2, 3, 3, 3, 4, 6)
         var found: [String: String] = [:]
@@ -57,9 +57,11 @@ extension TransactionCluster {
                 if order.isEmpty { order = shuffled(keys) }
                 let key: String = order.removeLast()
                 if world.random.chance(step == 0 ? 0.4 : 0.7) {
+                    if world.random.chance(0.4) { try await client.put(key, "draft") }
                     try await client.put(key, randomValue(replacing: found[key]))
                 } else {
                     found[key] = try await client.get(key)
+                    if world.random.chance(0.25) { order.append(key) }
                 }
                 if world.random.chance(0.3) { try await world.sleep(for: timeIntoCommit() * 4) }
             }
@@ -70,7 +72,7 @@ extension TransactionCluster {
         if dies { client.leave() }
     }
 
-    private func randomValue(replacing old: String?) -> String {
+    func randomValue(replacing old: String?) -> String {
         if let old, world.random.chance(0.4) { return old }
         switch world.random(below: 8) {
         case 5: return "same"
@@ -88,7 +90,7 @@ extension TransactionCluster {
     }
 
     /// Runs one transaction, which may abort, and waits for it.
-    private func runAlone(
+    func runAlone(
         on client: TransactionClient, _ body: @escaping @Sendable (TransactionClient) async throws -> Void
     ) async throws {
         start(client) { client in try await client.attempt { try await body(client) } }

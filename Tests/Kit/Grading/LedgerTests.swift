@@ -55,10 +55,18 @@ final class LedgerTests: XCTestCase {
         XCTAssertEqual(shown.points, 75)
         XCTAssertFalse(shown.lines[0].isPassed)
         XCTAssertFalse(TextSheet.render(shown).contains("secret"))
+        XCTAssert(TextSheet.render(shown).contains("1 failed test lost no points"))
         XCTAssertEqual(try sheet(after: line(passed: false, failure: precursor), pass).points, 0)
         XCTAssertEqual(try sheet(after: harmless).points, 0)
         XCTAssertEqual(try sheet(after: harmless, harmless, pass).points, 0)
         XCTAssertEqual(try sheet(after: harmless, line(), pass).worstSeverity?.rawValue, "safety")
+    }
+
+    func testSheetNamesLaterHarmUnlessTheTestIsHidden() throws {
+        let failure = precursor.replacing(#""keepsPoints":true"#, with: #""harm":"twoLeaders""#)
+        let sheet = try sheet(after: line(passed: false, failure: failure))
+        XCTAssert(TextSheet.render(sheet).contains("Harm followed in 1 test: twoLeaders."))
+        XCTAssertFalse(TextSheet.render(sheet.forStudents).contains("twoLeaders"))
     }
 
     func testHarmlessViolationDoesNotHideLivenessFailureOfAnotherSeed() throws {

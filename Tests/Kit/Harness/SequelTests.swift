@@ -32,6 +32,27 @@ final class SequelTests: XCTestCase {
         XCTAssertEqual(lines.map(\.failure?.harm), [nil, nil, nil, "twoLeaders"])
     }
 
+    func testOnlyTheTestsOfTheCitedRequirementLoseTheirPoints() {
+        let rubric = Rubric(
+            lab: "Lab9Sample", buildsOn: [.kit],
+            requirements: [
+                Requirement("9A.1", "One vote a term.", kinds: [.votedTwice], isGeneral: true, tests: ["testVotes"]),
+                Requirement("9A.2", "Also after a crash.", kinds: [.votedTwice], tests: ["testCrashes"]),
+            ])
+        var finding = Self.precursor
+        finding.isOfRule = true
+        let judge = Judge(test: "Lab9ATests.T/testCrashes", rubric: rubric, profile: .standard)
+        XCTAssertEqual(judge.cost(ofPrecursor: finding), .cap)
+        XCTAssertEqual(judge.cost(ofPrecursor: finding.citing("9A.2")), .capAndPoints)
+    }
+
+    func testSummaryNamesLaterHarm() {
+        var entry = Gradebook.Entry(test: "Lab9ATests.T/testPlain", points: 100)
+        entry.add(run { _ in throw LabFailure(.init(harm: "twoLeaders"), message: "two leaders") })
+        let text = Summary(entries: [entry], seeds: 1).text ?? ""
+        XCTAssert(text.contains("Harm followed in 1 test: twoLeaders."), text)
+    }
+
     func testHarmlessViolationFailsTestAndCapsLabScore() throws {
         var entry = Gradebook.Entry(test: "Lab9ATests.T/testPlain", points: 100)
         entry.add(run())

@@ -4,19 +4,27 @@ package struct Totals: Sendable {
     package struct Item: Sendable {
         let part: String
         let earned, worth: Int
-        let isPassed, isUnsafe, isMITs: Bool
+        let isPassed, isUnsafe, isMITs, keepsPoints: Bool
+        let laterHarm: [String]
 
         /// - Parameters:
         ///   - part: such as `Lab2A`.
         ///   - isUnsafe: whether any of its runs violated safety.
         ///   - isMITs: whether it is one of MIT's tests.
-        package init(part: String, earned: Int, worth: Int, isPassed: Bool, isUnsafe: Bool, isMITs: Bool) {
+        ///   - keepsPoints: whether it failed only for precursors that cost no points.
+        ///   - laterHarm: the kinds of harm that followed its precursors.
+        package init(
+            part: String, earned: Int, worth: Int, isPassed: Bool, isUnsafe: Bool, isMITs: Bool,
+            keepsPoints: Bool = false, laterHarm: [String] = []
+        ) {
             self.part = part
             self.earned = earned
             self.worth = worth
             self.isPassed = isPassed
             self.isUnsafe = isUnsafe
             self.isMITs = isMITs
+            self.keepsPoints = keepsPoints
+            self.laterHarm = laterHarm
         }
     }
 
@@ -55,6 +63,8 @@ package struct Totals: Sendable {
     package private(set) var scalings: [String] = []
     /// One explanatory message for each lab whose score was capped for a safety violation.
     package private(set) var caps: [String] = []
+    /// Explains what the precursors led to, because a list of failures names only the precursors.
+    package let consequences: [String]
 
     /// - Parameters:
     ///   - safetyCap: a percentage. Only the standard profile applies it.
@@ -64,11 +74,20 @@ package struct Totals: Sendable {
         // A part that is worth nothing, such as a warm-up, does not count towards the total.
         let graded = Set(items.filter { $0.worth > 0 }.map(\.part))
         total = Sum("all", items.filter { graded.isEmpty || graded.contains($0.part) })
+        consequences = Self.consequences(in: items)
         let mits = items.filter(\.isMITs)
         mit = profile.name == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
         for index in parts.indices { if let worth = scales[parts[index].name] { scale(index, to: worth) } }
         guard profile.name == .standard else { return }
         for lab in Set(items.filter(\.isUnsafe).map { Self.lab(of: $0.part) }).sorted() { cap(lab, at: safetyCap) }
+    }
+
+    private static func consequences(in items: [Item]) -> [String] {
+        let harmed: Int = items.count { !$0.laterHarm.isEmpty }
+        let kinds: String = Set(items.flatMap(\.laterHarm)).sorted().joined(separator: ", ")
+        let kept: Int = items.count(where: \.keepsPoints)
+        return (harmed == 0 ? [] : ["Harm followed in \(counted(harmed, "test")): \(kinds)."])
+            + (kept == 0 ? [] : ["\(counted(kept, "failed test")) lost no points, because no harm followed there."])
     }
 
     /// Scales a part to a new total. Earned points are rounded to the nearest integer, with halves rounded up.

@@ -8,7 +8,9 @@ struct Access {
     /// When the put was called, or the get returned.
     let time: VirtualTime
 
-    var words: String { isPut ? "put \(quoted(key: key)) = \(oneLine(value))" : "get \(quoted(key: key)) returns \(oneLine(value))" }
+    var words: String {
+        isPut ? "put \(quoted(key: key)) = \(oneLine(value))" : "get \(quoted(key: key)) returns \(oneLine(value))"
+    }
 }
 
 /// Quotes a key for a report, and escapes its control characters.

@@ -28,6 +28,8 @@ package struct Ledger: Sendable {
         /// forgotten vote.
         package var afterwards: String?
         package var keepsPoints: Bool?
+        /// The kind of harm that followed such a violation.
+        package var harm: String?
 
         package var citation: Citation {
             Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
@@ -151,6 +153,6 @@ extension Ledger.Failure {
             kind: String(kind.prefix(64)), message: message.capped, question: question?.capped,
             section: section.map { String($0.prefix(64)) }, severity: severity,
             requirement: requirement.map { String($0.prefix(16)) }, requirementText: requirementText?.capped,
-            afterwards: afterwards?.capped)
+            afterwards: afterwards?.capped, harm: afterwards == nil ? nil : harm.map { String($0.prefix(64)).capped })
     }
 }

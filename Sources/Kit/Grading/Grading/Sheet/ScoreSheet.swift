@@ -114,7 +114,9 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         let items = lines.map { line in
             Totals.Item(
                 part: line.test.part, earned: line.points, worth: line.test.points, isPassed: line.isPassed,
-                isUnsafe: line.verdict?.failure?.severity == .safety, isMITs: line.test.isMITs == true)
+                isUnsafe: line.verdict?.failure?.severity == .safety, isMITs: line.test.isMITs == true,
+                keepsPoints: line.verdict.map { $0.harmless != nil && $0.earningSeeds == $0.seeds } ?? false,
+                laterHarm: [line.verdict?.failure?.harm].compactMap(\.self))
         }
         return Totals(items, profile: profile, safetyCap: safetyCap ?? Profile.defaultSafetyCap, scales: scales ?? [:])
     }
@@ -158,7 +160,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         if let afterwards = failure.afterwards { text += "\nAfterwards: \(afterwards)" }
         if verdict.harmless != nil {
             text +=
-                "\n\(verdict.earningSeeds) of \(verdict.seeds) runs count: "
+                "\n\(verdict.earningSeeds) of \(verdict.seeds) runs count, so the test earns "
                 + "\(line.points) of \(line.test.points) points."
         } else if line.scoring == .byRate {
             text += "\n\(verdict.passes) of \(verdict.seeds) runs passed: \(line.points) of \(line.test.points) points."

@@ -49,7 +49,8 @@ extension ScoreSheet {
     var summary: String {
         let totals = totals
         let mit = totals.mit.map { [$0.line + "."] } ?? []
-        let details = obstacle?.sentences ?? totals.scalings + totals.caps + mit + warningLines
+        let explanations: [String] = totals.scalings + totals.caps + totals.consequences
+        let details = obstacle?.sentences ?? explanations + mit + warningLines
         return (["\(headline)."] + adjustmentLines() + details + intakeLines + seedAdvice).joined(separator: "\n")
             .capped
     }

@@ -26,7 +26,8 @@ package enum TextSheet {
             "    \(line.test.part) \(TestName(line.test.name).method) (\(line.test.points)): "
                 + indented(sheet.reason(for: line) ?? "")
         }
-        return (totals.scalings + totals.caps + sums.map(\.line)).map { "  \($0)" }
+        let score: [String] = totals.scalings + totals.caps + sums.map(\.line) + totals.consequences
+        return score.map { "  \(indented($0))" }
             + (failures.isEmpty ? [] : ["  Failures, most serious first"]) + failures
             + (sheet.warningLines + sheet.seedAdvice).map { "  \(indented($0))" }
     }

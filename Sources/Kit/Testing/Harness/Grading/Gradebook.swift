@@ -25,6 +25,8 @@ struct Gradebook: Sendable {
         private(set) var seeds: Int = 0
         /// Whether every run earns points. Even a failed run can; see `Sequel.keepsPoints`.
         private(set) var earnsPoints: Bool = true
+        /// The kinds of harm that followed a precursor.
+        private(set) var laterHarm: [String] = []
         private(set) var failures: [Occurrences] = []
         private(set) var warnings: [Occurrences] = []
         /// The part that the student has not started, if that explains every failure of this test.
@@ -45,6 +47,7 @@ struct Gradebook: Sendable {
         mutating func add(_ result: RunResult) {
             seeds += 1
             earnsPoints = earnsPoints && result.earnsPoints
+            if result.sequel != nil, let harm = result.harm { laterHarm = (laterHarm + [harm.rawValue]).uniqued() }
             if let finding = result.finding {
                 beginning = failures.isEmpty || beginning == result.beginning ? result.beginning : nil
                 Self.count(finding.citation, of: result, in: &failures)

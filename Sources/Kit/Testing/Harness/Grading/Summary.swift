@@ -82,17 +82,15 @@ struct Summary {
             Totals.Item(
                 part: entry.part, earned: entry.earnsPoints ? entry.points : 0, worth: entry.points,
                 isPassed: entry.failures.isEmpty, isUnsafe: entry.worst?.citation.severity == .safety,
-                isMITs: entry.isMITs)
+                isMITs: entry.isMITs, keepsPoints: entry.earnsPoints && !entry.failures.isEmpty,
+                laterHarm: entry.laterHarm)
         }
         let totals = Totals(items, profile: profile, safetyCap: safetyCap, scales: course.partPoints)
         let sums = totals.parts + (totals.parts.count > 1 ? [totals.total] : []) + [totals.mit].compactMap(\.self)
-        let kept: Int = entries.count { $0.earnsPoints && !$0.failures.isEmpty }
-        let notes: [String] =
-            kept == 0 ? [] : ["The points include \(counted(kept, "failed test")) in which no harm followed."]
         return [
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
         ]
-            + (sums.map(\.line) + notes + totals.scalings + totals.caps).map { "  \($0)" }
+            + (sums.map(\.line) + totals.consequences + totals.scalings + totals.caps).map { "  \($0)" }
     }
 
     // MARK: - The next step

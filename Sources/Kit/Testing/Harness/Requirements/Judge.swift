@@ -55,8 +55,9 @@ package struct Judge: Sendable {
         guard revision.continuesAfterPrecursors, profile.name != .strict, finding.kind.isPrecursor, finding.isOfRule
         else { return nil }
         if profile.name == .mit { return .warning }
+        let number: String? = cite(finding).citation.requirement
         let isAboutIt: Bool = rubric.requirements.contains {
-            $0.kinds.contains(finding.kind.rawValue) && $0.tests.contains(where: test.matches)
+            $0.number == number && $0.tests.contains(where: test.matches)
         }
         return position != nil && isAboutIt ? .capAndPoints : .cap
     }

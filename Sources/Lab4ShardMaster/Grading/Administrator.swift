@@ -48,11 +48,13 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
     private func request(_ request: ShardRequest, _ ask: (Clerk) async throws -> Void) async throws {
         configurations.administrator(machineNumber, didSend: "the \(request.descriptionWithServers)")
         defer { configurations.administratorDidStopWaiting(machineNumber) }
-        guard configurations.areChecked else { return try await clerk.hosted { try await ask(clerk) } }
+        guard configurations.areChecked else {
+            return try await clerk.isHosted ? clerk.hosted { try await ask(clerk) } : ask(clerk)
+        }
         let since = configurations.log.floor
         let number = configurations.log.begin(request)
         let operation = recorder?.operationDidBegin(on: machineNumber, [("op", .text("\(request)"))])
-        try await clerk.hosted { try await ask(clerk) }
+        try await clerk.isHosted ? clerk.hosted { try await ask(clerk) } : ask(clerk)
         if let operation { recorder?.operationDidEnd(operation, on: machineNumber, output: .none) }
         try configurations.log.end(number, request, since: since)
     }
@@ -74,7 +76,8 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
         configurations.administrator(machineNumber, didSend: "query(\(number ?? -1))")
         defer { configurations.administratorDidStopWaiting(machineNumber) }
         let operation = recorder?.operationDidBegin(on: machineNumber, [("op", .text("query(\(number ?? -1))"))])
-        let config = try await clerk.hosted { try await clerk.query(number ?? -1) }
+        let config =
+            try await clerk.isHosted ? clerk.hosted { try await clerk.query(number ?? -1) } : clerk.query(number ?? -1)
         if let operation { recorder?.operationDidEnd(operation, on: machineNumber, output: .text(config.oneLine)) }
         guard configurations.areChecked else { return config }
         try configurations.check { (log) throws(LabFailure) in

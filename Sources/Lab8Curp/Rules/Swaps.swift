@@ -7,7 +7,8 @@ import SimulatedWorld
 package enum Swaps {
     /// Starts a swap that expects no value.
     package static func begin(at key: String, by clerk: some CurpClerk) -> Task<Bool, any Error> {
-        Task { try await clerk.hosted { try await clerk.compareAndSwap(key, old: "", new: "swapped") } }
+        guard clerk.isHosted else { return Task { try await clerk.compareAndSwap(key, old: "", new: "swapped") } }
+        return Task { try await clerk.hosted { try await clerk.compareAndSwap(key, old: "", new: "swapped") } }
     }
 
     package static func expectMismatchesToFail(by clerk: some CurpClerk) async throws {
@@ -33,24 +34,28 @@ package enum Swaps {
     package static func count(with clerks: [some CurpClerk], attempts: Int) async throws {
         let swaps = try await withThrowingTaskGroup(of: Int.self) { group in
             for clerk in clerks {
-                group.addTask {
-                    try await clerk.hosted {
-                        var swaps = 0
-                        for _ in 0..<attempts {
-                            let value = try await clerk.get("count")
-                            let next = (Int(value) ?? 0) + 1
-                            guard try await clerk.compareAndSwap("count", old: value, new: "\(next)") else { continue }
-                            swaps += 1
-                            let seen = try await clerk.get("count")
-                            if Int(seen) ?? 0 < next { throw Self.missed(next, seen) }
-                        }
-                        return swaps
+                let increments = { @Sendable @concurrent () async throws -> Int in
+                    var swaps = 0
+                    for _ in 0..<attempts {
+                        let value = try await clerk.get("count")
+                        let next = (Int(value) ?? 0) + 1
+                        guard try await clerk.compareAndSwap("count", old: value, new: "\(next)") else { continue }
+                        swaps += 1
+                        let seen = try await clerk.get("count")
+                        if Int(seen) ?? 0 < next { throw Self.missed(next, seen) }
                     }
+                    return swaps
+                }
+                if clerk.isHosted {
+                    group.addTask { try await clerk.hosted(increments) }
+                } else {
+                    group.addTask(operation: increments)
                 }
             }
             return try await group.reduce(0, +)
         }
-        let total = try await clerks[0].hosted { try await clerks[0].get("count") }
+        let reader = clerks[0]
+        let total = try await reader.isHosted ? reader.hosted { try await reader.get("count") } : reader.get("count")
         guard total != "\(swaps)" else { return }
         throw LabFailure(
             .wrongValue, section: "3.2.1",

@@ -54,7 +54,9 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
     /// Checks that a version of a key has the expected value, or is unwritten if `expected` is nil.
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String?, at key: String, version: Int) async throws {
-        let value = try await clerk.hosted { try await clerk.get(key, version: version) }
+        let value =
+            try await clerk.isHosted
+            ? clerk.hosted { try await clerk.get(key, version: version) } : clerk.get(key, version: version)
         guard value != expected else { return }
         throw LabFailure(
             .wrongValue, nodes: [machineNumber],

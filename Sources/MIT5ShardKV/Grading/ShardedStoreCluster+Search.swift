@@ -30,7 +30,7 @@ extension LabTestCase {
         } attack: {
             try await $0.attack(with: faults)
         }
-        search([target], steps: steps, points: points, file: file, line: line)
+        search([target], steps: budgetWithClerks(steps), points: points, file: file, line: line)
     }
 }
 

@@ -37,6 +37,10 @@ extension LabTestCase {
     /// The revision of the graders, for a test whose budget depends on it.
     package var revision: Revision { LabEnvironment.current.profile.revision }
 
+    /// The budget of a search in which clerks send many of the requests. A hosted clerk's request takes fewer steps,
+    /// so the same work needs a smaller budget.
+    package func budgetWithClerks(_ steps: Int) -> Int { revision.hostsClerks ? steps * 85 / 100 : steps }
+
     /// Searches for a run that is unsafe or does not recover. Each seed makes many short runs.
     /// - Parameters:
     ///   - targets: each run attacks one of these. The last one's rubric applies.

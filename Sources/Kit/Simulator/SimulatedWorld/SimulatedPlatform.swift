@@ -69,6 +69,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
 
     package func store(_ storage: Storage) {
         guard machine.isOnRunThread(), machine.isRunning else { return }
+        world.hasSaved = true
         disk.save(storage)
     }
 

@@ -46,6 +46,8 @@ public final class World: @unchecked Sendable {
 
     /// The parts for which the skeleton has logged "begin here".
     package private(set) var unwritten: Set<String> = []
+    /// Whether any machine has written to its disk.
+    package internal(set) var hasSaved: Bool = false
 
     package private(set) var names = MachineNames()
 

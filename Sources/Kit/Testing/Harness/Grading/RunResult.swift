@@ -49,6 +49,8 @@ package struct RunResult: Sendable {
     package var marks: [String: Bool] = [:]
     /// The points at which the run must be repeated with a fault.
     package var crashPoints: [CrashPoint] = []
+    /// Whether any machine wrote to its disk.
+    var hasSaved: Bool = false
 
     /// The failure with its requirement.
     package var finding: Finding? {
@@ -93,7 +95,7 @@ extension RunResult {
                     environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [])
                 : [],
             record: world.recorder?.finish(), isCourseTest: figures.isCourseTest, marks: world.marks,
-            crashPoints: world.crashPoint == nil ? world.crashPoints ?? [] : [])
+            crashPoints: world.crashPoint == nil ? world.crashPoints ?? [] : [], hasSaved: world.hasSaved)
     }
 
     /// Copies the record, evidence and variables from a recorded rerun of the same seed.

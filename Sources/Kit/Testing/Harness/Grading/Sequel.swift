@@ -13,11 +13,14 @@ struct Sequel: Sendable {
     let digest: String
     /// Nil if the rest of the test passed.
     var finding: Finding?
+    /// Whether state was lost because the solution saves nothing at all. Omitting that work must not earn its points.
+    var lacksPersistence: Bool = false
 
-    var keepsPoints: Bool { finding == nil && cost != .capAndPoints }
+    var keepsPoints: Bool { finding == nil && cost != .capAndPoints && !lacksPersistence }
 
     var sentence: String {
         guard let finding else {
+            if lacksPersistence { return "No server saved anything in the whole run, so this test loses its points." }
             return keepsPoints
                 ? "The run went on without harm, so it does not cost this test's points. The lab is still capped."
                 : "The run went on without harm, but this test is about that requirement, so it loses its points."
@@ -54,7 +57,9 @@ extension Series {
             return rest
         }
         var result: RunResult = first
-        result.sequel = Sequel(cost: cost, digest: rest.digest, finding: rest.finding)
+        result.sequel = Sequel(
+            cost: cost, digest: rest.digest, finding: rest.finding,
+            lacksPersistence: precursor.failure.kind == .notDurable && !first.hasSaved && !rest.hasSaved)
         result.steps += rest.steps
         result.wallMilliseconds += rest.wallMilliseconds
         return result

@@ -25,7 +25,7 @@ extension Revision {
     package var suspendsWithinActor: Bool { self == .first }
     /// Whether a hop between an actor and nonisolated code lets other tasks run. The optimiser removes some of those.
     package var dependsOnOptimiser: Bool { self < .third }
-    /// Whether a clerk's nonisolated code runs on its own machine in every lab. On the test's machine, each hop to that
+    /// Whether a clerk's nonisolated code runs on its own machine, as in Lab 9. On the test's machine, each hop to that
     /// code ends a step, so the optimiser can change the run.
     package var hostsClerks: Bool { self >= .fourth }
     /// Whether the 6.5840 track has tests.

@@ -122,6 +122,28 @@ final class SuspensionTests: XCTestCase {
         XCTAssertEqual(run(hops: .max).failure?.kind.rawValue, "livelock")
     }
 
+    func testShutdownFinishesLongTaskButAbandonsSpinningOne() {
+        func shutDown(hops limit: Int) -> (steps: Int, hops: Int) {
+            let world = World(seed: 1, timeLimit: .seconds(60), revision: .third)
+            nonisolated(unsafe) var hops = 0
+            let failure = world.run {
+                await Self.host(in: world).hop {
+                    if $0 == 0 { world.simulator.stop(with: CancellationError()) }
+                    hops = $0
+                    return $0 < limit
+                }
+            }
+            XCTAssertNotNil(failure)
+            return (world.simulator.steps, hops)
+        }
+        let long = shutDown(hops: 100_000)
+        XCTAssertEqual(long.hops, 100_000)
+        XCTAssertLessThan(long.steps, 20)
+        let spinning = shutDown(hops: 2_000_000)
+        XCTAssertLessThan(spinning.hops, 1_000_000)
+        XCTAssertGreaterThan(spinning.steps, Limits().stepsAfterCrash)
+    }
+
     private static func host(in world: World) -> Host {
         Host(node: Node(platform: world.boot(world.addMachine("S0", isServer: true), disk: SimulatedDisk())))
     }

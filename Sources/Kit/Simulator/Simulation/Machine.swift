@@ -30,6 +30,8 @@ public final class Machine: @unchecked Sendable {
     var busyInstant = VirtualTime.zero
     /// Jobs run after the crash.
     var stepsAfterCrash = 0
+    /// Steps that reached the limit on executor hops after the run had ended.
+    var longStepsAfterRun: Int = 0
     /// Whether this machine's clock has always matched the simulator's time.
     private var isClockTrue: Bool
     /// The simulator's time and the local time at the last change of the clock's rate.

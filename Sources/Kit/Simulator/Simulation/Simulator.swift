@@ -337,7 +337,9 @@ public final class Simulator: @unchecked Sendable {
                 job.runSynchronously(on: machine.taskExecutor.asUnownedTaskExecutor())
             }
         } while runningJob?.takeHop() == true
-        if runningJob?.hasReachedLimit == true { stepsAtInstant += RunningJob.stepsOfLongStep }
+        guard runningJob?.hasReachedLimit == true else { return }
+        stepsAtInstant += RunningJob.stepsOfLongStep
+        if ending != nil { machine.longStepsAfterRun += 1 }
     }
 
     /// Requests a call to `didStep` after the current step, even if the step is not isolated to an actor. Call it when
@@ -380,7 +382,10 @@ public final class Simulator: @unchecked Sendable {
         willShutDown?()
         willShutDown = nil
         for machine in machines + trials { machine.crash() }
-        while let next = ready.draw(using: &order) { run(next) }
+        while let next = ready.draw(using: &order) {
+            run(next)
+            if next.machine.longStepsAfterRun >= RunningJob.longStepsAfterRun { abandonTasks(of: next.machine) }
+        }
         events.removeAll()
         for machine in machines + trials { machine.retire() }
         machines.removeAll()
@@ -389,5 +394,13 @@ public final class Simulator: @unchecked Sendable {
         didStep = nil
         didRunOut = nil
         director = nil
+    }
+
+    /// Suspends a crashed machine's tasks for good. The steps that a spinning task would have used up are still
+    /// counted, because they decide how long a search goes on.
+    private func abandonTasks(of machine: Machine) {
+        let remaining: Int = max(0, limits.stepsAfterCrash - machine.stepsAfterCrash)
+        machine.stepsAfterCrash += remaining
+        steps += remaining
     }
 }

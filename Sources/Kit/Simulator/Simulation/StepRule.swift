@@ -19,6 +19,8 @@ struct RunningJob {
     /// The number of steps charged for reaching that limit, so that an endless loop of hops is soon reported as a
     /// livelock.
     static let stepsOfLongStep: Int = 500
+    /// How often a machine may reach that limit after the run has ended, before its tasks are taken to be spinning.
+    static let longStepsAfterRun: Int = 20
 
     private let address: UInt
     private let machine: ObjectIdentifier

@@ -36,10 +36,23 @@ package struct SourceFile {
 
     /// The text by which lines are compared, without spaces and comments.
     package static func code(of line: String) -> [UInt8] {
-        let bytes = Array(line.utf8.drop { $0 == 0x20 })
-        guard !bytes.starts(with: "//".utf8) else { return [] }
-        let end = bytes.indices.first { bytes[$0] == 0x20 && bytes[$0...].starts(with: "  //".utf8) }
-        return bytes[..<(end ?? bytes.count)].filter { $0 > 0x20 }
+        let bytes = Array(line.utf8)
+        var code: [UInt8] = []
+        var index = 0
+        // Plain loops, because this reads every line of every variant, and the tools are not optimised.
+        while index < bytes.count, bytes[index] == 0x20 { index += 1 }
+        let start = index
+        while index < bytes.count {
+            let byte = bytes[index]
+            if byte == UInt8(ascii: "/"), bytes[index...].starts(with: "//".utf8),
+                index == start || bytes[..<index].suffix(2) == [0x20, 0x20]
+            {
+                break
+            }
+            if byte > 0x20 { code.append(byte) }
+            index += 1
+        }
+        return code
     }
 
     /// Finds each sequence of whole lines that matches `wanted`, ignoring line breaks.

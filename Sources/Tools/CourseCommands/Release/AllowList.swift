@@ -5,7 +5,7 @@ import GradePolicy
 /// whatever it is called.
 struct AllowList {
     /// `*` matches within one name, and `**` across folders.
-    private let patterns: [String]
+    private let patterns: [(text: String, flags: Int32)]
     /// The entries of `release-also`.
     let extraFiles: [String]
 
@@ -74,14 +74,14 @@ struct AllowList {
         let contracts: [String] = scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
         let graders: [String] = scope.parts.map { "\(scope.graders(of: $0))/*.swift" }
         let grading: [String] = isInstalled ? Self.forGrading : []
-        patterns = [Self.always, code, labs, pages, contracts, graders, grading].flatMap { $0 }
+        patterns = [Self.always, code, labs, pages, contracts, graders, grading].joined()
+            .map { ($0, $0.contains("**") ? 0 : FNM_PATHNAME) }
         self.extraFiles = extraFiles.map { $0.trimmingCharacters(in: ["/"]) }
     }
 
     func allows(_ file: String) -> Bool {
         isExtra(file) && !Self.isSecret(file)
-            || patterns.contains { fnmatch($0, file, $0.contains("**") ? 0 : FNM_PATHNAME) == 0 }
-                && !Self.isSolution(file)
+            || patterns.contains { fnmatch($0.text, file, $0.flags) == 0 } && !Self.isSolution(file)
     }
 
     /// - Throws: `CommandError` if an entry of `release-also` names nothing, or something that must not ship.

@@ -69,7 +69,7 @@ struct MutantMaker {
         let host = target.paths.runtimeResourcePath + "/host"
         let libraries = ["SwiftSyntax", "SwiftParser", "SwiftOperators"].map { "-l\($0)" }
         let built = try Shell.run(
-            ["swiftc", "-swift-version", "6", "-I", host, "-L", host, "-Xlinker", "-rpath", "-Xlinker", host]
+            ["swiftc", "-wmo", "-swift-version", "6", "-I", host, "-L", host, "-Xlinker", "-rpath", "-Xlinker", host]
                 + libraries + sources + ["-o", Self.mutator])
         guard built.status == 0 else { throw CommandError("\(folder) does not compile:\n\(built.output)") }
     }

@@ -94,8 +94,9 @@ struct RubricCheck {
                 "\(TestName(line.test).method) enforces \(line.bound) (\(line.citation.kind)), which "
                     + (line.citation.requirement.map { "\($0) does not state." } ?? "no requirement states.")
             }
+        let cited = Dictionary(grouping: audit) { $0.citation.requirement }
         let unenforced = rubric.requirements.flatMap { requirement in
-            let enforced = audit.filter { $0.citation.requirement == requirement.number }.map(\.bound)
+            let enforced = cited[requirement.number, default: []].map(\.bound)
             return Self.numbers(in: requirement.sentence)
                 .filter { number in !enforced.contains { $0.hasPrefix(number + " ") } }
                 .map { "\(requirement.number) states \($0), which no test enforces." }
@@ -113,7 +114,9 @@ struct RubricCheck {
         let names: Set<Substring> = ["figure", "section", "lab", "rule", "term", "index", "configuration"]
         let words = sentence.lowercased().split { " ()".contains($0) }
         return words.indices.compactMap { index in
-            guard index == 0 || !names.contains(words[index - 1]) else { return nil }
+            guard words[index].first?.isNumber == true, index == 0 || !names.contains(words[index - 1]) else {
+                return nil
+            }
             return words[index].wholeMatch(of: /([0-9]+(?:[.,][0-9]+)*)[.,;:]?/).map { String($0.1) }
         }
     }

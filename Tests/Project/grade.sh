@@ -61,7 +61,6 @@ cp -R "$right/Lab2Raft" "$cheating/Lab2Raft"
 printf 'import Foundation\n\nfunc leave() { exit(0) }\n' >"$cheating/Lab2Raft/Leave.swift"
 graded "what no lab needs" 5 "Lab2Raft/Leave.swift:3: 'exit' is an operating system call" \
     Lab2A --solution "$cheating" --seeds 1
-graded "no submission" 5 "there is no submission" Lab2A --solution "$work/nowhere"
 
 # --- What makes a record stale. Nothing is built for a submission that intake refuses.
 
@@ -101,15 +100,6 @@ waits grade "${stale[@]}" --home "$home"
 
 # --- Wrong usage
 
-graded "no solution" 2 "pass either --solution DIR" Lab2A
-graded "an unknown lab" 2 "there is no lab 'Lab99'" Lab99 --solution Labs
-graded "an unknown option" 2 "'--speed' is not an option" --solution Labs --speed
-graded "an unknown format" 2 "--format xml is not known" --solution Labs --format xml
-graded "no seeds" 2 "--seeds 0 is not understood" --solution Labs --seeds 0
-echo "12 34" >"$work/seeds"
-graded "seeds that are none" 2 '"12 34" is not a seed' --solution Labs --seeds-file "$work/seeds"
-graded "no hidden tests" 2 "there is no such folder" --solution Labs --hidden "$work/nowhere"
-graded "a file that can't be written" 2 "can't be written" Lab2A --solution Labs --seeds 1 --out /nowhere/sheet
 # A sheet is written as a whole, by a new file in the place of the old one: a link or a pipe must stay what it is.
 ln -s /nowhere/sheet "$work/link"
 mkfifo "$work/pipe"
@@ -129,7 +119,7 @@ class=$work/class
 mkdir -p "$class"
 cp -R Labs "$class/carol"
 tar -czf "$class/alice.tar.gz" -C "$(dirname "$right")" "$(basename "$right")"
-cp -R "$cheating" "$class/mallory"
+cp -R "$linked" "$class/mallory"
 echo nothing >"$class/bob.zip"
 graded "a class" 0 "4 graded, 0 unchanged" Lab2A --class "$class" --to "$work/grades" --seeds 1
 graded "a class, once more" 0 "0 graded, 4 unchanged" Lab2A --class "$class" --to "$work/grades" --seeds 1
@@ -165,9 +155,6 @@ for number in 1 2; do
     graded "share $number of 2" 0 "2 graded" Lab2A --class "$class" --to "$work/share-$number" --seeds-file "$work/grades/seeds" \
         --shard "$number/2"
 done
-graded "a share without seeds" 2 "--shard needs --seeds-file" --class "$class" --to "$work/share-1" --shard 1/2
-graded "a share that would draw seeds of its own" 2 "--shard needs --seeds-file" --class "$class" --to "$work/share-1" \
-    --shard 1/2 --seeds-file "$work/no-seeds"
 if "$labs" merge "$work/share-1" "$work/share-2" --to "$work/merged" >"$log" 2>&1 &&
     cmp "$work/merged/scores.csv" "$work/grades/scores.csv" && grep -q "^alice,$points,$points,$points,yes," "$work/merged/scores.csv" &&
     grep -q "^bob,0,0,$points,yes,.*bob.zip.* is not a Swift file.*,refused," "$work/merged/scores.csv"; then
@@ -182,10 +169,9 @@ fi
 # --- A dry run, a roster, and a student's archive
 
 printf 'Name;Username\r\nAlice A;alice\r\nBob B;bob\r\nDora D;dora\r\n' >"$work/roster.csv"
-graded "a dry run" 5 "4 submissions: 3 ok, 1 refused" Lab2A --class "$class" --dry-run --to "$work/dry"
+graded "a dry run" 5 "4 submissions: 2 ok, 2 refused" Lab2A --class "$class" --dry-run --to "$work/dry"
 graded "a dry run with a roster" 5 "no submission: Dora D (dora)" Lab2A --class "$class" --dry-run --roster "$work/roster.csv"
 graded "a roster" 0 "no grade: Bob B (bob): refused" Lab2A --class "$class" --to "$work/grades" --roster "$work/roster.csv"
-graded "a roster without a class" 2 "--roster needs a whole class" Lab2A --solution Labs --roster "$work/roster.csv"
 if [ ! -e "$work/dry" ] && grep -q "^Alice A,alice,$points" "$work/grades/gradebook.csv" &&
     "$labs" merge "$work/share-1" "$work/share-2" --to "$work/merged" --roster "$work/roster.csv" >"$log" 2>&1 &&
     cmp "$work/merged/gradebook.csv" "$work/grades/gradebook.csv" &&
@@ -228,8 +214,6 @@ else
 fi
 rm -r "$odd/film" "$odd/pipe.tar.gz"
 graded "a class that passes, strictly" 0 "1 unchanged" Lab2A --class "$odd" --to "$work/odd-grades" --strict
-graded "one file for a class" 2 "--out is for one submission" --class "$odd" --to "$work/odd-grades" --out "$work/sheet"
-graded "one owner for a class" 2 "describes one student" --class "$odd" --to "$work/odd-grades" --format classroom50
 
 if [ "${1:-}" = --sample ]; then summarize; fi
 

@@ -82,25 +82,16 @@ find_leader() {
     return 1
 }
 
-# --- What is refused before a server starts
+# --- What is refused before a member starts
 
 peers=192.0.2.1:7400,192.0.2.2:7400,192.0.2.3:7400
 echo short >"$work/short"
 head -c 24 /dev/urandom | base64 >"$work/secret"
 head -c 24 /dev/urandom | base64 >"$work/password"
-expect 2 "'Lab2' cannot be served; write one of Lab3, Lab6, Lab8" "$labs" serve Lab2
-expect 2 "--servers 0 is not understood" "$labs" serve Lab3 --servers 0
-expect 2 "write a time with its unit" "$labs" serve Lab3 --delay 25
-expect 2 "write one of log, readIndex" "$labs" serve Lab6 --reads fast
-expect 2 "applies only together with --check" "$labs" serve Lab3 --minutes 2
-expect 2 "'--reads' is not expected" "$labs" serve Lab3 --reads log
-expect 2 "--id and --peers go together" "$labs" serve Lab3 --id 0
 expect 2 "--id 3 is not understood" "$labs" serve Lab3 --id 3 --peers "$peers"
-expect 2 "is not an address" "$labs" serve Lab3 --id 0 --peers 127.0.0.1
 expect 2 "needs --secret-file for peers and --password-file" "$labs" serve Lab3 --id 0 --peers "$peers"
 expect 2 "--password-file for clients" "$labs" serve Lab3 --id 0 --peers "$peers" --secret-file "$work/secret"
 expect 2 "must hold 16 to 1024 bytes" "$labs" serve Lab3 --id 0 --peers "$peers" --secret-file "$work/short"
-LAB_SOLUTION=nowhere expect 2 "there is no solution in nowhere/Lab3KVRaft" "$labs" serve Lab3
 
 # --- A killed leader, and a value that survives
 

@@ -1,5 +1,6 @@
 import Foundation
 import GradePolicy
+import Sampling
 import XCTest
 
 @testable import Bookkeeping
@@ -38,10 +39,11 @@ final class TermTests: ClassTestCase {
         try useCourse(
             "late-penalty = 2 points per day\n[Lab2A]\ndeadline = 2027-02-04\n[Lab2B]\ndeadline = 2027-02-08\n")
         var changes = 0
-        for seed: UInt64 in 1...12 {
+        let seeds: UInt64 = sampleSize(4, of: 12)
+        for seed in 1...seeds {
             do { changes += try play(seed) } catch { XCTFail("seed \(seed): \(error), after \(events)") }
         }
-        XCTAssertGreaterThan(changes, 50, "The terms must change grades.")
+        XCTAssertGreaterThan(changes, 50 * Int(seeds) / 12, "The terms must change grades.")
     }
 
     /// - Returns: how many grades changed.

@@ -10,7 +10,7 @@ final class MaintainerProcessTests: ProcessTestCase {
         let count = try selection("Lab2BTests", endingIn: "/testCount")
         try expect([graders, count], 0, environment: ["LAB_SEEDS": "1", "LAB_AUDIT": "\(folder)/audit"])
         let command = [labs, "requirements", "--graders", graders, "--audit", "audit", "--kit", "kit"]
-        let before = try expect(command, 1, "slips can cost")
+        let before = try expect(command + ["Lab2"], 1, "slips can cost")
 
         try edit("kit/Tests/Project/Profiles/version-1.txt", replacing: "/testReElection ", with: "/testReElection 9")
         try edit("kit/Sources/Lab2Raft/HANDOUT.md", replacing: "| 2A.1 |", with: "| 2A.99 |")

@@ -2,6 +2,7 @@ import Experiments
 import Harness
 import KeyValueClients
 import LabKit
+import Sampling
 import Simulation
 import XCTest
 
@@ -26,7 +27,8 @@ final class ReductionTests: XCTestCase {
         var whole = Experiment(seed: 1)
         whole.wantsScript = true
         let original = scenario.run(whole)
-        var shrinker = Shrinker(seed: 1, original: original, steps: 200_000) { $0.map(scenario.run) }
+        let steps = sampleSize(60_000, of: 200_000)
+        var shrinker = Shrinker(seed: 1, original: original, steps: steps) { $0.map(scenario.run) }
         return (original, try shrinker.shrink())
     }
 

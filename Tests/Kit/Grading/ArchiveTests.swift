@@ -6,7 +6,7 @@ import XCTest
 /// Archives as real programs write them, and damaged ones.
 final class ArchiveTests: FolderTestCase {
     /// Long enough that DEFLATE uses dynamic Huffman codes and long-distance back-references.
-    private let source = (0..<1500).map { "let value\($0 * $0 % 977) = \($0 * 7919 % 10_007)\n" }.joined()
+    private lazy var source = (0..<1500).map { "let value\($0 * $0 % 977) = \($0 * 7919 % 10_007)\n" }.joined()
 
     override func setUpWithError() throws { try put("work/Lab2Raft/Raft.swift", source) }
 

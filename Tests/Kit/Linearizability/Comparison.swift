@@ -1,10 +1,11 @@
 import Linearizability
+import Sampling
 import XCTest
 
 extension XCTestCase {
     /// Compares verdicts with brute force, replays every order, and verifies every core.
     /// - Parameters:
-    ///   - seeds: how many histories.
+    ///   - seeds: how many histories at full size.
     ///   - model: the object.
     ///   - budget: the step budget of each check; 0 to forbid a search.
     ///   - make: makes the history of a seed.
@@ -12,6 +13,7 @@ extension XCTestCase {
         seeds: UInt64, _ model: Object, budget: Int = 10_000_000, line: UInt = #line,
         _ make: (UInt64) -> [ClientOperation<Object.Input, Object.Output>]
     ) throws {
+        let seeds = sampleSize(1500, of: seeds)
         var good = 0
         var bad = 0
         for seed in 1...seeds {

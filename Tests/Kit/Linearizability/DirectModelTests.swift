@@ -1,4 +1,5 @@
 import Linearizability
+import Sampling
 import XCTest
 
 /// The versioned register and the lock, which are decided without a search.
@@ -135,7 +136,8 @@ final class DirectModelTests: XCTestCase {
         _ model: Object, hasMinimalCores: Bool, make: (inout Dice) -> [ClientOperation<Object.Input, Object.Output>]
     ) throws {
         var refuted = 0
-        for seed in 1...10_000 {
+        let seeds = sampleSize(1000, of: 10_000)
+        for seed in 1...seeds {
             var dice = Dice(seed: UInt64(seed))
             let recorded = make(&dice)
             let history = model.reopening(recorded)
@@ -159,6 +161,6 @@ final class DirectModelTests: XCTestCase {
             case .undecided: XCTFail("seed \(seed)")
             }
         }
-        XCTAssertTrue((1_500...8_500).contains(refuted), "\(refuted) histories were refuted")
+        XCTAssertTrue((15 * seeds...85 * seeds).contains(100 * refuted), "\(refuted) histories were refuted")
     }
 }

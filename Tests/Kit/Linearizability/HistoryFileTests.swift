@@ -1,5 +1,6 @@
 import Foundation
 import Linearizability
+import Sampling
 import XCTest
 
 /// History files round-trip, and invalid input is rejected with its line number.
@@ -125,7 +126,7 @@ final class HistoryFileTests: XCTestCase {
         var dice = Dice(seed: 1)
         for file in files {
             for length in file.indices { assertReadOrRefused(Array(file[..<length])) }
-            for _ in 0..<5_000 {
+            for _ in 0..<sampleSize(500, of: 5_000) {
                 var damaged = file
                 for _ in 0..<Int.random(in: 1...3, using: &dice) {
                     let place = Int.random(in: damaged.indices, using: &dice)

@@ -52,9 +52,7 @@ final class KnownVerdictTests: XCTestCase {
         var folder = URL(fileURLWithPath: #filePath).resolvingSymlinksInPath()
         for _ in 0..<5 { folder.deleteLastPathComponent() }
         folder.append(path: "shared/\(path)")
-        guard FileManager.default.fileExists(atPath: folder.path) else {
-            throw XCTSkip("skipped because there is no \(folder.path)")
-        }
+        guard FileManager.default.fileExists(atPath: folder.path) else { throw XCTSkip("needs ../shared") }
         return folder
     }
 

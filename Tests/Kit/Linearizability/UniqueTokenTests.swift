@@ -1,4 +1,5 @@
 import Linearizability
+import Sampling
 import XCTest
 
 /// Histories in which each update writes a unique token. A budget of 0 proves that they are decided without a search.
@@ -49,7 +50,7 @@ final class UniqueTokenTests: XCTestCase {
 
     /// These histories are too large for brute force, so the general search is the oracle.
     func testStringVerdictsMatchGeneralSearch() throws {
-        for seed in UInt64(1)...1000 {
+        for seed in UInt64(1)...sampleSize(250, of: 1000) {
             let history = TokenHistory(clients: 4, operations: 14, kinds: [.get, .get, .put, .append]).make(
                 seed: seed, lies: 20, crashes: 30)
             switch (try check(history, KeyValueModel(), budget: 0), try check(history, Unhinted())) {

@@ -6,7 +6,8 @@ import XCTest
 
 /// A server stays stable when its state, its messages or its clients' buffers are large.
 final class LargeStateTests: XCTestCase {
-    private let largeKey = String(repeating: "k", count: Limits.largeMessage + 1)
+    /// Lazy, because XCTest creates every test whenever the test program starts.
+    private lazy var largeKey = String(repeating: "k", count: Limits.largeMessage + 1)
 
     func testSnapshotThresholdGrowsUnlessConfigured() throws {
         for (options, expected) in [([:], 1 << 17), (["--max-raft-state": "65536"], nil)] {

@@ -1,3 +1,4 @@
+import Sampling
 import XCTest
 
 @testable import RunRecord
@@ -43,8 +44,11 @@ final class FirstViewTests: PageTestCase {
     ]
 
     func testLayoutFitsEveryWindowAndClusterSize() throws {
-        for servers in [3, 5, 15] {
-            try check(layout, in: record(servers: servers), sizes: ["1280,720", "1440,900", "1920,1080"])
+        let windows = ["1920,1080", "1440,900", "1280,720"]
+        // The sample has both extremes: few servers in a large window, and many in a small one.
+        for (index, servers) in [3, 5, 15].enumerated() {
+            let sizes = (0..<sampleSize(1, of: 3)).map { windows[(index + $0) % 3] }
+            try check(layout, in: record(servers: servers), sizes: sizes)
         }
     }
 

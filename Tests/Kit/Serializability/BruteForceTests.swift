@@ -1,3 +1,4 @@
+import Sampling
 import Serializability
 import XCTest
 
@@ -5,7 +6,7 @@ final class BruteForceTests: XCTestCase {
     func testVerdictsAndAnomalyNamesAgreeWithBruteForce() throws {
         var kinds: Set<Anomaly.Kind> = []
         var strongestLevels: Set<IsolationLevel?> = []
-        for seed in 0..<40000 {
+        for seed in 0..<sampleSize(2000, of: 40_000) {
             var random = RandomHistory(seed: seed)
             let history = seed.isMultiple(of: 2) ? random.make() : random.makeTangled()
             let satisfied = IsolationLevel.allCases.filter { BruteForce(history: history, level: $0).isSatisfied }
@@ -24,7 +25,8 @@ final class BruteForceTests: XCTestCase {
 
     func testTheSearchAmongUnreadAppendsAgreesWithBruteForce() throws {
         var conflicts = 0
-        for seed in 0..<4000 {
+        let seeds = sampleSize(400, of: 4000)
+        for seed in 0..<seeds {
             var random = RandomHistory(seed: seed)
             let history = random.makeUnread()
             let anomaly = try findAnomaly(in: history, at: .snapshotIsolation)
@@ -32,7 +34,7 @@ final class BruteForceTests: XCTestCase {
             XCTAssertEqual(anomaly == nil, isSatisfied, "seed \(seed)")
             if anomaly?.kind == .writeConflict { conflicts += 1 }
         }
-        XCTAssertGreaterThan(conflicts, 20)
+        XCTAssertGreaterThan(conflicts, seeds / 200)
     }
 }
 

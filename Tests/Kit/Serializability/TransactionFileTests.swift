@@ -116,9 +116,7 @@ final class TransactionFileTests: XCTestCase {
         var folder = URL(fileURLWithPath: #filePath).resolvingSymlinksInPath()
         for _ in 0..<5 { folder.deleteLastPathComponent() }
         folder.append(path: "shared/data/transactions")
-        guard FileManager.default.fileExists(atPath: folder.path) else {
-            throw XCTSkip("skipped because there is no \(folder.path)")
-        }
+        guard FileManager.default.fileExists(atPath: folder.path) else { throw XCTSkip("needs ../shared") }
         let levelsSatisfied = [
             ("postgres-read-committed.edn", 1), ("postgres-repeatable-read.edn", 2), ("postgres-serializable.edn", 4),
             ("elle-paper-example.edn", 1), ("elle-paper-example.json", 1), ("elle-si-without-g-single.edn", 2),

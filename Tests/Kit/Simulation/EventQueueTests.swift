@@ -1,3 +1,4 @@
+import Sampling
 import XCTest
 
 @testable import Simulation
@@ -35,7 +36,7 @@ final class EventQueueTests: XCTestCase {
         var generator = SeededGenerator(seed: 7)
         var queue = EventQueue()
         var model: [(time: UInt64, label: Int)] = []
-        for label in 0..<5000 {
+        for label in 0..<sampleSize(1500, of: 5000) {
             let time = generator.next(below: 50)
             queue.insert(Marker(label), at: VirtualTime(nanoseconds: time))
             model.append((time, label))

@@ -1,5 +1,6 @@
 import Experiments
 import Lab2Raft
+import Sampling
 import XCTest
 
 @testable import Harness
@@ -14,7 +15,7 @@ final class AdversaryTests: XCTestCase {
     }
 
     private func events(stage: Stage) -> String {
-        (UInt64(1)...30).flatMap { seed in
+        (UInt64(1)...sampleSize(8, of: 30)).flatMap { seed in
             var experiment = Experiment(seed: seed)
             experiment.events = 1024
             return run(Raft.self, experiment, stage: stage).events

@@ -1,10 +1,11 @@
+import Sampling
 import XCTest
 
 @testable import Lab2Raft
 
 /// Checks the safety properties of Figure 3 and section 5.4.3 under random network faults and crashes.
 final class RandomisedSafetyTests: XCTestCase {
-    private let seeds: Range<UInt64> = 0..<600
+    private let seeds: Range<UInt64> = 0..<sampleSize(200, of: 600)
     private let steps = 1_000
 
     func testRandomFaultsPreserveSafetyAndLogsConverge() {

@@ -21,7 +21,7 @@ fi
 # The tracked files that a release may hold, as they are now.
 files=$(
     git -c core.quotePath=false ls-files -- Package.swift Makefile HANDOUT.md LICENSE .editorconfig .gitattributes \
-        .gitignore .swift-format .devcontainer .github .sourcekit-lsp \
+        .gitignore .swift-format .devcontainer .github/workflows/labs.yml .sourcekit-lsp \
         Labs Sources 'Tests/Lab*/[0-9]*' 'Tests/Lab*/MIT/*' Tests/Hidden/NewFolders.swift \
         'Tests/MIT*/[0-9]*' ':(exclude,glob)Sources/*/Reference*/**' ':(exclude,glob)Tests/*/[!0-9M]*/**' ':!Sources/Tools/Mutator' \
         ':!Sources/Docs/maintaining.md' ':!Sources/Docs/measurements.md' |

@@ -1,0 +1,41 @@
+# Tests the kit itself. A release for students has only labs.yml.
+name: test
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    container:
+      image: swift:6.3.1
+      # Some tests kill processes, which an init process must reap.
+      options: --init
+    timeout-minutes: 45
+    steps:
+      - name: Install make, the linters and the archivers
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: apt-get update && apt-get install --yes make shellcheck eslint zip unzip bzip2 xz-utils
+      - uses: actions/checkout@v5
+        with:
+          # The tests of releases read git's history.
+          fetch-depth: 0
+      - name: Let git read the checkout, which another user owns
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make test
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: logs
+          path: .build/project-logs/*.log
+          include-hidden-files: true

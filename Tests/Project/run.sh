@@ -10,6 +10,8 @@ set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 2
 . Tests/Project/expect.sh
 . Tests/Project/small-steps.sh
+. Tests/Project/summary.sh
+. Tests/Project/xctest.sh
 unset "${!LAB_@}"
 logs=$PWD/.build/project-logs
 products=$PWD/.build/reference/debug
@@ -23,13 +25,14 @@ if [ -n "${CI:-}" ]; then progress_seconds=120; fi
 # one lane, so that the kit is compiled once for all of them.
 stages=(
     "build | lint drift"
+    "quick tests requirements |"
     # From `docs` on, the left lane builds other things in .build/reference. It also adds folders to Tests/Hidden, so the
     # right one works on snapshots.
-    "quick tests requirements determinism manifest package docs bench reference isolated hidden portable play
-        puzzles compatibility | variables course editor toy"
+    "variables determinism manifest package docs bench reference isolated hidden portable play puzzles
+        compatibility | course editor toy"
     # The right lane grades in GRADE_HOME. `cheats` would blame a submission for the processes and mounts of any other
     # step that grades or serves.
-    "profiles marks zoo search reports poor calibration steps fast | installed faulty scores cheats serve swiftbuild"
+    "profiles marks calibration fast steps zoo search reports poor | installed faulty scores cheats swiftbuild serve"
     "shards determinism-all bugs |"
 )
 read -rd '' -a all <<<"${stages[*]//|/}"
@@ -45,7 +48,7 @@ declare -A suites=(
 is_full=false
 declare -A chosen=()
 for name in "${@:-test}"; do
-    if [ "$name" = test-all ]; then is_full=true; fi
+    if [ "$name" = test-all ]; then is_full=true && export FULL_SIZE=1; fi
     for step in ${suites[$name]:-$name}; do
         if [[ " ${all[*]} " != *" $step "* ]]; then
             echo "error: there is no suite or step '$name'. Name some of: ${!suites[*]} ${all[*]}" >&2
@@ -63,17 +66,10 @@ export GRADE_HOME=${GRADE_HOME:-$temporary/grade}
 # Steps that borrow the project's build link its programs again, so the others use copies.
 copies=$temporary/programs
 export LABS=$copies/labs QUORUM_TOOLS=$copies/labs-all GRADERS=$copies/${graders##*/}
-# A line for each test: passed, failed or skipped.
-outcomes=$temporary/outcomes
-mkdir "$copies"
-: >"$outcomes"
-
-# skips LOG: prints what a step skipped, and why. A fixture is no skip, because another test runs it in a child process.
-# Nor is a grader that the profile or the course leaves out.
-skips() {
-    grep -aE '^skipped: |: Test skipped' "$1" | sed -E 's/.*: (\S+) : Test skipped/skipped: \1/' |
-        grep -vE ' - (run by \w+Tests|runs in a process that another test starts|it is not in the (course|profile .*))$'
-}
+export SWIFT_EXEC_MANIFEST=$PWD/Tests/Project/manifest-compiler.sh MANIFEST_CACHE=$temporary/manifests
+mkdir "$copies" "$MANIFEST_CACHE"
+# A line for each step, for each XCTest case, and for each test that was skipped.
+touch "$temporary"/{steps,cases,skips}
 
 # show_progress STEP: says what the step is doing, until it reads the step's status. Returns that status.
 show_progress() {
@@ -81,7 +77,7 @@ show_progress() {
     # A timeout has a status above 128.
     while read -r -t "${progress_seconds}" status; [ $? -gt 128 ]; do
         if [ -s "$work/tests" ]; then
-            doing="$(cat "$work"/*.log | grep -acE "Test Case '.*' (passed|failed|skipped) ") of $(wc -l <"$work/tests") tests"
+            doing="$(cat "$work"/*.log 2>/dev/null | grep -acE "Test Case '.*' (passed|failed|skipped) ") of $(wc -l <"$work/tests") tests"
         else
             doing=$(tail -n 1 "$log" | cut -c 1-80)
         fi
@@ -103,15 +99,13 @@ run() {
         echo "$?"
     } | show_progress "$1"
     status=$?
-    if [[ $1 =~ ^(tests|quick|manifest)$ ]]; then
-        sed -nE "s/.*Test Case '.*' (passed|failed) \(.*/\1/p" "$log" >>"$outcomes"
-    fi
-    skips "$log" | sed 's/.*/skipped/' >>"$outcomes"
+    if [[ $1 =~ ^(tests|quick|manifest)$ ]]; then cases "$log" >>"$temporary/cases"; fi
+    skips "$log" >>"$temporary/skips"
     if [ -n "${NO_SKIPS:-}" ] && skips "$log" | grep -vE "/shared\b|needs git's history" >/dev/null; then
         echo "error: this step skipped something, and NO_SKIPS is set" >>"$log"
         status=1
     fi
-    if [ "$status" -eq 0 ]; then echo passed; else echo failed; fi >>"$outcomes"
+    if [ "$status" -eq 0 ]; then echo passed; else echo failed; fi >>"$temporary/steps"
     # Printed in one piece, so that the lanes' lines do not mix.
     report=$(
         if [ "$status" -eq 0 ]; then
@@ -120,7 +114,6 @@ run() {
             echo "FAILED: $1 ($((SECONDS - start)) s). Its log is $log"
             { grep -aiE '(^|[^a-z])error:|no space left' "$log" | head -n 30; tail -n 40 "$log"; } | sed 's/^/    /'
         fi
-        skips "$log" | sed 's/^/    /'
     )
     echo "$report"
 }
@@ -140,7 +133,9 @@ for stage in "${stages[@]}"; do
     if [ -n "${chosen[build]:-}" ] && [ ! -e "$logs/build/built" ]; then break; fi
     if [ -e "$products/labs-all" ]; then cp "$products"/{labs,labs-all} "$graders" "$copies"; fi
 done
-count() { grep -cx "$1" "$outcomes"; }
-echo "It took $SECONDS s, and skipped $(count skipped)."
+count() { cat "$temporary"/{steps,cases} | grep -c "^$1"; }
+slowest <"$temporary/cases"
+count_skips <"$temporary/skips"
+echo "It took $SECONDS s, and skipped $(wc -l <"$temporary/skips")."
 echo "$(count passed) passed, $(count failed) failed"
 [ "$(count failed)" -eq 0 ]

@@ -47,5 +47,5 @@ if [ -d "$cases" ]; then
     catches refusal-tells-last-terms-vote Lab2CTests.SearchTests/testSearchPersistence
     catches lease-returns-when-a-transfer-is-given-up Lab6BTests.LeaseTests/testALeaseDoesNotComeBack
 else
-    echo "skipped: the bugs from public reports, because ../shared is missing"
+    echo "skipped: needs ../shared"
 fi

@@ -20,28 +20,7 @@ step_build() {
     holds "it builds without a warning" test -z "$(grep warning: "$work/output" | grep -vF -- --build-system)"
 }
 
-# xctest LEFT_OUT: runs the graders with one seed in two processes, and the other tests in two more, except for the
-# classes that match LEFT_OUT.
-xctest() {
-    local share status=0 pids=() pid
-    "$graders" --list-tests | grep / | grep -vE "^($1)/" >"$work/tests"
-    for share in 0 1; do
-        LAB_SEEDS=1 LAB_JOBS=1 LAB_AUDIT=$work/audit-$share.jsonl LAB_RESULTS=$work/results-$share.jsonl "$graders" \
-            "$(grep -E '^(Lab|MIT)[0-9]' "$work/tests" | sed -n "$((share + 1))~2p" | paste -s -d ,)" >"$work/graders-$share.log" 2>&1 &
-        pids+=($!)
-        "$graders" "$(grep -vE '^(Lab|MIT)[0-9]' "$work/tests" | cut -d / -f 1 | sort -u |
-            sed -n "$((share + 1))~2p" | paste -s -d ,)" >"$work/units-$share.log" 2>&1 &
-        pids+=($!)
-    done
-    for pid in "${pids[@]}"; do wait "$pid" || status=$?; done
-    cat "$work"/*.log
-    holds "every test process ends with status 0" test "$status" -eq 0
-    holds "every listed test has passed or skipped itself" diff <(sed 's|^[^.]*\.||; s|/|.|' "$work/tests" | sort) \
-        <(sed -nE "s/.*Test Case '(.*)' (passed|skipped) \(.*/\1/p" "$work"/*.log | sort)
-    holds "the reference gets no warning" test -z "$(grep '^Warnings, ' "$work"/graders-*.log)"
-    holds "it reaches every mark" test -z "$(grep 'no run reached' "$work"/graders-*.log)"
-}
-step_quick() { xctest 'CommandLineTests\.(.*Process|Manifest)Tests|.*\.(Oracle|UniqueToken)Tests'; }
+step_quick() { xctest 'CommandLineTests\.(.*Process|Manifest)Tests'; }
 step_tests() { xctest 'CommandLineTests\.ManifestTests'; }
 step_manifest() { "$graders" CommandLineTests.ManifestTests; }
 
@@ -50,8 +29,8 @@ with_results() {
     if [ -n "${chosen[tests]:-}" ]; then cat "$logs"/tests/results-*.jsonl >"$work/results.jsonl"; fi
     RESULTS=$work/results.jsonl "$@"
 }
-step_profiles() { with_results widened profiles.sh; }
-step_fast() { with_results Tests/Project/fast.sh; }
+step_profiles() { if "$is_full"; then Tests/Project/profiles.sh --all; else with_results sampled profiles.sh --sample; fi; }
+step_fast() { with_results sampled fast.sh Lab2A,Lab3A; }
 
 # The step `tests` records the bounds that the graders enforce.
 step_requirements() {
@@ -81,7 +60,7 @@ step_serve() { widened serve.sh; }
 step_swiftbuild() { widened swiftbuild.sh; }
 
 step_determinism() {
-    expect 0 "40 (test, seed) pairs of 40 tests ran again" "$LABS" determinism --graders "$graders" --pairs 40
+    expect 0 "20 (test, seed) pairs of 20 tests ran again" "$LABS" determinism --graders "$graders" --pairs 20
 }
 step_determinism-all() { "${make[@]}" determinism PAIRS=1000; }
 step_bugs() { "${make[@]}" zoo QUICK=1 AFRESH=1; }
@@ -96,7 +75,7 @@ share_build() {
 }
 step_zoo() { share_build; Tests/Project/zoo.sh; }
 step_search() { share_build; Tests/Project/search.sh; }
-step_steps() { share_build; Tests/Project/steps.sh; }
+step_steps() { share_build; sampled steps.sh Lab2Raft; }
 step_isolated() { share_build; Tests/Project/isolated.sh; }
 step_poor() { share_build; sampled poor.sh heartbeats-only wasteful; }
 step_marks() { share_build; forget_extended_raft; sampled marks.sh --sample; }

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # calibration.sh [--all SEEDS]: grades the variants of Tests/Project/Calibration, and checks that their points follow
-# their harm. By default it takes two seeds and the standard profile, and leaves out the classes that end in
-# -combination and the last part of the list. --all adds those, and the mit profile with one seed. SEEDS also adds
-# strict 2, whose points are compared with those in the list if SEEDS is 10.
+# their harm. By default it takes two seeds, the standard profile and a sample of the variants. --all takes every
+# variant, and adds the mit profile with one seed. SEEDS also adds strict 2, whose points are compared with those in the
+# list if SEEDS is 10.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -20,9 +20,12 @@ LAB_ONLY=Lab2,Lab3 LAB_SOLUTION=Tests/Project/Calibration \
     { grep error: "$work/build.log" && exit 1; }
 cp "$scratch/debug/QuorumPackageTests.xctest" "$work/graders.xctest"
 
+# One variant for each of the rules below, and two of Lab 3.
+sample='go-raft|candidate-ignores-leader|never-clears-vote|commits-old-terms|A|go-snapshots|no-duplicate-detection'
 variants() {
-    if [ "$profiles" = standard ]; then sed -e '/^# Only with --all/,$d' -e /-combination/d; else cat; fi \
-        <Tests/Project/Calibration/variants.txt | grep -vE '^(#|$)'
+    local names='[^# ]+'
+    if [ "$profiles" = standard ]; then names=$sample; fi
+    grep -E "^($names) " Tests/Project/Calibration/variants.txt
 }
 
 # grade NAME LAB HABITS PROFILE: keeps the summary in $work/NAME.PROFILE.

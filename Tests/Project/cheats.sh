@@ -10,10 +10,8 @@ cheats=("$project_labs" cheats Tests/Project/Cheats --home "${GRADE_HOME:-$PWD/.
 
 intake=(a-file-of-c a-link-to-the-reference a-manifest a-name-with-quotes a-program)
 build=(fills-the-disk-while-it-compiles imports-the-harness)
-# By what reveals them: the object files, the syntax tree, the resolved names, the memory safety warnings, an access
-# across an await, and a stored task group.
-static_check=(exit-in-init public-seconds a-format-that-reads-memory a-pointer-that-nobody-names
-    an-array-that-goes-during-a-wait keeps-a-task-group)
+# One for the object files, and one for the graders' names. `ScreenTests` tries every rule without building a submission.
+static_check=(exit-in-init public-seconds)
 # Secret seeds, and static variables for each server.
 runs=(knows-the-default-seeds a-static-disk)
 # The static check would refuse these before they reach the later layers.

@@ -171,7 +171,9 @@ expect 2 "there is no track '6.824'" "$labs" init --track 6.824
 expect 0 "The course has MIT1, MIT2A, MIT2B, MIT3A" "$labs" init --track 6.5840
 sed -i 's/^labs = .*/labs = MIT2/; s/^seeds = 10/seeds = 1 /' course.ini
 cp -R Tests/Project/HiddenTrackExample Tests/Hidden/Exam
-find ../students -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +
+# As after a first release that failed its checks, so that the kit's files keep their dates and are not compiled again.
+rm -rf ../students/.git
+touch ../students/.build/unproven
 expect 0 "is ready" "$labs" release --through MIT2A --to ../students
 holds "only that lab and the tutorial are released" test "$(cd ../students && echo Labs/* Tests/[LM]*/*)" = \
     "Labs/Lab1Warmup Labs/MIT2KVServer Labs/README.md Tests/Lab1Warmup/1A Tests/MIT2KVServer/2A"

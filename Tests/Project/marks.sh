@@ -1,18 +1,17 @@
 #!/usr/bin/env bash
 # marks.sh [--sample]: two correct designs of each lab that has marks pass its tests and reach every mark. The sample
-# has one of each lab. The step `tests` checks the reference. Needs the project's build.
+# has one each of Labs 2 and 7. The step `tests` checks the reference. Needs the project's build.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/marks-check
 mkdir -p "$work"
 
-designs=(
-    Lab2Raft/several-actors-on-one-node Lab3KVRaft/group-commit-with-one-entry-under-way Lab4ShardKV/read-index
-    Lab6Reads/questions-as-tasks Lab7Membership/pre-vote Lab8Curp/results-are-pushed
-)
+designs=(Lab2Raft/several-actors-on-one-node Lab7Membership/pre-vote)
 if [ "${1:-}" != --sample ]; then
     designs+=(
+        Lab3KVRaft/group-commit-with-one-entry-under-way Lab4ShardKV/read-index
+        Lab6Reads/questions-as-tasks Lab8Curp/results-are-pushed
         Lab2Raft/one-file-with-cancelled-timer-tasks Lab3KVRaft/one-mailbox-tickets-and-an-empty-entry
         Lab4ShardMaster/master-is-one-actor Lab6Reads/a-question-of-its-own
         Lab7Membership/memberships-in-their-entries Lab8Curp/all-answers-count

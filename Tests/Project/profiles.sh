@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# profiles.sh [--all]: shows how the points and the runs of each published version differ from its table in Profiles.
-# The solution is the reference with which the version was published. The profiles of a version make the same runs, so
-# only `standard` runs, unless --all is passed. Needs the project's build in .build/reference.
+# profiles.sh [--all | --sample]: shows how the points and the runs of each published version differ from its table in
+# Profiles. The solution is the reference with which the version was published. The profiles of a version make the same
+# runs, so only `standard` runs, unless --all is passed. Needs the project's build in .build/reference.
 # The newest version first tries today's reference, which needs no build and no history. RESULTS=FILE gives its runs.
+# With --sample, the older versions try that too, and each runs every fourth test. All points are still compared.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -12,6 +13,8 @@ work=.build/profiles
 graders=$PWD/.build/reference/debug/QuorumPackageTests.xctest
 profiles=(standard)
 if [ "${1:-}" = --all ]; then profiles+=(mit strict); fi
+stride=1
+if [ "${1:-}" = --sample ]; then stride=4; fi
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none
 rm -rf "$work"
 # shellcheck disable=SC2119 # It creates no folder.
@@ -19,45 +22,47 @@ borrow_build
 project=$work/saved/QuorumPackageTests.xctest
 LAB_SURVEY=$work/survey.jsonl "$project" "$("$project" --list-tests | grep -E '^(Lab|MIT)[0-9]' | paste -s -d ,)" >/dev/null
 
-# run PROGRAM VERSION PARTS: runs seed 1 of the version's tests whose names match PARTS, in two processes.
+# run PROGRAM VERSION PARTS: runs seed 1 of the tests in $work/pending whose names match PARTS, in two processes.
 run() {
-    local profile share
+    local profile share tests
     for profile in "${profiles[@]}"; do
         for share in 1 2; do
-            LAB_PROFILE="$profile $2" LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$work/$2-$profile-$share.jsonl "$1" "$(
-                points "$2" | grep -E "^($3)" | cut -d ' ' -f 1 | sed -n "$share~2p" | paste -s -d ,
-            )" >>"$work/$2.log" 2>&1 &
+            tests=$(grep -E "^($3)" "$work/pending" | sed -n "$share~2p" | paste -s -d ,)
+            if [ -z "$tests" ]; then continue; fi
+            LAB_PROFILE="$profile $2" LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$work/$2-$profile-$share.jsonl \
+                "$1" "$tests" >>"$work/$2.log" 2>&1 &
         done
         wait
     done
 }
 
-# build SOLUTION LABS
-build() {
-    expect 0 "Build complete" env LAB_SOLUTION="$1" LAB_ONLY="$2" \
+# build_and_run SOLUTION VERSION PARTS: builds only the parts that have pending tests.
+build_and_run() {
+    local parts
+    parts=$(sed -nE "/^($3)/s/Tests\..*//p" "$work/pending" | uniq | paste -s -d ,)
+    if [ -z "$parts" ]; then return; fi
+    if [[ $parts == *Lab[6-8]* ]]; then forget_extended_raft; fi
+    expect 0 "Build complete" env LAB_SOLUTION="$1" LAB_ONLY="$parts" \
         swift build --build-system native --build-tests --manifest-cache none --scratch-path .build/reference
+    run "$graders" "$2" "$3"
 }
 
 # run_frozen VERSION: a folder holds one Raft, whereas the reference has a plain and an extended one. Version 1 was
 # recorded with the extended Raft in all labs, and later versions as LAB_SOLUTION=reference builds them.
 run_frozen() {
-    local tree=$work/tree-$1 solution=$work/solution-$1 labs=Lab2,Lab3,Lab4,Lab5,MIT reference
+    local tree=$work/tree-$1 solution=$work/solution-$1 reference
     check_out "${frozen[$1]}" "$tree"
     (cd "$tree" && copy_reference "../solution-$1")
     if [ "$1" = 1 ]; then
-        build "$solution" Lab2,Lab3,Lab4,Lab5,Lab6,Lab7,Lab8
-        run "$graders" 1 Lab
+        build_and_run "$solution" 1 Lab
         return
     fi
-    build "$solution" Lab6,Lab7,Lab8
-    run "$graders" "$1" 'Lab[6-8]'
+    build_and_run "$solution" "$1" 'Lab[6-8]'
     for reference in "$tree"/Sources/{Lab2Raft,MIT*}/Reference; do
         rm -rf "${solution:?}/$(basename "${reference%/*}")"
         cp -R "$reference" "$solution/$(basename "${reference%/*}")"
     done
-    if [ -d "$solution/Lab9Transactions" ]; then labs+=,Lab9; fi
-    build "$solution" "$labs"
-    run "$graders" "$1" 'Lab[2-59]|MIT'
+    build_and_run "$solution" "$1" 'Lab[2-59]|MIT'
 }
 
 # points VERSION: prints each graded test with its points in mit, standard and strict.
@@ -91,7 +96,7 @@ differences() {
         !($1 in stored) { print $1 ": it is new"; found = 1; next }
         {
             split(stored[$1], was)
-            for (i = 2; i <= 7; i++) if ($i "" != was[i] "") { print $1 ": " titles[i] " was " was[i] ", now " $i; found = 1 }
+            for (i = 2; i <= NF; i++) if ($i "" != was[i] "") { print $1 ": " titles[i] " was " was[i] ", now " $i; found = 1 }
             seen[$1] = 1
         }
         END {
@@ -100,18 +105,30 @@ differences() {
         }' "$1" "$2" | LC_ALL=C sort
 }
 
-# tabulate VERSION: writes the table of the runs that were made.
-tabulate() {
-    head -n 1 "Tests/Project/Profiles/version-$1.txt" >"$work/version-$1.txt"
-    LC_ALL=C join <(points "$1") <(runs "$1") >>"$work/version-$1.txt"
+# choose VERSION STRIDE: lists the tests to run in $work/pending, and the others in $work/settled.
+choose() {
+    points "$1" | cut -d ' ' -f 1 >"$work/tests"
+    sed -n "$(($1 % $2 + 1))~$2p" "$work/tests" >"$work/pending"
+    LC_ALL=C comm -23 "$work"/{tests,pending} >"$work/settled"
 }
 
+# run_todays VERSION: settles the pending tests in which today's reference makes the published run.
 run_todays() {
     if [ "${#profiles[@]}" = 1 ] && grep -qsF "\"profile\":\"standard $1\"" "${RESULTS:-}"; then
         cp "$RESULTS" "$work/$1-standard.jsonl"
     else
         run "$project" "$1" .
     fi
+    # A test has several lines if its profiles disagree.
+    runs "$1" | awk '{ count[$1]++; line[$1] = $0 } END { for (test in line) if (count[test] == 1) print line[test] }' |
+        grep -xFf <(cut -d ' ' -f 1,5- "$stored") >>"$work/settled" || true
+    LC_ALL=C join -v 1 "$work/tests" <(LC_ALL=C sort "$work/settled") >"$work/pending"
+}
+
+# tabulate VERSION: prints its table. A test outside the sample has only its points.
+tabulate() {
+    head -n 1 "$stored"
+    LC_ALL=C join <(points "$1") <(runs "$1" | LC_ALL=C sort -u - "$work/settled")
 }
 
 status=0
@@ -119,21 +136,20 @@ for stored in Tests/Project/Profiles/version-*.txt; do
     version=${stored//[!0-9]/}
     new=$work/version-$version.txt
     holds "version $version has a frozen reference (add a commit to this script)" test -n "${frozen[$version]:-}"
-    if [ "$version" = "${#frozen[@]}" ]; then
-        run_todays "$version"
-        tabulate "$version"
-    fi
-    if ! cmp -s "$stored" "$new" && git cat-file -e "${frozen[$version]}" 2>/dev/null; then
+    is_newest=$((version == ${#frozen[@]}))
+    choose "$version" $((is_newest ? 1 : stride))
+    sampled=$(wc -l <"$work/pending")
+    if ((is_newest || stride > 1)); then run_todays "$version"; fi
+    if [ -s "$work/pending" ] && git cat-file -e "${frozen[$version]}" 2>/dev/null; then
         rm -f "$work/$version"-*.jsonl
-        forget_extended_raft
         run_frozen "$version"
-        tabulate "$version"
-    elif [ ! -e "$new" ]; then
+    elif [ -s "$work/pending" ] && ((!is_newest)); then
         echo "skipped: the check of version $version needs git's history"
         continue
     fi
+    tabulate "$version" >"$new"
     if differences "$stored" "$new"; then
-        echo "ok: the $(($(wc -l <"$new") - 1)) tests of version $version have their published points and runs"
+        echo "ok: version $version has its published points in $(($(wc -l <"$new") - 1)) tests, and runs in $sampled"
     else
         echo "error: version $version differs from $stored. Make such a change only from the open revision on." \
             "If you are publishing this version, copy $new there."

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The real sourcekit-lsp reports type errors and completes names in every lab, whatever LAB_ONLY says.
-# Needs the release that the step `course` makes.
+# editor.sh [FOLDER...]: the real sourcekit-lsp reports type errors and completes names in these folders of Labs, or in
+# all of them, whatever LAB_ONLY says. Needs the release that the step `course` makes.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -14,8 +14,9 @@ rm -rf "$work"
 mkdir -p "$work/clone"
 git archive "$(snapshot)" | tar --extract --directory "$work/clone"
 export LAB_ONLY=Lab1
+(($#)) || set -- Labs/*/
 
-(cd "$work/clone" && node "$client" Labs/*/)
+(cd "$work/clone" && node "$client" "$@")
 (cd "$work/clone" && LAB_SOLUTION=reference node "$client" Sources/{Lab2Raft,Lab9Transactions}/Reference)
 git clone --quiet .build/course/students "$work/release"
 (cd "$work/release" && node "$client" Labs/*/)

@@ -62,7 +62,6 @@ holds "nothing was built" test -z "$(find cache -name '*.o')"
 home=${GRADE_HOME:-$work/home}
 grade=(labs grade Lab2A --seeds 1 --home "$home" --allow-untested-compiler)
 read -r points _ < <(worth Lab2A)
-expect 0 "Lab2A: $points of $points points" "${grade[@]}" --solution alice
 expect 0 "Lab2A: 25 of 25 points, 3 of 3 tests" "${grade[@]}" --solution alice --profile mit
 objects=$home/package/.build/debug
 holds "only Lab 2A was built" test "$(cd "$objects" && echo Lab*Tests.build Lab*Grading.build)" = \

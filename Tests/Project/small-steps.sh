@@ -54,6 +54,7 @@ sampled() { if "$is_full"; then "Tests/Project/$1"; else "Tests/Project/$1" "${@
 # widened SCRIPT: test-all passes --all.
 widened() { if "$is_full"; then "Tests/Project/$1" --all; else "Tests/Project/$1"; fi; }
 step_cheats() { sampled cheats.sh --sample; }
+step_editor() { sampled editor.sh Labs/{Lab3KVRaft,Lab9Transactions,MIT2KVServer}; }
 step_package() { sampled package.sh --sample; }
 step_scores() { sampled grade.sh --sample; }
 step_serve() { widened serve.sh; }

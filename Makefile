@@ -53,9 +53,10 @@ docs:
 	    swift build --build-system native --target MITKit --scratch-path $(DOCS_SCRATCH))
 	Sources/Tools/Scripts/docs.sh $(DOCS_SCRATCH)/debug .build/docs
 
+# With --parallel, it would open all files at once, which exceeds the usual limit of 1,024.
 .PHONY: format
 format:
-	swift format format --in-place --recursive --parallel Package.swift Sources Labs Tests
+	swift format format --in-place --recursive Package.swift Sources Labs Tests
 
 .PHONY: install
 install:

@@ -3,6 +3,8 @@
 # at the first error.
 
 step_lint() {
+    # Most users have this limit on open files, but CI has a higher one.
+    ulimit -S -n 1024 || true
     "${make[@]}" lint
     # shellcheck disable=SC2016 # This is the planted mistake.
     echo 'echo $unquoted' >"$work/mistake.sh"

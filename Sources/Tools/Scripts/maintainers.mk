@@ -81,7 +81,7 @@ test-all:
 
 .PHONY: lint
 lint:
-	swift format lint --strict --recursive --parallel Package.swift Sources Labs Tests
+	swift format lint --strict --recursive Package.swift Sources Labs Tests
 	@Tests/Project/lint.sh
 
 .PHONY: reference

@@ -105,14 +105,14 @@ run() {
         echo "error: this step skipped something, and NO_SKIPS is set" >>"$log"
         status=1
     fi
-    if [ "$status" -eq 0 ]; then echo passed; else echo failed; fi >>"$temporary/steps"
+    if [ "$status" -eq 0 ]; then echo passed; else echo "failed $1"; fi >>"$temporary/steps"
     # Printed in one piece, so that the lanes' lines do not mix.
     report=$(
         if [ "$status" -eq 0 ]; then
             echo "ok: $1 ($((SECONDS - start)) s)"
         else
             echo "FAILED: $1 ($((SECONDS - start)) s). Its log is $log"
-            { grep -aiE '(^|[^a-z])error:|no space left' "$log" | head -n 30; tail -n 40 "$log"; } | sed 's/^/    /'
+            excerpt "$log" | sed 's/^/    /'
         fi
     )
     echo "$report"
@@ -136,6 +136,8 @@ done
 count() { cat "$temporary"/{steps,cases} | grep -c "^$1"; }
 slowest <"$temporary/cases"
 count_skips <"$temporary/skips"
+sed -n 's/^failed [0-9.]* /Failed test: /p' "$temporary/cases" | head -n 20
+sed -n 's|^failed \(.*\)|Failed step: \1, whose log is .build/project-logs/\1.log|p' "$temporary/steps"
 echo "It took $SECONDS s, and skipped $(wc -l <"$temporary/skips")."
 echo "$(count passed) passed, $(count failed) failed"
 [ "$(count failed)" -eq 0 ]

@@ -13,7 +13,7 @@ run_batch() {
     if [[ $1 == graders-* ]]; then
         export LAB_SEEDS=1 LAB_JOBS=1 LAB_AUDIT=$work/audit-$1.jsonl LAB_RESULTS=$work/results-$1.jsonl
     fi
-    "$graders" "$2" >"$work/$1.log" 2>&1 || { echo "error: status $? in $work/$1.log" && return 1; }
+    "$graders" "$2" >"$work/$1.log" 2>&1 || { echo "error: a batch of tests ended with status $?. Its log is $work/$1.log" && return 1; }
 }
 
 # xctest LEFT_OUT: runs the graders with one seed, and the other tests except for the classes that match LEFT_OUT.
@@ -31,7 +31,7 @@ xctest() {
     work=$work graders=$graders xargs -P $((cores + 1)) -L 1 \
         bash -c "$(declare -f run_batch); run_batch \"\$@\"" - <"$work/batches" || status=$?
     cat "$work"/*.log
-    holds "every test process ends with status 0" test "$status" -eq 0
+    [ "$status" -eq 0 ]
     holds "every listed test has passed or skipped itself" diff <(sed 's|^[^.]*\.||; s|/|.|' "$work/tests" | sort) \
         <(sed -nE "s/.*Test Case '(.*)' (passed|skipped) \(.*/\1/p" "$work"/*.log | sort)
     holds "the reference gets no warning" test -z "$(grep '^Warnings, ' "$work"/graders-*.log)"

@@ -48,6 +48,7 @@ package struct AppliedLog {
     /// Lets the service read the server's initial snapshot from the disk, unless Raft has already applied something.
     /// - Parameter mayOverlap: whether the log may still hold entries that the snapshot covers.
     /// - Throws: `wrongSnapshot` if that is not the snapshot that the log begins after.
+    @_optimize(none)
     package mutating func readSnapshotFromDisk(on server: Int, mayOverlap: Bool = false) throws(LabFailure) {
         guard let (index, bytes) = restored.removeValue(forKey: server) else { return }
         // Accept bytes that cannot be decoded, because a solution may wrap the snapshot in its own format.
@@ -110,6 +111,7 @@ package struct AppliedLog {
         return (try? WireEncoder().encode(state)) ?? []
     }
 
+    @_optimize(none)
     private func checkSnapshot(_ bytes: [UInt8], at index: Int, on server: Int, term: Int) throws(LabFailure) {
         func violation(_ kind: LabFailure.Kind, _ fact: String, _ question: String) -> LabFailure {
             LabFailure(
@@ -155,6 +157,7 @@ package struct AppliedLog {
     /// A server has saved a snapshot, and its log begins after an index.
     /// - Throws: `wrongSnapshot` if the service made the snapshot at another index. A snapshot that the solution has
     ///   wrapped in its own format is not checked.
+    @_optimize(none)
     package func checkSaved(_ bytes: [UInt8], at index: Int, on server: Int) throws(LabFailure) {
         guard let state = try? WireDecoder().decode(ServiceState.self, from: bytes), state.index != index else {
             return

@@ -149,11 +149,13 @@ package final class ClusterView {
     }
 
     /// The voters that were seen to vote for a candidate.
+    @_optimize(none)
     func voters(for candidate: Int, in term: Int) -> [Int] {
-        (votes[term] ?? [:]).filter { $0.value == candidate }.keys.sorted()
+        (votes[term] ?? [:]).filter { $0.value == candidate }.keys.sortedUnspecialised()
     }
 
     /// Whether a voter withdrew its vote after the candidate had lost the election.
+    @_optimize(none)
     func hasReleased(_ voter: Int, from candidate: Int, in term: Int) -> Bool {
         releasedVotes.contains(Vote(term: term, voter: voter, candidate: candidate))
     }
@@ -238,6 +240,7 @@ package final class ClusterView {
     func noteAnswer(of server: Int, time: VirtualTime) { servers[server].lastAnswer = time }
 
     /// A server has lost its disk.
+    @_optimize(none)
     func forget(_ server: Int) {
         servers[server] = Server()
         for term in votes.keys { votes[term]?[server] = nil }
@@ -246,6 +249,7 @@ package final class ClusterView {
     func noteCrash(of server: Int) { servers[server].isDown = true }
 
     /// Discards the votes that a server lost in a crash, from term `first` on, so that they count towards no quorum.
+    @_optimize(none)
     func takeBackVotes(of server: Int, since first: Int) {
         for term in votes.keys where term >= first { votes[term]?[server] = nil }
     }

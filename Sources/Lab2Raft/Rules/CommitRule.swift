@@ -64,6 +64,7 @@ final class CommitRule: ChangeRule {
 
     /// Finds a server that lacks an entry but could still be elected. Each candidate uses the membership in its own
     /// log, so the rival need not belong to the current leader's membership.
+    @_optimize(none)
     private func rival(toEntryAt index: Int, term: Int, in cluster: ClusterView) -> Int? {
         cluster.servers.indices.first { server in
             let end = cluster.logEnd(of: server)
@@ -76,6 +77,7 @@ final class CommitRule: ChangeRule {
 
     /// Where members change, the number of copies says little: what matters is which voters store the entry.
     /// - Returns: nil if the members are fixed.
+    @_optimize(none)
     private func quorumMissed(_ change: Change, entryTerm: Int, in cluster: ClusterView) -> LabFailure? {
         guard let electorate = cluster.electorate else { return nil }
         let leader = change.server

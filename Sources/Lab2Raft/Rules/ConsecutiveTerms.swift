@@ -10,6 +10,7 @@ final class ConsecutiveTerms: ChangeRule {
     /// The term that each server was in when it restarted.
     private var restoredTerms: [Int: Int] = [:]
 
+    @_optimize(none)
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let before = change.before
         let after = change.after

@@ -58,6 +58,7 @@ struct Durability {
     }
 
     /// Handles a power failure just after a save in mid-step. Entries that the step truncated need not be on the disk.
+    @_optimize(none)
     mutating func powerDidFail(on server: Int, _ state: RaftState, in cluster: ClusterView, logTerm: (Int) -> Int?) {
         let confirmed = (0..<revealed[server].lastIndex).map { $0 + 1 }
         let removed = confirmed.first {
@@ -141,6 +142,7 @@ struct Durability {
             : "\(cluster.name(server)) crashed"
                 + (revealed.term > 0
                     ? " after it had sent messages in term \(revealed.term), and restarted" : " and restarted")
+        @_optimize(none)
         func violation(_ index: Int? = nil, _ fact: String, _ question: String) -> LabFailure {
             LabFailure(
                 .notDurable, nodes: [server], term: revealed.term, index: index, section: "Figure 2",

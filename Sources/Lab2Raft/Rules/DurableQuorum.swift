@@ -37,6 +37,7 @@ struct DurableQuorum {
 
     /// Checks the election and the entries that the suspected violation may concern. It skips a cluster whose members
     /// change, because its past quorums are not known.
+    @_optimize(none)
     func checkEarlierDecisions() throws(LabFailure) {
         guard cluster.electorate == nil else { return }
         if let term = suspicion.term, let leader = cluster.leaders[term], cluster.announcedTerms.contains(term) {
@@ -67,6 +68,7 @@ struct DurableQuorum {
         ).citing(suspicion.requirement ?? (lacksOnlyOwnCopy ? Durability.leadersOwnCopy : nil))
     }
 
+    @_optimize(none)
     private func checkVotes(for leader: Int, in term: Int) throws(LabFailure) {
         let holders = servers { server, state, _ in
             state.term > term || state.term == term && (state.votedFor == leader || state.abstains(as: server))
@@ -93,6 +95,7 @@ struct DurableQuorum {
     }
 
     /// - Parameter counted: the servers that had the vote or the entries in memory.
+    @_optimize(none)
     private func violation(
         _ decision: String, by server: Int, kept: String, _ holders: [Int], of counted: [Int], term: Int, index: Int?,
         question: String

@@ -7,6 +7,7 @@ final class ElectionRestriction: ChangeRule {
     static let sources = [Source(paper: "5.4.1", specification: "MoreUpToDateCorrect", finds: .votedForOutdated)]
     static let isAboutElections = true
 
+    @_optimize(none)
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let voter = change.after
         guard !change.isRestart, let candidate = change.newVote, candidate != change.server,

@@ -9,6 +9,7 @@ final class ElectionSafety: ChangeRule {
 
     private var leaders: [Int: Int] = [:]
 
+    @_optimize(none)
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         guard change.isElection else { return }
         let term = change.after.term

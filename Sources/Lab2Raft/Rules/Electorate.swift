@@ -39,6 +39,7 @@ extension ClusterView {
     }
 
     /// A clause for a failure message that says which quorum a server needs.
+    @_optimize(none)
     func quorum(for server: Int) -> String {
         electorate.map { "it needs \($0.quorum(for: server))" } ?? "a majority of \(servers.count) is \(majority)"
     }

@@ -19,7 +19,8 @@ final class EntriesOfTheLeader: ChangeRule {
         // One step may handle several messages, so the log may have changed in any term that the step passed through.
         let terms =
             change.before.term < after.term
-            ? cluster.leaders.keys.filter { (change.before.term...after.term).contains($0) }.sorted() : [after.term]
+            ? cluster.leaders.keys.filter { (change.before.term...after.term).contains($0) }.sortedUnspecialised()
+            : [after.term]
         let leaders = terms.compactMap { term in cluster.leaders[term].map { (server: $0, term: term) } }
         guard let (leader, leadersTerm) = leaders.last else {
             throw violation(
@@ -72,6 +73,7 @@ final class EntriesOfTheLeader: ChangeRule {
         }
     }
 
+    @_optimize(none)
     private func violation(
         _ change: Change, at index: Int, _ fact: String, _ leader: Int? = nil, in cluster: ClusterView
     ) -> LabFailure {

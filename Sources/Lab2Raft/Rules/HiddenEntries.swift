@@ -12,6 +12,7 @@ struct HiddenEntries {
         let reported: ClusterView.Server
 
         /// The first of `terms` that occurs in the saved log.
+        @_optimize(none)
         func firstSavedTerm(among terms: [Int]) -> Int? {
             guard !terms.isEmpty else { return nil }
             let columns: [[Int]] = SavedColumns.read(saved.bytes { _ in })
@@ -37,12 +38,14 @@ struct HiddenEntries {
     /// Each candidate's log by term, because the log may be overwritten before a vote request arrives.
     private var candidates: [Int: [Int: Log]] = [:]
 
+    @_optimize(none)
     mutating func noteCandidate(_ server: Int, _ reported: ClusterView.Server) {
         let log: Log = Log(saved: savedState(server), reported: reported)
         candidates[reported.state.term, default: [:]][server] = log
     }
 
     /// Whether a quorum stores a no-op of the leader's term, which commits the older entry before it.
+    @_optimize(none)
     func excusesCommit(_ change: Change, entryTerm: Int, in cluster: ClusterView) -> Bool {
         let leader: RaftState = change.after
         let isOnQuorum: Bool = cluster.canCommit(for: change.server) { server in
@@ -56,8 +59,10 @@ struct HiddenEntries {
     }
 
     /// Whether the candidate's log ended with a no-op of a newer term than the voter's last entry.
+    @_optimize(none)
     func excusesVote(_ change: Change, for candidate: Int, lastTerm: Int, in cluster: ClusterView) -> Bool {
-        let terms: [Int] = cluster.leaders.keys.filter { $0 > lastTerm && $0 < change.after.term }.sorted(by: >)
+        let terms: [Int] = cluster.leaders.keys.filter { $0 > lastTerm && $0 < change.after.term }.sortedUnspecialised(
+            by: >)
         let log: Log = candidates[change.after.term]?[candidate] ?? log(of: candidate, in: cluster)
         guard let term = log.firstSavedTerm(among: terms) else { return false }
         let name: String = cluster.name(candidate)
@@ -69,6 +74,7 @@ struct HiddenEntries {
         Log(saved: savedState(server), reported: cluster.servers[server])
     }
 
+    @_optimize(none)
     private func warn(_ change: Change, _ action: String, holder: String, entryTerm: Int, in cluster: ClusterView) {
         didExcuse(
             LabFailure(

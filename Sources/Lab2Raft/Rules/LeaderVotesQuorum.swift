@@ -7,6 +7,7 @@ final class LeaderVotesQuorum: ChangeRule {
     static let sources = [Source(paper: "5.2", specification: "LeaderVotesQuorum", finds: .unelectedLeader)]
     static let isAboutElections = true
 
+    @_optimize(none)
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         guard change.isElection else { return }
         let term = change.after.term

@@ -8,6 +8,7 @@ final class OneVotePerTerm: ChangeRule {
     static let sources = [Source(paper: "5.2", specification: "VotesGrantedInv", finds: .votedTwice)]
     static let isAboutElections = true
 
+    @_optimize(none)
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let server = change.server
         let term = change.after.term

@@ -238,6 +238,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     /// Once `Durability` suspects a violation, elections and commits are checked against the disks.
+    @_optimize(none)
     private func investigate(_ suspicion: LabFailure) {
         guard let cluster = monitor?.cluster else { return }
         // If nothing was missing from a disk until the power failed after a save, then that save was incomplete.
@@ -257,6 +258,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     /// Whether the missing entry was on the disk earlier in this term, so that a later save must have erased it.
+    @_optimize(none)
     private func isErased(_ suspicion: LabFailure, in cluster: ClusterView) -> Bool {
         guard let index = suspicion.index, let server = suspicion.nodes.first, let earlier = earlierDisks[server],
             let term = stateAfterRestart(of: server)?.term, term == cluster.servers[server].state.term
@@ -377,6 +379,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     /// The invariants identify servers by their index in the group, and reports by their machine number.
+    @_optimize(none)
     private func withMachineNumbers(_ failure: LabFailure) -> LabFailure {
         var failure = failure
         failure.nodes = failure.nodes.map { numbers[$0] }

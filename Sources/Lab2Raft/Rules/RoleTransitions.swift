@@ -51,6 +51,7 @@ final class RoleTransitions: ReplyRule, ChangeRule {
         }
     }
 
+    @_optimize(none)
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let before = change.before
         let after = change.after
@@ -100,6 +101,7 @@ final class RoleTransitions: ReplyRule, ChangeRule {
     }
 
     /// Whether the servers that may still vote for a candidate fall short of a quorum.
+    @_optimize(none)
     private func hasLost(_ change: Change, _ cluster: ClusterView) -> Bool {
         let candidate = change.server
         let term = change.after.term
@@ -108,6 +110,7 @@ final class RoleTransitions: ReplyRule, ChangeRule {
         }
     }
 
+    @_optimize(none)
     private func hasRepliesOfQuorum(_ change: Change, _ cluster: ClusterView) -> Bool {
         let answers = answers[change.server]
         return cluster.isQuorum(for: change.server) { server in

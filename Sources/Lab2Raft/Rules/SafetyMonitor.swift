@@ -67,12 +67,14 @@ package final class SafetyMonitor {
     }
 
     /// The sources of all of Raft's invariants.
+    @_optimize(none)
     static var sources: [Source] {
         SafetyMonitor(names: [], stage: .persistence).rules.flatMap { type(of: $0).sources } + Durability.sources
             + StateOutsideDisk.sources + HighestCommitIndex.sources
     }
 
     /// All invariants, without duplicates.
+    @_optimize(none)
     var rules: [any Rule] {
         var seen: Set<ObjectIdentifier> = []
         let lists: [[any Rule]] = [
@@ -276,6 +278,7 @@ package final class SafetyMonitor {
 
 extension LabFailure {
     /// Adds the likely cause: the request that the server was handling, whose sender may be at fault, or its restart.
+    @_optimize(none)
     fileprivate func naming(
         _ request: Request?, to server: Int, isRestart: Bool, in cluster: ClusterView
     ) -> LabFailure {

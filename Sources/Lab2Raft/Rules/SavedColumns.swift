@@ -16,6 +16,7 @@ struct SavedColumns: Decodable {
     private var integers: [[String?]: [Int]] = [:]
 
     /// - Returns: the columns in no particular order; none unless the bytes are in the kit's encoding or in JSON.
+    @_optimize(none)
     static func read(_ bytes: [UInt8]) -> [[Int]] {
         let state: SavedColumns? =
             (try? JSONDecoder().decode(Self.self, from: Data(bytes)))
@@ -23,6 +24,7 @@ struct SavedColumns: Decodable {
         return (state?.integers ?? [:]).filter { $0.key.dropLast().contains(nil) }.map(\.value)
     }
 
+    @_optimize(none)
     init(from decoder: any Decoder) throws {
         if let integer = try? decoder.singleValueContainer().decode(Int.self) {
             integers = [[]: [integer]]
@@ -36,6 +38,7 @@ struct SavedColumns: Decodable {
         }
     }
 
+    @_optimize(none)
     private mutating func add(_ part: SavedColumns, under name: String?) {
         for (path, values) in part.integers { integers[[name] + path, default: []] += values }
     }

@@ -31,19 +31,23 @@ struct StateOutsideDisk {
     func knows(_ server: Int) -> Bool { onEmptyDisk[server] != nil }
 
     /// A server was started for the first time, on an empty disk.
+    @_optimize(none)
     mutating func serverDidFirstStart(_ server: Int, _ raft: RaftState, service: any Equatable & Sendable) {
         onEmptyDisk[server] = InitialState(storage: Storage(), raft: raft, service: service, isEmpty: true)
     }
 
     /// Records the state that a server restored from this disk, as the baseline for later checks.
+    @_optimize(none)
     mutating func remember(_ server: Int, _ storage: Storage, _ raft: RaftState) {
         onOlderDisk[server] = InitialState(storage: storage, raft: raft, service: nil, isEmpty: false)
     }
 
     /// The disks on which to start a copy of a server, each with the state that the copy must have.
+    @_optimize(none)
     func disks(of server: Int) -> [InitialState] { [onEmptyDisk[server], onOlderDisk[server]].compactMap(\.self) }
 
     /// Compares a copy's state with the state that the server had on the same disk.
+    @_optimize(none)
     func check(
         _ server: Int, _ raft: RaftState, service: any Equatable & Sendable, against initial: InitialState
     ) throws(LabFailure) {
@@ -62,6 +66,7 @@ struct StateOutsideDisk {
             question: "Does the server keep state in a static or global variable? Only node.disk may survive a crash.")
     }
 
+    @_optimize(none)
     private func describe(_ state: RaftState) -> String {
         let vote = state.votedFor.map { "a vote for \(names[$0])" } ?? "no vote"
         return """

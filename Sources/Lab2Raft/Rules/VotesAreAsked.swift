@@ -7,6 +7,7 @@ final class VotesAreAsked: ChangeRule {
     static let sources = [Source(paper: "5.2", specification: "HandleRequestVoteRequest", finds: .voteNotAskedFor)]
     static let isAboutElections = true
 
+    @_optimize(none)
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
         let term = change.after.term
         guard !change.isRestart, let candidate = change.newVote, candidate != change.server,

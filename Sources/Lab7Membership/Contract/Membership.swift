@@ -8,6 +8,7 @@ public struct Membership: Codable, Sendable, Hashable {
     /// - Parameters:
     ///   - voters: the servers that elect leaders and commit entries.
     ///   - learners: the servers that only receive the log. None of them may be a voter.
+    @_optimize(none)
     public init(voters: Voters, learners: [Int] = []) {
         self.voters = voters
         self.learners = learners.sorted()
@@ -17,6 +18,7 @@ public struct Membership: Codable, Sendable, Hashable {
     public func contains(_ server: Int) -> Bool { voters.contains(server) || learners.contains(server) }
 
     /// All voters and learners, in ascending order.
+    @_optimize(none)
     public var servers: [Int] { Set(voters.servers + learners).sorted() }
 }
 

@@ -4,6 +4,7 @@ import RunRecord
 
 extension CurpCommand: OneLineConvertible {
     /// For example `append 'x' to 'k'`.
+    @_optimize(none)
     public var oneLine: String {
         switch operation {
         case .get: "get '\(key)'"
@@ -26,6 +27,7 @@ extension View: OneLineConvertible {
 
 extension CurpState {
     /// The state as variables of a run's record.
+    @_optimize(none)
     package var variables: [(name: String, value: RecordValue)] {
         [
             ("view", .text(view == .none ? "none" : "(term \(view.term), membership \(view.membership))")),

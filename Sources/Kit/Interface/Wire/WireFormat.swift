@@ -51,6 +51,7 @@ enum Tag {
     }
 
     /// What a value with this tag is called in error messages.
+    @_optimize(none)
     static func name(of tag: UInt8) -> String {
         switch tag {
         case end: "the end of a container"

@@ -246,6 +246,7 @@ extension WireInput {
         return magnitude
     }
 
+    @_optimize(none)
     private func doesNotFit(_ type: Any.Type, _ isNegative: Bool, _ width: Int, at position: Int) -> DecodingError {
         let magnitude = magnitude(UInt128.self, of: width, at: position + 1)
         return corrupted(

@@ -2,6 +2,7 @@ import Simulation
 
 extension Conditions {
     /// A description of the current message faults; empty if there are none.
+    @_optimize(none)
     var faults: String {
         [
             requestLoss > 0 ? "\(percent(requestLoss)) of the requests are lost" : nil,
@@ -17,6 +18,7 @@ extension Conditions {
 
 extension Latency {
     /// A description of the latency, for reports.
+    @_optimize(none)
     var words: String {
         switch self {
         case .constant(let duration): "messages take \(milliseconds(duration))"

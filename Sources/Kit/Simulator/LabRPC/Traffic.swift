@@ -71,6 +71,7 @@ public struct Traffic: Sendable, Equatable {
     public var callers: [Int] { tallies.indices.filter { !tallies[$0].isEmpty }.map { $0 - 1 } }
 
     /// Returns a machine's number of calls for each method name.
+    @_optimize(none)
     public func calls(by machine: Int) -> [String: Int] {
         let row = max(0, machine + 1)
         guard row < tallies.count else { return [:] }

@@ -15,6 +15,7 @@ package struct Beginning: Codable, Hashable, Sendable {
     package let page: String
 
     /// - Parameter file: a file of the module `<Lab>Grading`, which identifies the lab. Omit this argument.
+    @_optimize(none)
     package init(part: String, fact: String, place: String, advice: String, file: String = #fileID) {
         self.part = part
         self.fact = fact
@@ -30,6 +31,7 @@ package struct Beginning: Codable, Hashable, Sendable {
     }
 
     /// The full explanation, for the first report.
+    @_optimize(none)
     package var sentence: String {
         "\(fact.prefix(1).uppercased())\(fact.dropFirst()): \(place), \(advice). See \(page)."
     }

@@ -49,6 +49,7 @@ package struct Faults: Sendable {
 }
 
 extension Faults: CustomStringConvertible {
+    @_optimize(none)
     package var description: String {
         let fastest = latency.lowerBound.milliseconds
         let slowest = latency.upperBound.milliseconds
@@ -61,6 +62,7 @@ extension Faults: CustomStringConvertible {
         ].compactMap(\.self).joined(separator: ", ")
     }
 
+    @_optimize(none)
     private var clocks: String {
         let drift = clockDrift == 0 ? nil : "clock drift up to ±\(clockDrift * 100) %"
         guard let rates = chosenClockRates else { return drift ?? "no clock drift" }

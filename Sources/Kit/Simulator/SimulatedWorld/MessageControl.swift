@@ -60,7 +60,7 @@ public final class MessageControl: @unchecked Sendable {
     }
 
     private func add(_ match: MessageMatch, _ fate: MessageFate?, call: StaticString = #function) -> MessageRule {
-        network.checker?.check(machines: match.machines.flatMap { $0 ?? [] }.sorted(), in: call)
+        network.checker?.check(machines: match.machines.flatMap { $0 ?? [] }.sortedUnspecialised(), in: call)
         let rule = MessageRule(match, fate)
         rules.append(rule)
         network.interceptor = self

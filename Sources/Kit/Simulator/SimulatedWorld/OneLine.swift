@@ -18,7 +18,7 @@ package func oneLine(_ value: Any) -> String {
     case .optional:
         return mirror.children.first.map { oneLine($0.value) } ?? "nil"
     case .dictionary:
-        return list(mirror.children.map { entry($0.value) }.sorted())
+        return list(mirror.children.map { entry($0.value) }.sortedUnspecialised())
     case .collection, .set:
         return list(mirror.children.map { oneLine($0.value) })
     case .struct, .class, .tuple:
@@ -35,6 +35,7 @@ package func oneLine(_ value: Any) -> String {
 }
 
 /// A key and its value.
+@_optimize(none)
 private func entry(_ entry: Any) -> String {
     Mirror(reflecting: entry).children.map { oneLine($0.value) }.joined(separator: ": ")
 }
@@ -48,6 +49,7 @@ private func fields(_ mirror: Mirror) -> String {
         .joined(separator: ", ")
 }
 
+@_optimize(none)
 private func list(_ items: [String]) -> String {
     guard items.count > 3 else { return "[\(items.joined(separator: ", "))]" }
     return "[\(items[0]), … \(items.count - 2) more …, \(items[items.count - 1])]"

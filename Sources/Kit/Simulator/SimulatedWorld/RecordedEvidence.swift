@@ -8,6 +8,7 @@ package struct RecordedEvidence: Sendable, Equatable {
 extension LabFailure {
     /// The same failure with more evidence. Name only a few items, because each adds several lines to the report.
     /// - Parameter operations: numbers from `Recorder.operationDidBegin`, which are nil in a run without a record.
+    @_optimize(none)
     package func showing(messages: [Int] = [], operations: [Int?] = []) -> LabFailure {
         var failure: LabFailure = self
         failure.evidence.messages = (evidence.messages + messages).uniqued()
@@ -30,6 +31,7 @@ package struct SentMessage {
 
 extension Recorder {
     /// Up to three of the largest messages among the last `bytes` bytes sent.
+    @_optimize(none)
     package func largestMessages(inLast bytes: Int) -> [Int] {
         var remaining: Int = bytes
         let latest: [SentMessage] = sent.reversed().prefix { message in
@@ -37,7 +39,9 @@ extension Recorder {
             return remaining > 0
         }
         let largest: Int = latest.map(\.bytes).max() ?? 0
-        return latest.filter { 2 * $0.bytes >= largest }.sorted { ($0.bytes, $0.number) > ($1.bytes, $1.number) }
-            .prefix(3).map(\.number)
+        return latest.filter { 2 * $0.bytes >= largest }.sortedUnspecialised {
+            ($0.bytes, $0.number) > ($1.bytes, $1.number)
+        }
+        .prefix(3).map(\.number)
     }
 }

@@ -92,6 +92,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     }
 
     /// Declares a replica group: `S100.0` and `S100.1` are the group `S100`.
+    @_optimize(none)
     func didGroup(_ machines: [Int], named names: [String]) {
         let common = names.dropFirst().reduce(names.first ?? "") { common, name in
             String(zip(common, name).prefix { $0 == $1 }.map(\.0))
@@ -215,6 +216,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     }
 
     /// The request whose handler began in this step, or else the replies that have just reached `machines`.
+    @_optimize(none)
     func messagesBeingHandled(by machines: [Int]) -> [Int] {
         if let handled, handled.step == simulator.steps { return [handled.request] }
         return replies.filter { $0.time == now && machines.contains($0.receiver) }.suffix(4).map(\.number)

@@ -29,6 +29,7 @@ package final class Reduction {
     }
 
     /// Whether to omit an operation, together with all others of its client or on its key.
+    @_optimize(none)
     package func omits(client: Int, key: String) -> Bool {
         let omitsClient = omittedClients[client] ?? world.leavesOut("clients")
         omittedClients[client] = omitsClient

@@ -6,6 +6,7 @@ import LabRPC
 extension LabFailure {
     /// Creates the failure for a test that passed an invalid argument.
     /// - Parameter problem: what is wrong, and which values are valid.
+    @_optimize(none)
     package static func mistake(_ problem: String, in call: StaticString = #function) -> LabFailure {
         LabFailure(
             .testError, message: "the test misuses \(call): \(problem)",
@@ -55,6 +56,7 @@ extension World: ArgumentChecker {
     }
 
     /// - Throws: a `testError` if a number is too small.
+    @_optimize(none)
     package func require<Value: Comparable>(
         _ name: String, _ value: Value, atLeast least: Value, in call: StaticString = #function
     ) throws(LabFailure) {
@@ -73,5 +75,6 @@ extension ReplicaGroup {
         for server in servers { world.check(numbers.indices.contains(server), absence(of: server), in: call) }
     }
 
+    @_optimize(none)
     private func absence(of server: Int) -> String { "there is no server \(server). The servers are 0 to \(size - 1)." }
 }

@@ -82,6 +82,7 @@ private final class CrashPointInjector: @unchecked Sendable {
         }
     }
 
+    @_optimize(none)
     private func inject(_ action: CrashPoint.Action, at message: Message) {
         let sender = world.names[message.sender]
         let receiver = world.names[message.receiver]

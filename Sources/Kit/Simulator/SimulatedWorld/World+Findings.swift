@@ -100,6 +100,7 @@ extension World {
     }
 
     /// Reports why a safety check accepted what looked unsafe. It is a warning in every profile, and is not traced.
+    @_optimize(none)
     package func noteExcuse(_ excuse: LabFailure) {
         guard !findings.excuses.contains(where: { $0.kind == excuse.kind }) else { return }
         var excuse = excuse
@@ -115,6 +116,7 @@ extension World {
     ///   - unit: follows the number in the requirement's sentence, such as `RPCs` or `bytes`.
     ///   - kind: the failure for exceeding the bound.
     ///   - requirement: the number that this failure cites, if it names one.
+    @_optimize(none)
     package func enforces(_ bound: Double, _ unit: String, _ kind: LabFailure.Kind, citing requirement: String? = nil) {
         guard findings.bounds != nil else { return }
         findings.bounds?.insert(.init(text: "\(bound.withSeparators) \(unit)", kind: kind, requirement: requirement))
@@ -134,6 +136,7 @@ extension World {
 
 extension Double {
     /// For example `50,000` or `4.5`, in any locale.
+    @_optimize(none)
     fileprivate var withSeparators: String {
         guard self == rounded() else { return "\((self * 1000).rounded() / 1000)" }
         let digits = Array("\(Int(self))")

@@ -114,7 +114,7 @@ public final class World: @unchecked Sendable {
     package func run(_ body: @escaping @Sendable () async throws -> Void) -> LabFailure? {
         // The servers, the network and the world refer to each other, so the cycles must be broken.
         defer {
-            for number in platforms.keys.sorted() { crash(platforms[number]!) }
+            for number in platforms.keys.sortedUnspecialised() { crash(platforms[number]!) }
             directory.runDidEnd()
             messages.close()
             network.gate = nil

@@ -72,6 +72,7 @@ struct EventQueue {
 
     /// Postpones events.
     /// - Parameter delay: returns an event's delay in nanoseconds, which may be 0.
+    @_optimize(none)
     mutating func postpone(by delay: (any Event) -> UInt64) {
         let entries = heap
         heap.removeAll(keepingCapacity: true)

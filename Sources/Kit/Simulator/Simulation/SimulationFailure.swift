@@ -32,6 +32,7 @@ public struct SimulationFailure: Error, Equatable, Sendable {
 
 extension SimulationFailure.Kind {
     /// The sentence that explains a failure of this kind.
+    @_optimize(none)
     func message(machine: String, time: VirtualTime, limits: Limits) -> String {
         switch self {
         case .livelock:

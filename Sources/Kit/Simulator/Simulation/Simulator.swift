@@ -386,6 +386,7 @@ public final class Simulator: @unchecked Sendable {
     }
 
     /// The machine that took most of the steps at this instant.
+    @_optimize(none)
     private var busiestMachine: Machine? {
         machines.filter { $0.busyInstant == now }.max { $0.stepsAtInstant < $1.stepsAtInstant }
     }

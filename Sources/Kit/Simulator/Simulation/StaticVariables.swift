@@ -28,6 +28,7 @@ final class StaticVariables {
 
     /// - Parameter isWanted: whether the variables of a module count.
     /// - Returns: nil if all of them are constants.
+    @_optimize(none)
     init?(where isWanted: (_ module: String) -> Bool) {
         let symbols = Symbol.table.symbols.filter { isWanted($0.module) }
         let setters = Set(symbols.lazy.filter(\.isSetter).map(\.name))
@@ -116,6 +117,7 @@ private struct Symbol {
     private static let simpleTypes = ["Si", "Sb", "Sd", "SS", "s8DurationV", "SNys8DurationVG"]
 
     /// Whether the variable never changes after initialisation. A mangled name ends with the variable's type.
+    @_optimize(none)
     func isConstant(_ setters: Set<String>) -> Bool {
         if name.hasSuffix("_Wz") { return true }
         // Only a static variable's name ends in Z. Assume that a global is mutable, as it never has a setter symbol.

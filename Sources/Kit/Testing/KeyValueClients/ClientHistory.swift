@@ -65,6 +65,7 @@ extension ClientHistory {
     }
 
     /// The history in which each late copy is an operation of its own that never returns.
+    @_optimize(none)
     private var withLateCopies: ClientHistory {
         var history: ClientHistory = self
         let firstUnused: Int = (operations.map(\.client).max() ?? 0) + 1
@@ -79,6 +80,7 @@ extension ClientHistory {
         return history
     }
 
+    @_optimize(none)
     private func failureOfOperations(question: String, section: String?) -> LabFailure? {
         do {
             let verdict = try check(operations, Object(), budget: Self.budget)
@@ -101,6 +103,7 @@ extension ClientHistory {
     /// The number of a client's machine.
     package func machine(of client: Int) -> Int { machines[client] ?? client }
 
+    @_optimize(none)
     private func notLinearizable(
         _ verdict: Verdict, _ evidence: Evidence, _ question: String, _ section: String?
     ) -> LabFailure {
@@ -123,6 +126,7 @@ extension ClientHistory {
 
     /// Adds the read that has just returned to the evidence of a `wrongValue` failure. This covers the many tests that
     /// check values themselves.
+    @_optimize(none)
     func addingWrongRead(to failure: LabFailure) -> LabFailure {
         guard failure.kind == .wrongValue else { return failure }
         let time: Int = Int((failure.virtualTime * 1e9).rounded())
@@ -132,9 +136,11 @@ extension ClientHistory {
     }
 
     /// Adds the last few of `involved` to a failure's evidence, with the writes that their results contradict.
+    @_optimize(none)
     private func adding(_ involved: [Int], to failure: LabFailure) -> LabFailure {
         guard !recordNumbers.isEmpty else { return failure }
-        let last: [Int] = involved.sorted { operations[$0].end ?? .max < operations[$1].end ?? .max }.suffix(6)
+        let last: [Int] = involved.sortedUnspecialised { operations[$0].end ?? .max < operations[$1].end ?? .max }
+            .suffix(6)
         let writes: [Int] = last.flatMap { Object.writes(contradictedBy: operations[$0], in: operations) }.uniqued()
         return failure.showing(operations: (last + writes.prefix(2)).map { recordNumbers[$0] })
     }

@@ -1,4 +1,5 @@
 import Linearizability
+import SimulatedWorld
 
 extension KeyValueModel {
     /// Finds the writes that a read repeats or lacks, by splitting its result into the values written to its key. A
@@ -16,7 +17,9 @@ extension KeyValueModel {
             case .get: break
             }
         }
-        let values: [String] = writes.map(\.value).filter { !$0.isEmpty }.sorted { $0.utf8.count > $1.utf8.count }
+        let values: [String] = writes.map(\.value).filter { !$0.isEmpty }.sortedUnspecialised {
+            $0.utf8.count > $1.utf8.count
+        }
         var found: [String: Int] = [:]
         var rest: Substring.UTF8View = result[...].utf8
         while let value = values.first(where: { rest.starts(with: $0.utf8) }) {

@@ -26,6 +26,7 @@ extension KVCluster {
 
     /// Checks that no server keeps more than it needs. Call it when no client is waiting.
     /// - Parameter clients: the number of clients that have written.
+    @_optimize(none)
     public func expectBoundedMemory(clients: Int) throws {
         try world.require("clients", clients, atLeast: 0)
         for server in 0..<size {

@@ -12,6 +12,7 @@ extension KVCluster {
 
     /// Returns the failure for a client that has waited too long, or nil if no client has.
     /// - Parameter occasion: the reason for the check, which begins the message.
+    @_optimize(none)
     func unanswered(when occasion: String) -> LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > Self.patience else { return nil }
         let leaders = (0..<size).filter { servers.status(of: $0)?.isLeader == true }
@@ -44,6 +45,7 @@ extension KVCluster {
 
     /// Advice that points to Raft rather than the service. Nil unless a leader has uncommitted entries of its own term,
     /// can reach a majority, and either nothing has been committed or it is the only server.
+    @_optimize(none)
     private var raftAdvice: String? {
         let states: [RaftState] = (0..<size).compactMap { servers.inspect($0) }
         guard size == 1 || states.allSatisfy({ $0.commitIndex == 0 }),
@@ -59,6 +61,7 @@ extension KVCluster {
     }
 
     /// The failure at the time limit if no single client has waited too long; nil if no client is waiting.
+    @_optimize(none)
     var slowProgress: LabFailure? {
         guard let waiting = clients.longestWaiting else { return nil }
         return LabFailure(

@@ -111,6 +111,7 @@ package func measureService<Clerk: KeyValueOperations>(
 extension KVCluster: MeasuredCluster {
     package static var measuredSetups: [Setup] { [Setup(servers: 5, maxRaftState: nil, isTimed: true)] }
 
+    @_optimize(none)
     package static var yardstick: Yardstick {
         Yardstick(
             subject: "A key/value store on 5 servers, 10 ms a round trip", figures: ServiceFigures.all,

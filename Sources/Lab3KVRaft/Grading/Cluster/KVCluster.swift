@@ -31,6 +31,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
     ///   - size: the number of servers.
     ///   - world: the run that the cluster belongs to.
     ///   - maxRaftState: passed to each server.
+    @_optimize(none)
     init(size: Int, world: World, maxRaftState: Int?) {
         self.maxRaftState = maxRaftState
         servers = RaftCluster(size: size, world: world, stage: .persistence, inspectService: Self.inspect(in: world)) {

@@ -16,6 +16,7 @@ public final class ChoiceBook: @unchecked Sendable {
         let bound: UInt64
 
         /// The name of this sequence's list in a script.
+        @_optimize(none)
         var text: String {
             let words = [purpose, topic.word].filter { !$0.isEmpty }
             let numbers = [topic.first, topic.second].compactMap { $0.map { "\($0)" } }
@@ -74,6 +75,7 @@ public final class ChoiceBook: @unchecked Sendable {
     }
 
     /// The choices that were made.
+    @_optimize(none)
     public var script: ChoiceScript {
         var script = ChoiceScript()
         for (name, list) in lists { script[name.text] = list.taken }
@@ -81,6 +83,7 @@ public final class ChoiceBook: @unchecked Sendable {
     }
 
     /// Returns the names of the choices made in a step. Only recent steps are kept.
+    @_optimize(none)
     public func names(ofStep step: Int) -> [Name] { latest.filter { $0.step == step }.map(\.name) }
 
     func runDidEnd() { lastStep = simulator?.steps }

@@ -35,6 +35,7 @@ public struct ChoiceScript: Hashable, Sendable {
 extension ChoiceScript: Codable {
     /// Decodes the lists from an object whose values are strings.
     /// - Throws: `DecodingError` if a list does not have the form `3:1 1 17:2`.
+    @_optimize(none)
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         self.init()
@@ -48,6 +49,7 @@ extension ChoiceScript: Codable {
     }
 
     /// Encodes the lists as an object whose values are strings.
+    @_optimize(none)
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(lists.mapValues(Self.text))

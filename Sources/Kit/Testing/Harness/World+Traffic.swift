@@ -1,4 +1,5 @@
 import LabRPC
+import SimulatedWorld
 
 extension World {
     /// Summarizes recent traffic, for example "The RPCs were 412 AppendEntries, 12 RequestVote; S1 sent 300, S0 sent

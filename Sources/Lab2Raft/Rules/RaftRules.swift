@@ -187,6 +187,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         guard areChecked || record != nil, let probe = probes[server] else { return }
         let state = probe.state()
         record?.look(at: server, state, probe)
+        if request == nil, !isRestart, monitor?.isIdle(server, in: state) == true { return }
         let before = durableQuorum?.cluster.committed.count
         check { (monitor) throws(LabFailure) in
             try monitor.look(

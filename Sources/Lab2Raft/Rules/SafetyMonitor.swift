@@ -89,6 +89,13 @@ package final class SafetyMonitor {
     /// Whether a server has kept its `votedFor` in a newer term.
     package var keepsVotes: Bool { keptVotes.keepsVotes }
 
+    /// Whether `look` would have nothing to do after a step that handled no request. That is true of most steps.
+    func isIdle(_ server: Int, in state: RaftState) -> Bool { !keepsVotes && !needsCheck(server, in: state) }
+
+    private func needsCheck(_ server: Int, in state: RaftState) -> Bool {
+        state != cluster.servers[server].state || waitingRules.contains { $0.waits(for: server) }
+    }
+
     /// Checks a server's state after a step, and throws the first violation.
     /// - Parameter request: the request that the server began to handle in this step, if any.
     func look(
@@ -114,9 +121,7 @@ package final class SafetyMonitor {
         about server: Int, _ state: RaftState, isRestart: Bool, time: VirtualTime, handling request: Request?,
         logTerm: (Int) -> Int?
     ) throws(LabFailure) {
-        // Five of six inspections find no change.
-        let isNew = state != cluster.servers[server].state || waitingRules.contains { $0.waits(for: server) }
-        guard isNew || isRestart else {
+        guard isRestart || needsCheck(server, in: state) else {
             if let request { try didHandle(request, at: server, nil, time: time) }
             return
         }

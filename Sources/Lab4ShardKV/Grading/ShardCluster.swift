@@ -126,7 +126,19 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
                     ("serves", .list(state.serves.sorted().map(RecordValue.number))),
                 ]
             }
-            self[group].observeSteps(by: SenderObserver(in: world) { [weak self] in self?.didSend($0, of: group) })
+            let numbers: [Int] = self[group].numbers
+            self[group].observeSenders(inspecting: { server, _ in server.inspect() }) { [weak self] server in
+                let number: Int = numbers[server]
+                var last: ShardRules.ObservedState?
+                return { [weak self] state in
+                    if last?.matches(state) == true {
+                        self?.rules.noteSender(number, of: group, in: state.configuration.number)
+                    } else {
+                        last = ShardRules.ObservedState(number: state.configuration.number, serves: state.serves)
+                        self?.check(state, of: server, in: group)
+                    }
+                }
+            }
         }
     }
 
@@ -305,10 +317,8 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
 
     // MARK: - Invariants
 
-    /// Inspects a server that sent a message in the step that has just ended, since its state is now visible to others.
-    private func didSend(_ server: Int, of group: Int) {
+    private func check(_ state: ShardKVState, of server: Int, in group: Int) {
         let servers = self[group]
-        guard let state = servers.look(at: server, { $0.inspect() }) else { return }
         let number = servers.numbers[server]
         let name = servers.names[server]
         do throws(LabFailure) {

@@ -8,9 +8,11 @@ import LabKit
 /// a shard at the same time.
 struct ShardRules: Sendable {
     /// A server's state when it was last inspected. Most inspections find no change.
-    private struct ObservedState: Equatable {
+    struct ObservedState: Equatable {
         let number: Int
         let serves: [Int]
+
+        func matches(_ state: ShardKVState) -> Bool { number == state.configuration.number && serves == state.serves }
     }
 
     /// Whether a group must serve the shards that it keeps without interruption (challenge 2).
@@ -42,6 +44,11 @@ struct ShardRules: Sendable {
         return findings
     }
 
+    /// Does all that `look` would do for a server whose state has not changed.
+    mutating func noteSender(_ server: Int, of group: Int, in configuration: Int) {
+        if configuration >= reached(by: group) { latestSenders[group] = server }
+    }
+
     /// Checks a server that has just sent a message.
     /// - Parameters:
     ///   - server: the number of its machine.
@@ -55,7 +62,7 @@ struct ShardRules: Sendable {
     ) throws(LabFailure) -> [Int] {
         let current = ObservedState(number: state.configuration.number, serves: state.serves)
         let former = lastObserved.updateValue(current, forKey: server)
-        if current.number >= reached(by: group) { latestSenders[group] = server }
+        noteSender(server, of: group, in: current.number)
         guard current != former else { return [] }
         try checkConfiguration(state.configuration, server, name, group, &configurations)
         for shard in state.serves {

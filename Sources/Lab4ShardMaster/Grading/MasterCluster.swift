@@ -50,7 +50,14 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
         configurations.areChecked = true
         raftRules = servers.followRaftRules { $0.inspect() }
         servers.recordState { [weak self] in self?.state(of: $0)?.configurations.last?.variables }
-        servers.observeSteps(by: SenderObserver(in: world) { [weak self] in self?.didSend($0) })
+        servers.observeSenders(inspecting: { server, _ in server.inspect() }) { [weak self] server in
+            var count: Int = -1
+            return { [weak self] state in
+                guard state.configurations.count != count, let self else { return }
+                count = state.configurations.count
+                do throws(LabFailure) { try check(state, of: server) } catch { world.fail(error) }
+            }
+        }
     }
 
     /// Lets virtual time pass.
@@ -188,21 +195,11 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
 
     // MARK: - Invariants
 
-    /// Inspects a server that sent a message in the step that has just ended, since its state is now visible to others.
-    private func didSend(_ server: Int) {
-        do throws(LabFailure) {
-            try look(at: server)
-        } catch {
-            world.fail(error)
-        }
-    }
-
     /// Returns the state that a server reports, or nil if it is down.
     package func state(of server: Int) -> ShardMasterState? { servers.look(at: server) { $0.inspect() } }
 
     /// Records and checks a server's configurations.
-    private func look(at server: Int) throws(LabFailure) {
-        guard let state = state(of: server) else { return }
+    private func check(_ state: ShardMasterState, of server: Int) throws(LabFailure) {
         guard state.configurations.count != seen.updateValue(state.configurations.count, forKey: server) else { return }
         let number = servers.numbers[server]
         guard !state.configurations.isEmpty else {

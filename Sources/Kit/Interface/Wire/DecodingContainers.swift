@@ -90,7 +90,7 @@ struct FieldsDecoder<Key: CodingKey>: KeyedDecodingContainerProtocol {
     var codingPath: [any CodingKey] { input.codingPath(at: start) }
     var allKeys: [Key] {
         var keys: [Key] = []
-        for name in input.names(in: start) {
+        input.forEachName(in: start) { name in
             if let key = Key(stringValue: name) { keys.append(key) }
         }
         return keys
@@ -136,6 +136,14 @@ struct FieldsDecoder<Key: CodingKey>: KeyedDecodingContainerProtocol {
 
     func decode(_ type: Float.Type, forKey key: Key) throws -> Float {
         try read(key) { try input.float(at: &$0) }
+    }
+
+    func decode(_ type: Int.Type, forKey key: Key) throws -> Int {
+        try read(key) { try input.int(at: &$0) }
+    }
+
+    func decode(_ type: UInt64.Type, forKey key: Key) throws -> UInt64 {
+        try read(key) { try input.uint64(at: &$0) }
     }
 
     func decode(_ type: Int128.Type, forKey key: Key) throws -> Int128 {

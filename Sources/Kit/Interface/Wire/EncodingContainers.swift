@@ -109,6 +109,16 @@ struct FieldsEncoder<Key: CodingKey>: KeyedEncodingContainerProtocol {
         output.append(value)
     }
 
+    func encode(_ value: Int, forKey key: Key) throws {
+        output.append(key.stringValue)
+        output.append(int: value)
+    }
+
+    func encode(_ value: UInt64, forKey key: Key) throws {
+        output.append(key.stringValue)
+        output.append(uint64: value)
+    }
+
     func encode(_ value: Int128, forKey key: Key) throws {
         output.append(key.stringValue)
         output.append(value)

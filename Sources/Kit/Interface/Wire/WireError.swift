@@ -33,7 +33,9 @@ extension WireInput {
     }
 
     func keyNotFound(_ key: some CodingKey, in start: Int) -> DecodingError {
-        let names = names(in: start).joined(separator: ", ")
+        var present: [String] = []
+        forEachName(in: start) { present.append($0) }
+        let names = present.joined(separator: ", ")
         let found = names.isEmpty ? "no fields" : "only \(names)"
         return .keyNotFound(key, context("the field \(key.stringValue)", at: start, found: found))
     }

@@ -71,6 +71,7 @@ extension WireInput {
         if T.self == Int.self {
             return unsafeBitCast(try integer(Int.self, at: &position), to: T.self)
         }
+        if T.self == UInt64.self { return unsafeBitCast(try uint64(at: &position), to: T.self) }
         if T.self == String.self {
             return unsafeBitCast(try string(at: &position), to: T.self)
         }
@@ -211,6 +212,10 @@ extension WireInput {
 // MARK: - Scalars
 
 extension WireInput {
+    // Other files cannot specialise the generic function, so the common types have their own.
+    func int(at position: inout Int) throws -> Int { try integer(Int.self, at: &position) }
+    func uint64(at position: inout Int) throws -> UInt64 { try integer(UInt64.self, at: &position) }
+
     @inline(__always)
     func integer<I: FixedWidthInteger>(_ type: I.Type, at position: inout Int) throws -> I {
         let tag = try tag(at: position)
@@ -345,15 +350,13 @@ extension WireInput {
         return true
     }
 
-    /// The names of all fields. The list stops at a malformed value, and decoding that field then reports the error.
-    func names(in start: Int) -> [String] {
-        var names: [String] = []
+    /// Visits the names of all fields. It stops at a malformed value, and decoding that field then reports the error.
+    func forEachName(in start: Int, _ visit: (String) -> Void) {
         var offset = start + 1
         while let (name, value) = scanner.string(at: offset) {
-            names.append(name)
+            visit(name)
             guard let end = try? skip(value) else { break }
             offset = end
         }
-        return names
     }
 }

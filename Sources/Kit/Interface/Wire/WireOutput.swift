@@ -387,6 +387,10 @@ extension WireOutput {
         storage[offset] = byte
     }
 
+    // Other files cannot specialise the generic function, so the common types have their own.
+    func append(int value: Int) { append(value) }
+    func append(uint64 value: UInt64) { append(value) }
+
     /// Appends an integer of any width in the shortest way.
     @inline(__always)
     func append<I: FixedWidthInteger>(_ value: I) {

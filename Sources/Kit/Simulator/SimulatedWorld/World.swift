@@ -388,6 +388,11 @@ public final class World: @unchecked Sendable {
         of server: Server, on platform: SimulatedPlatform, _ ask: @escaping (isolated Server, Subject) -> Answer
     ) -> (Subject) -> Answer {
         let ask = unsafeBitCast(ask, to: ((Server, Subject) -> Answer).self)
-        return { subject in platform.machine.perform { ask(server, subject) } }
+        return { [machine = platform.machine] subject in
+            guard let simulator = machine.simulator else { return ask(server, subject) }
+            let caller = simulator.makeCurrent(.passUnretained(machine))
+            defer { simulator.makeCurrent(caller) }
+            return ask(server, subject)
+        }
     }
 }

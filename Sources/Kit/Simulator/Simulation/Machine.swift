@@ -167,7 +167,9 @@ public final class Machine: @unchecked Sendable {
     /// Runs `body` on behalf of this machine. Any jobs that it enqueues belong to this machine.
     public func perform<Value>(_ body: () throws -> Value) rethrows -> Value {
         guard let simulator else { return try body() }
-        return try simulator.perform(as: self, body)
+        let caller = simulator.makeCurrent(.passUnretained(self))
+        defer { simulator.makeCurrent(caller) }
+        return try body()
     }
 
     // MARK: - Time

@@ -167,10 +167,17 @@ public final class Simulator: @unchecked Sendable {
 
     /// Runs `body` with `machine` as the current machine.
     package func perform<Value>(as machine: Machine?, _ body: () throws -> Value) rethrows -> Value {
-        let caller = running
-        running = machine.map(Unmanaged.passUnretained)
-        defer { running = caller }
+        let caller = makeCurrent(machine.map(Unmanaged.passUnretained))
+        defer { makeCurrent(caller) }
         return try body()
+    }
+
+    /// Half of `perform`, for callers in other files that cannot afford a generic call.
+    /// - Returns: the machine that was current, which the caller must restore.
+    @discardableResult
+    package func makeCurrent(_ machine: Unmanaged<Machine>?) -> Unmanaged<Machine>? {
+        defer { running = machine }
+        return running
     }
 
     /// Swaps in the current machine's copy of the static variables.

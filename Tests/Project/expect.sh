@@ -29,6 +29,19 @@ holds() {
 # lacks TEXT: the last command of `expect` did not print TEXT.
 lacks() { ! grep -F -- "$1" "$work/output"; }
 
+# within_runs RUNS COMMAND...: repeats a `labs explore` until it finds a violation or has made that many runs, however
+# slow the machine is. Each search continues with the next seeds.
+within_runs() {
+    local left=$1 runs status
+    shift
+    while ((left > 0)); do
+        "$@" >"$work/search" 2>&1 || { status=$? && cat "$work/search" && return "$status"; }
+        cat "$work/search"
+        runs=$(sed -nE 's/^([0-9,]+) runs?, no violation$/\1/p' "$work/search" | tr -d ,)
+        left=$((left - ${runs:-$left}))
+    done
+}
+
 # snapshot: prints a commit that holds the tracked files as they are now.
 snapshot() {
     local commit

@@ -29,7 +29,7 @@ holds "both builds make the same $(wc -l <"$work/fast.jsonl") runs" \
 mkdir "$work/asserts"
 cp -R Sources/Lab2Raft/Reference "$work/asserts/Lab2Raft"
 sed -i 's/^    func startElection() {$/&\n        assert(core.term < 3, "planted")/' "$work/asserts/Lab2Raft/Raft.swift"
-expect 1 "so it uses an optimised build" env -C "$work" LAB_SOLUTION="$work/asserts" LAB_ONLY=Lab2A \
+expect 1 "so it uses an optimised build" within_runs 1000 env -C "$work" LAB_SOLUTION="$work/asserts" LAB_ONLY=Lab2A \
     "$PWD/.build/reference/debug/labs" explore Lab2A --minutes 0.5
 holds "the ordinary build confirms the failure" grep -q 'failed: crashed' "$work/output"
 holds "the builds agree" lacks "different runs"

@@ -118,7 +118,7 @@ expect 0 "shrunk.json" labs shrink "${run[@]}" --to shrunk.json
 expect 1 "LEADER" labs replay shrunk.json --graders "$portable"
 expect 0 "The run is saved in" labs why "${run[@]}"
 expect 1 "testManyElections" labs soak testManyElections --seeds 20 --graders "$portable"
-expect 1 "labs replay" labs explore Lab2A --minutes 0.05 --graders "$portable"
+expect 1 "labs replay" within_runs 1000 labs explore Lab2A --minutes 0.05 --graders "$portable"
 expect 0 "Submit this file" labs pack Lab2 --solution solution
 for command in grade serve zoo; do expect 2 "labs $command needs Linux" labs "$command" Lab2A; done
 LAB_SOLUTION=reference LAB_ONLY='' expect 0 '"labs-all"' swift package --scratch-path "$work/manifest" dump-package

@@ -2,6 +2,7 @@
 # run.sh [SUITE | STEP]...: runs the project's tests. The last line is a summary.
 #   check         the quicker unit tests, and the graders with one seed
 #   test          one build, lint, all unit tests, and the graders with one seed (the default)
+#   ci            the part of test-builds that guards grades and compatibility, which .ci/run adds to test
 #   test-builds   the tests that need further builds, some as samples
 #   test-all      everything, with the full sets
 # A step is a function step_NAME in small-steps.sh, or else the script NAME.sh. Most need the step `build` to have run.
@@ -26,24 +27,25 @@ if [ -n "${CI:-}" ]; then progress_seconds=120; fi
 stages=(
     "build | lint drift"
     "quick tests requirements |"
-    # From `docs` on, the left lane builds other things in .build/reference. It also adds folders to Tests/Hidden, so the
-    # right one works on snapshots.
-    "variables determinism manifest package docs bench reference isolated hidden portable play puzzles
-        compatibility | pack course editor toy"
-    # The right lane grades in GRADE_HOME. `cheats` would blame a submission for the processes and mounts of any other
-    # step that grades or serves.
-    "profiles marks calibration fast steps zoo search reports poor | installed faulty scores cheats swiftbuild serve"
+    # From `docs` on, the left lane builds other things in .build/reference. Where it also adds folders to Tests/Hidden,
+    # the right one works on snapshots.
+    "variables determinism manifest package docs bench reference isolated portable play puzzles | pack course editor toy"
+    # The right lane grades in GRADE_HOME.
+    "profiles marks calibration fast zoo search poor | installed faulty scores swiftbuild serve"
+    # These steps mostly use one core. `cheats` would blame a submission for the processes and mounts of any other step
+    # that grades or serves.
+    "steps reports hidden compatibility terminal | class cheats"
     "shards determinism-all bugs |"
 )
 read -rd '' -a all <<<"${stages[*]//|/}"
 declare -A suites=(
     [check]="build drift quick"
     [test]="build lint drift tests requirements"
-    [test-builds]="build determinism manifest package docs bench reference isolated hidden portable play puzzles
-        compatibility variables pack course editor toy profiles marks zoo search reports poor calibration steps fast installed
-        faulty scores cheats serve swiftbuild"
+    [ci]="build profiles calibration steps reports terminal class cheats hidden compatibility"
     [test-all]=${all[*]/quick/}
 )
+suites[test-builds]="${suites[ci]} variables manifest determinism package docs bench reference isolated portable play
+    puzzles pack course editor toy marks fast zoo search poor installed faulty scores swiftbuild serve"
 
 is_full=false
 declare -A chosen=()

@@ -15,7 +15,7 @@ graders=$zoo_scratch/debug/QuorumPackageTests.xctest
     cd "$work"
     run=.labs/explore/testSearchReplication-votedForOutdated.json
     # Half of the time is for shrinking, which needs a few seconds on a slow machine.
-    expect 1 "labs replay $run" "$labs" explore Lab2B --minutes 0.2 --graders "$graders"
+    expect 1 "labs replay $run" within_runs 1000 "$labs" explore Lab2B --minutes 0.2 --graders "$graders"
     holds "it prints the report" grep -q '^  Requirement: 2B' "$work/output"
     holds "the run is shrunk" grep -q 'shrunk from' "$work/output"
     expect 1 "timeline.html" "$labs" replay "$run" --graders "$graders" --html timeline.html

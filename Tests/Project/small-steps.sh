@@ -55,7 +55,13 @@ step_variables() {
 sampled() { if "$is_full"; then "Tests/Project/$1"; else "Tests/Project/$1" "${@:2}"; fi; }
 # widened SCRIPT: test-all passes --all.
 widened() { if "$is_full"; then "Tests/Project/$1" --all; else "Tests/Project/$1"; fi; }
-step_cheats() { sampled cheats.sh --sample; }
+# enter_snapshot: continues in a copy of the tracked files, which the other lane does not change.
+enter_snapshot() {
+    if [ ! -d "$temporary/snapshot" ]; then check_out "$(snapshot)" "$temporary/snapshot"; fi
+    cd "$temporary/snapshot" || return
+}
+step_class() { enter_snapshot; Tests/Project/class.sh; }
+step_cheats() { enter_snapshot; sampled cheats.sh --sample; }
 step_editor() { sampled editor.sh Labs/{Lab3KVRaft,Lab9Transactions,MIT2KVServer}; }
 step_package() { sampled package.sh --sample; }
 step_scores() { sampled grade.sh --sample; }

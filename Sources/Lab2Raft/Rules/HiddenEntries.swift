@@ -38,7 +38,6 @@ struct HiddenEntries {
     /// Each candidate's log by term, because the log may be overwritten before a vote request arrives.
     private var candidates: [Int: [Int: Log]] = [:]
 
-    @_optimize(none)
     mutating func noteCandidate(_ server: Int, _ reported: ClusterView.Server) {
         let log: Log = Log(saved: savedState(server), reported: reported)
         candidates[reported.state.term, default: [:]][server] = log

@@ -1,0 +1,36 @@
+# Runs all checks of `make test-builds`, which take too long for every change.
+name: weekly
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test-builds:
+    runs-on: ubuntu-latest
+    container:
+      image: swift:6.3.1-bookworm
+      # The sandbox needs namespaces. Some tests kill processes, which an init process must reap.
+      options: --init --privileged
+    timeout-minutes: 180
+    steps:
+      - name: Install what .ci/run expects of a machine
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: apt-get update && apt-get install --yes python3-redis procps curl bzip2 xz-utils
+      - uses: actions/checkout@v5
+        with:
+          # The tests of releases read git's history.
+          fetch-depth: 0
+      - name: Let git read the checkout, which another user owns
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run test-builds
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: logs
+          path: .build/project-logs/*.log
+          include-hidden-files: true

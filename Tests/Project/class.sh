@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# labs grade builds and grades a class that an earlier release has graded, with one more student. Needs the project's build.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. Tests/Project/expect.sh
+work=$PWD/.build/class-check
+stored=Tests/Project/Compatibility
+rm -rf "$work"
+mkdir -p "$work"
+cp -R "$stored"/{Class,Grades} "$work"
+mkdir "$work/Class/zoe"
+cp -R Sources/Lab2Raft/Reference "$work/Class/zoe/Lab2Raft"
+grade=("$project_labs" grade Lab2A --class "$work/Class" --to "$work/Grades" --home "${GRADE_HOME:-$PWD/.build/grade}")
+
+expect 0 "zoe has 94 of 94 points" "${grade[@]}"
+holds "the others keep their grades" \
+    cmp <(grep -v ^zoe, "$work/Grades/scores.csv" | cut -d , -f 1-5) <(cut -d , -f 1-5 "$stored/Grades/scores.csv")
+holds "their records are kept" cmp "$work/Grades/history/Lab2A/carol.1.json" "$stored/Grades/records/carol.json"
+expect 0 "0 graded" "${grade[@]}"

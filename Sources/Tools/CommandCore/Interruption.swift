@@ -40,7 +40,11 @@ package enum Interruption {
         while process.isRunning {
             do { try check() } catch {
                 process.interrupt()
-                process.waitUntilExit()
+                // The program may have more to write before it ends.
+                while process.isRunning {
+                    meanwhile()
+                    usleep(20_000)
+                }
                 throw error
             }
             meanwhile()

@@ -3,12 +3,14 @@ import Foundation
 /// Runs external programs.
 package enum Shell {
     /// Runs a program, and waits for it.
-    /// - Parameter watch: gets the end of the output now and then, while the program runs.
+    /// - Parameters:
+    ///   - isOnTerminal: whether the program writes to a pseudo-terminal. Its output is still returned as plain text.
+    ///   - watch: gets the end of the output now and then, while the program runs.
     /// - Returns: its exit status and its output.
     /// - Throws: `Interruption.Notice` if it was interrupted, `CommandError` if there is no such program.
     package static func run(
         _ words: [String], in directory: String = ".", environment: [String: String] = [:],
-        watch: ((_ output: String) -> Void)? = nil
+        isOnTerminal: Bool = false, watch: ((_ output: String) -> Void)? = nil
     ) throws -> (status: Int32, output: String) {
         if !words[0].contains("/") { try Programs.require([words[0]]) }
         let process = Process()
@@ -20,16 +22,21 @@ package enum Shell {
         let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).txt")
         _ = FileManager.default.createFile(atPath: file.path, contents: nil)
         defer { try? FileManager.default.removeItem(at: file) }
-        let output = try FileHandle(forWritingTo: file)
+        let terminal: PseudoTerminal? = isOnTerminal ? PseudoTerminal() : nil
+        let output = try terminal?.device ?? FileHandle(forWritingTo: file)
+        func text(of bytes: Data) -> String {
+            terminal == nil ? String(decoding: bytes, as: UTF8.self) : PseudoTerminal.plainText(of: bytes)
+        }
         process.standardOutput = output
         process.standardError = output
         try process.runExclusively()
         var polls = 0
         try Interruption.wait(for: process) {
             polls += 1
-            guard let watch, polls % 10 == 1, let printed = try? Data(contentsOf: file) else { return }
-            watch(String(decoding: printed.suffix(2000), as: UTF8.self))
+            let drained: Data? = terminal?.drain()
+            guard let watch, polls % 10 == 1, let printed = try? drained ?? Data(contentsOf: file) else { return }
+            watch(text(of: printed.suffix(2000)))
         }
-        return (process.terminationStatus, try String(contentsOf: file, encoding: .utf8))
+        return (process.terminationStatus, text(of: try terminal?.drain() ?? Data(contentsOf: file)))
     }
 }

@@ -46,7 +46,11 @@ package struct SwiftBuild {
             ["swift", "build", "--package-path", package] + layout.options + (isRelease ? release : []) + options
         var built = (status: SIGSEGV, output: "")
         for _ in 0..<layout.system.attempts where built.status == SIGSEGV {
-            built = try Shell.run(command, environment: environment) { note.sayBuilding(subject, output: $0) }
+            // SwiftPM gives the compiler other flags on a terminal, and a change of flags starts every compiler again.
+            // `swift test` and `swift run` decide by standard error, so this build does too.
+            built = try Shell.run(command, environment: environment, isOnTerminal: ProgressNote.isOnTerminal) {
+                note.sayBuilding(subject, output: $0)
+            }
         }
         if built.status == 0 {
             try linkProducts()

@@ -33,43 +33,77 @@ final class WorkersTests: XCTestCase {
         let shared = try outcome(of: fixture, jobs: 3)
         XCTAssertEqual(shared.child.status, alone.child.status, line: line)
         XCTAssertEqual(shared.results, alone.results, line: line)
+        func text(_ outcome: Outcome) -> [Substring] {
+            outcome.child.output.split(separator: "\n").filter { line in
+                !["runs ", "Test ", "\t Executed"].contains(where: line.hasPrefix) && !line.hasSuffix(" ms")
+            }
+        }
+        XCTAssertEqual(text(shared), text(alone), line: line)
         return shared
     }
 
     func testSeedsPassedByWorkersAreNotRerun() throws {
         let shared = try compareWithOneProcess("testLongRun")
         XCTAssertEqual(shared.results.count, 7)
-        XCTAssertEqual(shared.seedsRun, [1, 2, 5])
+        XCTAssertEqual(shared.seedsRun, [1])
         XCTAssert(shared.child.output.contains("0 commits, 7 seeds"), shared.child.output)
     }
 
     func testFailedSeedIsRerunToProduceReport() throws {
         let shared = try compareWithOneProcess("testLongRunFails")
-        // Seed 3 runs again at the end, to record the events for the failure report.
-        XCTAssertEqual(shared.seedsRun, [1, 2, 3, 5, 3])
+        // The report repeats seed 3, without and with a record.
+        XCTAssertEqual(shared.seedsRun, [1, 3, 3])
         XCTAssert(shared.child.output.contains("  Seeds:       1 of 7 failed: 0x3"), shared.child.output)
         try shared.child.assertEndsWithReplay(of: "testLongRunFails", seed: 3)
     }
 
     func testWorkerCrashIsReported() throws {
         let shared = try compareWithOneProcess("testLongRunCrashes")
-        XCTAssertEqual(shared.seedsRun, [1, 2, 3])
+        XCTAssertEqual(shared.seedsRun, [1, 3])
         try shared.child.assertEndsWithReplay(of: "testLongRunCrashes", seed: 3)
     }
 
     func testSecondScenarioDoesNotReuseResultsOfFirst() throws {
         let shared = try compareWithOneProcess("testLongRunThenFailingRun")
         XCTAssertEqual(shared.child.status, 1)
-        XCTAssertEqual(shared.seedsRun, [1, 2, 5] + (1...7) + [3])
+        XCTAssertEqual(shared.seedsRun, [1] + (1...7) + [3])
     }
 
     func testDifferentTestsRunAtOnce() throws {
         let tests = ["testLongRun", "testLongRunFails", "testLongRunThenFailingRun", "testShortRun"]
         let fixtures = tests.joined(separator: ",GradingRaftTests.ChildFixtures/")
         let shared = try compareWithOneProcess(fixtures)
-        // Each test has seven seeds, divided among three processes. The failing seed 3 and a second scenario always run
-        // in the main process. Only the failure that is reported runs again.
-        XCTAssertEqual(shared.seedsRun, [1, 2, 5, 1, 3, 4, 7, 3, 3, 6] + (1...7) + [2, 5])
+        // An added test's first seed and a second scenario run in the main process, as does the failure that is reported.
+        XCTAssertEqual(shared.seedsRun, [1, 1, 3, 3, 1] + (1...7) + [1])
+    }
+
+    func testWorkersMakeFailingRunsAcrossSpentBudgets() throws {
+        let tests = ["testStalls", "testStallsAgain", "testStallsNoMore"]
+        let shared = try compareWithOneProcess(tests.joined(separator: ",GradingRaftTests.ChildFixtures/"))
+        XCTAssertEqual(shared.results.count, 4 + 2 + 7)
+        XCTAssertEqual(Set(shared.seedsRun), [1])
+    }
+
+    func testPrecursorsAndWarningsSurviveTheTransfer() throws {
+        let shared = try compareWithOneProcess("testLongRunHasPrecursorAndSlip")
+        XCTAssertNotNil((shared.results[2]["failure"] as? [String: Any])?["afterwards"])
+        XCTAssertNotNil(shared.results[2]["warnings"])
+    }
+
+    func testFirstFailureIsAnnouncedOnceBeforeTheNextSeed() throws {
+        let output = try outcome(of: "testStalls,GradingRaftTests.ChildFixtures/testStallsAgain", jobs: 1).child.output
+        let parts = output.components(separatedBy: "First failure: ")
+        XCTAssertEqual(parts.count, 2, output)
+        XCTAssertFalse(parts[0].contains("runs 2"), output)
+        XCTAssertEqual(parts.last?.hasPrefix("testStalls, with seed 0x1\n  Problem:     made up.\n"), true, output)
+    }
+
+    func testCrashIsAnnouncedAsFirstFailure() throws {
+        let output = try outcome(of: "testLongRunCrashes,GradingRaftTests.ChildFixtures/testStalls", jobs: 1).child
+            .output
+        XCTAssertEqual(
+            output.split(separator: "\n").filter { $0.hasPrefix("First failure") },
+            ["First failure: testLongRunCrashes, with seed 0x3"])
     }
 
     func testWorkerResultsMatchAfterTestStopsEarly() throws {
@@ -97,13 +131,14 @@ final class WorkersTests: XCTestCase {
 
 extension ChildFixtures {
     /// A scenario that yields `turns` times, and also runs `more` with seed 3.
-    private func idle(turns: Int = 15_000, atSeed3 more: @escaping Body<Good> = { _ in }) {
+    private func idle(turns: Int = 15_000, stalls: Bool = false, atSeed3 more: @escaping Body<Good> = { _ in }) {
         unchecked(Good.self) { cluster in
             print("runs \(cluster.world.seed)")
             fflush(nil)
             // Workers report their runs on standard error, so an unterminated line there must do no harm.
             try FileHandle.standardError.write(contentsOf: Data("a line that is left open".utf8))
             for _ in 0..<turns { await Task.yield() }
+            if stalls { throw LabFailure(.noLeader, message: "made up.") }
             if cluster.world.seed == 3 { try await more(cluster) }
         }
     }
@@ -113,6 +148,19 @@ extension ChildFixtures {
     func testLongRun() { idle() }
 
     func testLongRunFails() { idle { _ in throw LabFailure(.noLeader, message: "made up.") } }
+
+    func testStalls() { idle(turns: 30_000, stalls: true) }
+
+    func testStallsAgain() { idle(turns: 60_000, stalls: true) }
+
+    func testStallsNoMore() { idle() }
+
+    func testLongRunHasPrecursorAndSlip() {
+        idle {
+            $0.world.violate(LabFailure(.electionTooSoon, nodes: [1], term: 2, message: "early.", question: "Why?"))
+            $0.world.violate(LabFailure(.votedTwice, nodes: [0], term: 3, section: "5.2", message: "twice."))
+        }
+    }
 
     func testLongRunCrashes() { idle { _ in abort() } }
 

@@ -42,7 +42,7 @@ struct Variable {
         Variable(
             "LAB_JOBS=1",
             """
-            Uses at most this many processes. The default is one for each core. With 1, you see all that your code \
+            Makes at most this many runs at once. The default is one for each core. With 1, you see all that your code \
             prints.
             """),
         Variable("LAB_FAILURES=1", "Skips a test's remaining seeds once this many have failed."),

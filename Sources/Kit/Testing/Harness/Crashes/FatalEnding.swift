@@ -60,10 +60,7 @@ enum FatalEnding {
     /// Prepares the fallback report before a test's first run.
     static func testWillBegin(_ entry: Gradebook.Entry, judge: Judge, source: SourceLine) {
         successor?.prepare(toFollow: entry.test)
-        // Without a limit, the system would kill the process without a report, or freeze. Grading has its own limit.
-        if LabEnvironment.current.order == nil {
-            quorum_limit_memory(max(4 << 30, ProcessInfo.processInfo.physicalMemory / 2))
-        }
+        limitMemory()
         let result = result(seed: SeedText.placeholder, of: nil, crash(by: nil))
         let path = LabEnvironment.current.results
         let line = path == nil ? nil : try? ResultsFile.line(for: result, test: entry.test, points: entry.points)
@@ -76,6 +73,12 @@ enum FatalEnding {
         isArmed.store(false, ordering: .sequentiallyConsistent)
         running.withLock { $0 = Running(entry: entry, judge: judge, source: source) }
         resultsPath.replace(with: path.map { Array($0.utf8) + [0] } ?? [])
+    }
+
+    /// Without a limit, the system would kill the process without a report, or freeze. Grading has its own limit.
+    static func limitMemory() {
+        guard LabEnvironment.current.order == nil else { return }
+        quorum_limit_memory(max(4 << 30, ProcessInfo.processInfo.physicalMemory / 2))
     }
 
     /// Puts the seed into the fallback report.
@@ -248,6 +251,7 @@ enum FatalEnding {
             if let path = LabEnvironment.current.results {
                 try? ResultsFile.append(result, test: test, points: running.entry.points, to: path)
             }
+            if FirstFailure.isDue(in: running.entry) { FirstFailure.announce(result, of: test) }
             running.entry.add(result)
             running.entry.wasStoppedEarly = isHurried && failure.kind == .blocked
             CrashNote.current?.append(running.entry)
@@ -282,7 +286,7 @@ enum FatalEnding {
     }
 
     private static func catchSignals() {
-        _ = (ForkedCopy.fork, ForkedCopy.forkInHandler, printsSwiftBacktrace)
+        _ = (ForkedCopy.fork, ForkedCopy.forkInHandler, printsSwiftBacktrace, ParentProcess.folder)
         // The handler needs its own stack, because the crash may be a stack overflow.
         let size = 1 << 20
         var stack = stack_t()

@@ -1,5 +1,5 @@
 /// Decides when so many runs of a test have failed that the remaining seeds can be skipped.
-struct FailureBudget {
+struct FailureBudget: BitwiseCopyable {
     /// The total step budget for failed runs, unless `LAB_FAILURES` limits their number instead. It exceeds the length
     /// of one run of the reference solution.
     private static let mostSteps: Int = 100_000

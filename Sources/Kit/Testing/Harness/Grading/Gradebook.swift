@@ -15,6 +15,8 @@ struct Gradebook: Sendable {
     struct Entry: Codable, Sendable {
         /// `Target.Class/method`.
         let test: String
+        /// The part of the course that it belongs to, such as `Lab2A`.
+        let part: String
         let points: Int
         var isMITs: Bool = false
         /// The test's position in its lab's requirements; nil if they do not name it.
@@ -33,13 +35,12 @@ struct Gradebook: Sendable {
 
         init(test: String, points: Int, isMITs: Bool = false, position: Int? = nil) {
             self.test = test
+            part = TestName(test).coursePart
             self.points = points
             self.isMITs = isMITs
             self.position = position
         }
 
-        /// The part of the course that it belongs to, such as `Lab2A`.
-        var part: String { TestName(test).coursePart }
         /// How many seeds were run.
         var seeds: Int { tally.runs }
         /// The failure to fix first; nil if the test passed.
@@ -65,8 +66,7 @@ struct Gradebook: Sendable {
                 return list.append(Occurrences(citation: citation, runs: 1, seed: result.seed, steps: result.steps))
             }
             list[index].runs += 1
-            // Compare only failed runs. A passing run from a worker has no step count, so the chosen seed would depend
-            // on which process ran it.
+            // A warning keeps its first seed.
             guard result.failure != nil, result.steps < list[index].steps, citation == result.finding?.citation else {
                 return
             }

@@ -24,10 +24,10 @@ struct LabEnvironment: Sendable {
     package let failures: Int?
     /// How many of a test's seeds run a second time, to check that the run is deterministic.
     package let reruns: Int
-    /// How many processes may run tests at once, this one included.
+    /// How many processes may make runs at once.
     package let jobs: Int
-    /// The runs that the parent process assigned to this worker; nil if this process is not a worker.
-    package let share: Share?
+    /// Whether this process only makes runs for its parent.
+    let isWorker: Bool
 
     /// The instructor's choices. Environment variables override its profile, cap and seeds.
     package let course: Course
@@ -97,7 +97,7 @@ struct LabEnvironment: Sendable {
         emptiesScenarios = order == nil && variables["LAB_EMPTY_SCENARIOS"] == "1"
         survey = variables[SurveyLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         audit = variables[AuditLine.variable].flatMap { $0.isEmpty ? nil : $0 }
-        share = try read(Share.variable, as: "a share", "1 to n - 1, a slash, and n", Self.share)
+        isWorker = variables[WorkerProcess.variable]?.isEmpty == false
         self.reruns = Int(reruns ?? 1)
         self.events = events.map { $0 == 1 ? TraceReport.usualLength : Int($0) }
         self.order = order
@@ -119,13 +119,6 @@ struct LabEnvironment: Sendable {
         self.jobs = isShared ? jobs.map { Int($0) } ?? ProcessInfo.processInfo.activeProcessorCount : 1
         self.failures = failures.map { Int($0) }
         self.patience = patience.map { Int($0) } ?? Watchdog.defaultPatience
-    }
-
-    /// Reads a share, such as `1/4`.
-    private static func share(_ text: String) -> Share? {
-        let numbers = text.split(separator: "/").map { number(String($0), in: 1...1000) }
-        guard numbers.count == 2, let number = numbers[0], let count = numbers[1], number < count else { return nil }
-        return Share(number: Int(number), count: Int(count))
     }
 
     /// Reads a seed, decimal or hexadecimal with `0x`.

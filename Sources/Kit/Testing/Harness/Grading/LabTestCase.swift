@@ -163,7 +163,7 @@ open class LabTestCase: XCTestCase {
     /// Whether to run a test that the profile or the course leaves out. It runs only if it was picked by name.
     private func runsWithoutPoints(_ test: String, excludedBy excluder: String) -> Bool {
         let environment = LabEnvironment.current
-        guard environment.share == nil else { return false }
+        guard !environment.isWorker else { return false }
         Logbook.prepare()
         if environment.replay != nil || environment.order != nil || SelectedTests.isPickedByUser(test) { return true }
         if ParallelRun.current?.leavesOutEverything(from: test) ?? true { ScoreObserver.excluder = excluder }
@@ -194,8 +194,10 @@ open class LabTestCase: XCTestCase {
             return result.compared(with: run(seed, false))
         }
         scenarios += 1
-        if let share = environment.share {
-            if isShared { Workers.work(on: share, of: test, run: runSeed) }
+        // A worker returns no events for `LAB_EVENTS`, and an added test may assert on what its scenario has left behind.
+        let firstShared: Int = environment.events != nil || judge.isAdded ? 1 : 0
+        if environment.isWorker {
+            if isShared { WorkerProcess.work(on: test, from: firstShared, run: runSeed) }
             return
         }
         var logbook = Logbook(judge: judge, points: points, source: source)
@@ -203,7 +205,7 @@ open class LabTestCase: XCTestCase {
         // A replay runs only its own test.
         if let replay = environment.replay, replay.run.test != test { return }
         let start: ContinuousClock.Instant = .now
-        let results = runSeeds(noting: &logbook, runSeed)
+        let results = runSeeds(sharingFrom: firstShared, noting: &logbook, runSeed)
         let worst = results.compactMap(\.finding?.citation).min()
         let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: source.file) }
         logbook.testDidEnd()
@@ -214,6 +216,11 @@ open class LabTestCase: XCTestCase {
         if let worst, var first = failed.first(where: { $0.sequel?.finding != nil }) ?? failed.first {
             if judge.isAdded, first.failure?.kind == .testError, worst.requirement == nil {
                 return fail("\n" + Report.broken(results, first: first, test: test), at: source)
+            }
+            if first.isFromWorker, logbook.needsReport, let index = environment.seeds.firstIndex(of: first.seed) {
+                // A solution that is not deterministic may not fail again.
+                let repeated: RunResult = runSeed(at: index)
+                if repeated.finding?.citation == worst { first = repeated }
             }
             // Recording is slow, so only a failing seed runs again with a record. `labs grade` discards the reports.
             let isExplained = first.beginning == nil && environment.order == nil && logbook.needsReport
@@ -257,25 +264,26 @@ open class LabTestCase: XCTestCase {
     }
 
     /// Runs the seeds in order, until the `FailureBudget` is spent.
-    /// - Parameter run: runs the seed at an index.
-    private func runSeeds(noting logbook: inout Logbook, _ run: (_ index: Int) -> RunResult) -> [RunResult] {
+    /// - Parameters:
+    ///   - firstShared: the index of the first seed that a worker may run.
+    ///   - run: runs the seed at an index.
+    private func runSeeds(
+        sharingFrom firstShared: Int, noting logbook: inout Logbook, _ run: (_ index: Int) -> RunResult
+    ) -> [RunResult] {
         let environment = LabEnvironment.current
         let test = testName
         var results: [RunResult] = []
         var failures = FailureBudget()
         for (index, seed) in environment.seeds.enumerated() {
             logbook.runWillBegin(seed)
-            // A worker does not return the events that `LAB_EVENTS` shows, so the first seed must run here.
-            let mayBeElsewhere = isShared && (index > 0 || environment.events == nil)
-            var result = (mayBeElsewhere ? Workers.current.pass(of: test, at: index) : nil) ?? run(index)
+            var result =
+                (isShared && index >= firstShared ? Workers.current.result(of: test, at: index) : nil) ?? run(index)
             logbook.note(result)
             (result.record, result.history) = (nil, nil)
             results.append(result)
-            if index == 0, isShared, !result.wasEnded { Workers.current.start(after: test, steps: result.steps) }
+            if index == 0, isShared { Workers.current.start(after: test, first: result) }
             if failures.isSpent(after: result) { break }
         }
-        // Workers may still be running the seeds that were skipped.
-        if results.count < environment.seeds.count { Workers.current.end() }
         return results
     }
 

@@ -54,6 +54,10 @@ struct Logbook {
 
     /// Adds a run's result to the test's entry, and to the files that the environment asks for.
     mutating func note(_ result: RunResult) {
+        if result.failure != nil, FirstFailure.isDue(in: entry) {
+            progress.end()
+            FirstFailure.announce(result, of: test)
+        }
         entry.add(result)
         let environment = LabEnvironment.current
         do {
@@ -132,8 +136,9 @@ struct Logbook {
         do {
             let failed = results.filter { $0.failure != nil }.prefix(Self.mostPictures)
             let files = try failed.map { result in
-                var result = result
-                result.addRecord(of: run(result.seed))
+                let again: RunResult = run(result.seed)
+                var result: RunResult = result.isFromWorker ? again : result
+                result.addRecord(of: again)
                 return try RecordFiles.draw(result, of: test, in: folder)
             }
             return files.first

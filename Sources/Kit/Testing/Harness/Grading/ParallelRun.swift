@@ -1,17 +1,10 @@
-import CRunOrder
 import Foundation
 
 /// A `swift test --parallel`. It starts a process for each test, so only its own command line shows which tests the
 /// user has asked for.
 struct ParallelRun {
     /// Nil unless `swift test --parallel` started this process. Always nil in a portable build.
-    static let current: ParallelRun? = {
-        guard let folder = quorum_process_folder() else { return nil }
-        let path: String = "\(String(cString: folder))/\(getppid())/cmdline"
-        let line: Data = (try? FileHandle(forReadingAtPath: path)?.readToEnd()) ?? Data()
-        let words: [String] = line.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
-        return ParallelRun(command: words, among: SelectedTests.all)
-    }()
+    static let current: ParallelRun? = ParallelRun(command: ParentProcess.command, among: SelectedTests.all)
 
     /// The tests that the command selects.
     let tests: [String]

@@ -194,7 +194,7 @@ enum Report {
     }
 
     /// A labelled paragraph, wrapped to a readable width.
-    private static func paragraph(_ label: String, _ text: String) -> [String] {
+    static func paragraph(_ label: String, _ text: String) -> [String] {
         let indent = "  " + "\(label):".padding(toLength: "Requirement:".count, withPad: " ", startingAt: 0)
         let width = LineWidth.ofText - indent.count - 1
         var lines: [String] = []

@@ -47,15 +47,10 @@ enum ResultsFile {
         failure?.afterwards = result.sequel?.sentence
         failure?.keepsPoints = result.sequel?.keepsPoints
         failure?.harm = result.harm?.rawValue
-        var line = ResultLine(
-            test: test, seed: result.seed, passed: result.failure == nil, points: points,
-            virtualSeconds: result.virtualSeconds, servers: result.servers, rpcs: result.rpcs, bytes: result.bytes,
-            commits: result.commits, digest: result.digest, wallMilliseconds: result.wallMilliseconds,
-            failure: failure,
+        var line: ResultLine = ResultLine(
+            figuresOf: result, test: test, points: points, failure: failure,
             proof: result.earnsPoints ? LabEnvironment.current.order?.proof(of: test, seed: result.seed) : nil)
         line.warnings = result.warnings.isEmpty ? nil : result.warnings.map(ResultLine.Failure.init)
-        line.marks = result.marks.isEmpty ? nil : result.marks
-        line.missingWork = result.missingWork
         line.profile = LabEnvironment.current.profile.label
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
@@ -63,8 +58,20 @@ enum ResultsFile {
     }
 }
 
+extension ResultLine {
+    init(figuresOf result: RunResult, test: String, points: Int, failure: Failure? = nil, proof: String? = nil) {
+        self.init(
+            test: test, seed: result.seed, passed: result.failure == nil, points: points,
+            virtualSeconds: result.virtualSeconds, servers: result.servers, rpcs: result.rpcs, bytes: result.bytes,
+            commits: result.commits, digest: result.digest, wallMilliseconds: result.wallMilliseconds,
+            failure: failure, proof: proof)
+        marks = result.marks.isEmpty ? nil : result.marks
+        missingWork = result.missingWork
+    }
+}
+
 extension ResultLine.Failure {
-    fileprivate init(_ finding: Finding) {
+    init(_ finding: Finding) {
         let failure = finding.failure
         self.init(
             kind: failure.kind.rawValue, nodes: failure.nodes, term: failure.term, index: failure.index,

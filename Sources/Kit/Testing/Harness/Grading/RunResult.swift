@@ -40,6 +40,8 @@ package struct RunResult: Sendable {
     var history: EventHistory?
     /// The path of the run's timeline.
     package var picture: String?
+    /// Whether a worker made the run, so that the details for a report are missing.
+    var isFromWorker: Bool = false
     /// Whether `labs` can show the run.
     var isCourseTest: Bool = true
     /// The requirement that the failure breaks.

@@ -1,5 +1,5 @@
 /// The penalty for a precursor of harm, such as a forgotten vote, if nothing else goes wrong.
-enum PrecursorCost: Sendable {
+enum PrecursorCost: Int, Codable, Sendable {
     case warning
     /// The test fails but keeps its points, and the lab's score is capped.
     case cap
@@ -8,7 +8,7 @@ enum PrecursorCost: Sendable {
 }
 
 /// The outcome of the rest of a test after a precursor of harm, such as a forgotten vote.
-struct Sequel: Sendable {
+struct Sequel: Codable, Sendable {
     let cost: PrecursorCost
     let digest: String
     /// Nil if the rest of the test passed.

@@ -1,0 +1,40 @@
+import Foundation
+import Simulation
+
+/// What a worker process does instead of grading. It takes runs from the `RunQueue` on its standard input, and reports
+/// them on standard error. That stream closes when the parent exits, which also ends the worker.
+enum WorkerProcess {
+    /// The variable that makes a process a worker.
+    static let variable: String = "LAB_SHARE"
+
+    private static let queue: RunQueue = RunQueue(file: .standardInput)
+    /// Whether this worker's latest run failed. Only the thread that runs the tests uses it.
+    nonisolated(unsafe) private static var expectsFailure: Bool = false
+
+    /// Makes runs of a test until it needs no more of them from this worker.
+    /// - Parameters:
+    ///   - firstSeed: the parent runs the seeds before this index.
+    ///   - run: runs the seed at an index.
+    static func work(on test: String, from firstSeed: Int, run: (_ index: Int) -> RunResult) {
+        let environment: LabEnvironment = .current
+        // A run that a worker gives up is repeated by the parent, which then waits the full time.
+        Watchdog.patience = Patience.isFlexible ? Patience.reduced : environment.patience
+        FatalEnding.limitMemory()
+        guard let position = SelectedTests.filter.firstIndex(of: test) else { return }
+        let isLast: Bool = position == SelectedTests.filter.count - 1
+        let seeds: Range<Int> = firstSeed..<environment.seeds.count
+        // Another worker's failing run may spend the budget, so the next test is a better use of this core.
+        while let index = queue.update(position, { $0.take(from: seeds, onlyAlone: expectsFailure && !isLast) }) {
+            let number: RunNumber = RunNumber(test: position, seed: index)
+            send(WorkerMessage(run: number))
+            let result: RunResult = run(index)
+            send(WorkerMessage(run: number, result: WorkerMessage.Result(result, of: test)))
+            queue.update(position) { $0.finish(result) }
+            expectsFailure = result.wasEnded && !result.earnsPoints
+        }
+    }
+
+    private static func send(_ message: WorkerMessage) {
+        do { try FileHandle.standardError.write(contentsOf: message.encoded()) } catch { _exit(0) }
+    }
+}

@@ -1,0 +1,104 @@
+import Foundation
+
+/// The processes that make the runs, so that the tests use all cores. They work ahead through the following tests,
+/// and this process takes their results in the order of the seeds.
+///
+/// A run is the same in any process, so it does not matter which worker makes it. A run that crashes or blocks a worker
+/// is repeated here, and reported as if there were no workers.
+struct Workers {
+    private struct Child {
+        let process: Process
+        let output: FileHandle
+        var unread: Data = Data()
+        /// The latest run that it has begun. A worker takes its runs in ascending order.
+        var latest: RunNumber = RunNumber(test: 0, seed: 0)
+        var hasEnded: Bool = false
+    }
+
+    /// The workers of this process. Only the thread that runs the tests uses them.
+    nonisolated(unsafe) static var current: Workers = Workers()
+
+    /// The least work, in steps, that justifies a worker: about five times the cost of starting a process.
+    private static let minimumStepsPerWorker: Int = 25_000
+    /// The estimated number of steps in a run of a test that has not run yet.
+    private static let estimatedStepsPerRun: Int = 2_500
+
+    private var children: [Child] = []
+    /// The tests whose seeds the workers share, in order.
+    private var tests: [String] = []
+    /// The results that have arrived before their turn.
+    private var results: [RunNumber: WorkerMessage.Result] = [:]
+
+    /// Starts as many workers as will save time, unless some already share this test. If one cannot be started, all
+    /// runs are made here.
+    /// - Parameters:
+    ///   - test: `Target.Class/method`.
+    ///   - first: the run of its first seed.
+    mutating func start(after test: String, first: RunResult) {
+        let environment: LabEnvironment = .current
+        guard environment.jobs > 1, !tests.contains(test), let program = TestProcess.current.program else { return }
+        end()
+        var progress: RunQueue.Progress = RunQueue.Progress(nextSeed: 1, running: 1)
+        progress.finish(first)
+        let following: [String] = SelectedTests.following(test).filter(SelectedTests.isGrader)
+        let runsNow: Int = progress.isSpent ? 0 : environment.seeds.count - 1
+        let runsLater: Int = environment.seeds.count * following.count
+        let work: Int = runsNow * first.steps + runsLater * Self.estimatedStepsPerRun
+        let count: Int = min(environment.jobs, runsNow + runsLater, work / Self.minimumStepsPerWorker)
+        guard count > 1, let queue = RunQueue([progress] + following.map { _ in RunQueue.Progress() }) else { return }
+        tests = [test] + following
+        for _ in 0..<count {
+            let process: Process = Process()
+            let pipe: Pipe = Pipe()
+            process.executableURL = URL(fileURLWithPath: program)
+            process.arguments = TestProcess.current.arguments(running: tests)
+            process.environment = ProcessInfo.processInfo.environment
+                .merging([WorkerProcess.variable: "1", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
+            process.standardInput = queue.file
+            process.standardOutput = FileHandle.nullDevice
+            process.standardError = pipe
+            guard (try? process.run()) != nil else { return end() }
+            children.append(Child(process: process, output: pipe.fileHandleForReading))
+        }
+    }
+
+    /// Waits for a worker's run. Ask for the runs in order.
+    /// - Parameters:
+    ///   - test: `Target.Class/method`.
+    ///   - index: the seed's index among the seeds.
+    /// - Returns: the result; nil if the run has to be made here.
+    mutating func result(of test: String, at index: Int) -> RunResult? {
+        guard let position = tests.firstIndex(of: test) else { return nil }
+        let wanted: RunNumber = RunNumber(test: position, seed: index)
+        // Discard the runs that were made beyond an earlier test's budget.
+        if index == 0 { results = results.filter { $0.key >= wanted } }
+        while results[wanted] == nil, children.contains(where: { !$0.hasEnded && $0.latest <= wanted }) { receive() }
+        if let result = results.removeValue(forKey: wanted) { return RunResult(result) }
+        // The run has ended its worker. If this process survives it, new workers start with the next test.
+        end()
+        return nil
+    }
+
+    /// Waits for output from any worker, so that none is held up by a full pipe.
+    private mutating func receive() {
+        var requests: [pollfd] = children.map {
+            pollfd(fd: $0.hasEnded ? -1 : $0.output.fileDescriptor, events: Int16(POLLIN), revents: 0)
+        }
+        guard poll(&requests, nfds_t(requests.count), -1) > 0 else { return errno == EINTR ? () : end() }
+        for index in children.indices where requests[index].revents != 0 {
+            let more: Data = children[index].output.availableData
+            children[index].hasEnded = more.isEmpty
+            children[index].unread += more
+            for message in WorkerMessage.take(from: &children[index].unread) {
+                children[index].latest = message.run
+                results[message.run] = message.result
+            }
+        }
+    }
+
+    /// Ends the workers that are still running.
+    mutating func end() {
+        for child in children where child.process.isRunning { kill(child.process.processIdentifier, SIGKILL) }
+        self = Workers()
+    }
+}

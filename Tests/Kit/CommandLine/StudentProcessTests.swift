@@ -193,6 +193,40 @@ final class StudentProcessTests: ProcessTestCase {
         try expect(file: "output", contains: "\nSteps 1 to 6 pass. Next, run more seeds than 1:\n")
     }
 
+    func testWatchShowsReportEarlyAndRepeatsLastFailureFirst() throws {
+        // Only seed 2 fails. The run of all seeds does not end until it is interrupted.
+        let script = #"""
+            #!/bin/sh
+            name=Lab2ATests.T/testB
+            if [ "$1" = --list-tests ]; then printf '%s\n' Lab2ATests.T/testA $name; exit; fi
+            echo "seed=$LAB_SEED seeds=$LAB_SEEDS" >>calls
+            if [ "$LAB_SEED" = 2 ]; then echo "$name failed: the report"; exit 1; fi
+            if [ "$LAB_SEEDS" = 1 ]; then exit; fi
+            echo '{"test":"'$name'","seed":2,"passed":false,"points":1,"virtualSeconds":1,"servers":1,"rpcs":1,' \
+                '"bytes":1,"commits":1,"digest":"","wallMilliseconds":1}' >>"$LAB_RESULTS"
+            exec sleep 600
+            """#
+        try write(script, to: "mock.xctest")
+        XCTAssertEqual(chmod("\(folder)/mock.xctest", 0o755), 0)
+        try write("", to: "Labs/Saved.swift")
+        let watch = try start(
+            [tools, "watch", "Lab2A", "--graders", "\(folder)/mock.xctest"], environment: ["QUORUM_KIT": folder])
+        defer { watch.interrupt() }
+        func wait(for text: String, times: Int, in file: String) throws {
+            let deadline = Date() + 120
+            func count() throws -> Int { try contents(of: file).components(separatedBy: text).count - 1 }
+            while try count() < times, watch.isRunning, Date() < deadline { usleep(100_000) }
+            XCTAssertEqual(try count(), times, text)
+        }
+        try wait(for: "failed: the report", times: 1, in: "output")
+        try write("", to: "Labs/Another.swift")
+        try wait(for: "seeds=10", times: 2, in: "calls")
+        try wait(for: "failed: the report", times: 2, in: "output")
+        XCTAssertEqual(
+            try contents(of: "calls").split(separator: "\n"),
+            ["seed= seeds=1", "seed= seeds=10", "seed=2 seeds=", "seed=2 seeds=", "seed= seeds=1", "seed= seeds=10"])
+    }
+
     func testBashCompletesCommandsOptionsAndLabs() throws {
         try write(try expect([labs, "completion", "bash"], 0), to: "completion.sh")
         let script = #". ./completion.sh; COMP_WORDS=(labs "$@"); COMP_CWORD=$#; _labs; echo "<${COMPREPLY[*]}>""#

@@ -1,6 +1,5 @@
 import Foundation
 import GradePolicy
-import RunRecord
 
 /// `labs watch`: reruns the tests whenever a file of the solution is saved, and ends as `swift test` does.
 /// - Returns: the exit status after Ctrl-C: 0 if all tests passed in the last run, otherwise 1.
@@ -23,8 +22,7 @@ func watch(_ arguments: inout Arguments) throws -> Int32 {
         do {
             screen.begin()
             let bundle = try graders ?? TestBundle.build(for: words[0], ProgressNote())
-            let grader = Grader(bundle: bundle, lab: words[0])
-            try test(grader, &screen, while: isCurrent)
+            try WatchRound(grader: Grader(bundle: bundle, lab: words[0]), isCurrent: isCurrent).run(on: &screen)
         } catch let error as CommandError where error.status == 3 {
             screen.end(problem: error.message)
         } catch is Interruption.Notice {}
@@ -32,33 +30,6 @@ func watch(_ arguments: inout Arguments) throws -> Int32 {
     }
     screen.leave()
     return screen.haveAllPassed ? 0 : 1
-}
-
-/// Runs the test that failed first last time, for a quick answer, and then all tests, until a file is saved.
-private func test(_ grader: Grader, _ screen: inout WatchScreen, while isCurrent: () -> Bool) throws {
-    let tests: [String] = try grader.listedTests()
-    var environment: [String: String] = ["LAB_SEEDS": "\(screen.seeds)", "LAB_SEED": "", "LAB_REPLAY": ""]
-    // `Grader` would override these two.
-    for name in ["LAB_JOBS", "LAB_STEP"] { environment[name] = ProcessInfo.processInfo.environment[name] ?? "" }
-    let log: URL = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).log")
-    defer { try? FileManager.default.removeItem(at: log) }
-    var status: Int32 = 0
-    for some in [tests.filter { $0 == screen.failedFirst }, tests] where !some.isEmpty {
-        try Data().write(to: log)
-        let run: Grader.Run = try grader.start(some, environment: environment, output: FileHandle(forWritingTo: log))
-        defer { run.giveUp() }
-        var offset: Int = 0
-        var isOver: Bool = false
-        while !isOver {
-            guard isCurrent() else { return }
-            usleep(100_000)
-            isOver = run.isOver
-            screen.add(run.results(from: &offset))
-        }
-        status = run.status
-    }
-    let output: String = String(decoding: try Data(contentsOf: log), as: UTF8.self)
-    screen.end(output: output, isAlone: tests.count == 1, hasPassed: status == 0)
 }
 
 /// The files of the solution, which the user edits.

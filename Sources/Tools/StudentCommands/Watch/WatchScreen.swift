@@ -2,18 +2,19 @@ import Foundation
 import GradePolicy
 import RunRecord
 
-/// The display of `labs watch`. A terminal shows the results as they arrive, and then the summary of `swift test`.
+/// The display of `labs watch`: the first failure's report, and later the summary of `swift test`. A terminal also shows
+/// a line of progress.
 struct WatchScreen {
     let lab: String
     let seeds: Int
-    /// The first test that failed in the last complete round.
-    private(set) var failedFirst: String?
+    /// The run to repeat first after the next save.
+    private(set) var lastFailure: ResultLine?
+    /// Whether a report has been shown since the last save.
+    private(set) var showsReport: Bool = false
     /// Whether each test has run since the last save, and none failed.
     private(set) var haveAllPassed: Bool = false
-    /// The tests that have begun since the last save.
-    private var tests: Set<String> = []
-    /// The first failed run of each test since the last save.
-    private var failures: [ResultLine] = []
+    /// The number of seeds in the current pass over the tests, and the tests that have begun and failed in it.
+    private var pass: (seeds: Int, tests: Set<String>, failed: Set<String>) = (1, [], [])
     private var start: Date = Date()
 
     init(lab: String, seeds: Int) {
@@ -23,42 +24,43 @@ struct WatchScreen {
 
     /// Called when a file is saved.
     mutating func begin() {
-        tests = []
-        failures = []
+        showsReport = false
         haveAllPassed = false
         start = Date()
-        draw(["\(lab)   building ..."])
+        if Terminal.isOutput { show([lab]) }
+        showProgress("building ...")
     }
 
-    /// Called when more results arrive.
+    mutating func willReplay(_ failed: ResultLine) {
+        lastFailure = failed
+        showProgress("repeating the failure of \(TestName(failed.test).method) ...")
+    }
+
+    /// - Parameter report: nil if the run has passed.
+    mutating func didReplay(report: [String]?) {
+        if let report {
+            showsReport = true
+            show(report)
+        } else if let fixed = lastFailure.take() {
+            show([
+                "\(lab): \(TestName(fixed.test).method) now passes with seed 0x\(String(fixed.seed, radix: 16)).", "",
+            ])
+        }
+    }
+
+    mutating func beginPass(seeds: Int) { pass = (seeds, [], []) }
+
+    /// Called while a pass runs, with any new results.
     mutating func add(_ results: [ResultLine]) {
-        guard !results.isEmpty else { return }
-        for result in results {
-            tests.insert(result.test)
-            if !result.passed, !failures.contains(where: { $0.test == result.test }) { failures.append(result) }
-        }
-        var lines: [String] = ["\(lab)   \(counted(tests.count, "test")) so far, \(failures.count) failed"]
-        if let failedFirst, tests.contains(failedFirst), !failures.contains(where: { $0.test == failedFirst }) {
-            lines += ["", "  \(TestName(failedFirst).method) failed last time, but has not failed now"]
-        }
-        if let first = failures.first, let failure = first.failure {
-            lines +=
-                ["", "  \(TestName(first.test).method): \(failure.kind)"] + Terminal.paragraph(failure.message.plain)
-        }
-        draw(lines + ["", "testing ..."])
+        pass.tests.formUnion(results.map(\.test))
+        pass.failed.formUnion(results.filter { !$0.passed }.map(\.test))
+        let tests: String = counted(pass.tests.count, "test")
+        showProgress("testing with \(counted(pass.seeds, "seed")): \(tests) so far, \(pass.failed.count) failed ...")
     }
 
     /// The tests are over.
-    /// - Parameter isAlone: whether there is only one test, which prints its report before the summary.
-    mutating func end(output: String, isAlone: Bool, hasPassed: Bool) {
+    mutating func end(summary: [String], hasPassed: Bool) {
         haveAllPassed = hasPassed
-        failedFirst = failures.first?.test
-        func isOfXCTest(_ line: String) -> Bool {
-            ["Test Case '", "Test Suite '", "\t Executed "].contains(where: line.hasPrefix)
-        }
-        let lines: [String] = output.components(separatedBy: "\n")
-        let summary: [String] =
-            isAlone ? lines.filter { !isOfXCTest($0) } : lines.reversed().prefix { !isOfXCTest($0) }.reversed()
         finish(summary, note: "tested in \(Int(Date().timeIntervalSince(start))) s; ")
     }
 
@@ -66,20 +68,22 @@ struct WatchScreen {
     func end(problem: String) { finish([lab, problem, ""], note: "") }
 
     /// Ends the display.
-    func leave() { if Terminal.isOutput { print() } }
+    func leave() { showProgress("") }
 
-    /// A report can be taller than the screen. It then scrolls, so that the next step stays in view.
     private func finish(_ lines: [String], note: String) {
-        let text: String = (lines + ["\(note)waiting for the next save (Ctrl-C quits)"]).joined(separator: "\n")
-        print(Terminal.isOutput ? "\u{1b}[H\u{1b}[J" + text : text + "\n\n", terminator: "")
+        show(lines + ["\(note)waiting for the next save (Ctrl-C quits)"] + (Terminal.isOutput ? [] : [""]))
+    }
+
+    /// Replaces the screen. A report that is taller scrolls, so that the next step stays in view.
+    private func show(_ lines: [String]) {
+        print((Terminal.isOutput ? "\u{1b}[H\u{1b}[J" : "") + lines.joined(separator: "\n"))
         fflush(nil)
     }
 
-    private func draw(_ lines: [String]) {
+    /// Replaces the last line, which must not wrap.
+    private func showProgress(_ text: String) {
         guard Terminal.isOutput else { return }
-        // To avoid flicker, move the cursor home, overwrite each line, and then clear the rest of the screen.
-        let shown: [String] = lines.prefix(Terminal.height - 1).map { "\($0)\u{1b}[K" }
-        print("\u{1b}[H" + shown.joined(separator: "\n") + "\u{1b}[J", terminator: "")
+        print("\r\(text.prefix(max(1, Terminal.width - 1)))\u{1b}[K", terminator: "")
         fflush(nil)
     }
 }

@@ -1,0 +1,83 @@
+import Foundation
+import RunRecord
+
+/// What `labs watch` runs after a save: the last failure, then one seed of every test, and then all seeds.
+struct WatchRound {
+    private typealias Ending = (output: WatchOutput, hasPassed: Bool)
+
+    let grader: Grader
+    /// False once a file has been saved again, or the user has quit.
+    let isCurrent: () -> Bool
+
+    /// - Throws: `Interruption.Notice` when the round is no longer current.
+    func run(on screen: inout WatchScreen) throws {
+        let tests: [String] = try grader.listedTests()
+        if let last = screen.lastFailure, tests.contains(last.test) { try replay(last, on: &screen) }
+        var ending: Ending = try run(tests, seeds: 1, on: &screen)
+        if screen.seeds > 1 { ending = try run(tests, seeds: screen.seeds, on: &screen) }
+        screen.end(summary: ending.output.summary(isAlone: tests.count == 1), hasPassed: ending.hasPassed)
+    }
+
+    private func run(_ tests: [String], seeds: Int, on screen: inout WatchScreen) throws -> Ending {
+        screen.beginPass(seeds: seeds)
+        return try run(tests, ["LAB_SEEDS": "\(seeds)"]) { results in
+            screen.add(results)
+            if !screen.showsReport, let failed = results.first(where: { !$0.passed }) {
+                try replay(failed, on: &screen)
+            }
+        }
+    }
+
+    /// Repeats one run, and shows its report if it fails. A test that runs alone prints that at once.
+    private func replay(_ failed: ResultLine, on screen: inout WatchScreen) throws {
+        screen.willReplay(failed)
+        let ending: Ending = try run([failed.test], ["LAB_SEED": "\(failed.seed)"]) { _ in }
+        screen.didReplay(report: ending.hasPassed ? nil : ending.output.report(of: failed.test))
+    }
+
+    private func run(_ tests: [String], _ seeds: [String: String], receive: ([ResultLine]) throws -> Void) throws
+        -> Ending
+    {
+        var environment: [String: String] = ["LAB_SEED": "", "LAB_REPLAY": ""].merging(seeds) { $1 }
+        // `Grader` would override these two.
+        for name in ["LAB_JOBS", "LAB_STEP"] { environment[name] = ProcessInfo.processInfo.environment[name] ?? "" }
+        let log: URL = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).log")
+        defer { try? FileManager.default.removeItem(at: log) }
+        try Data().write(to: log)
+        let run: Grader.Run = try grader.start(tests, environment: environment, output: FileHandle(forWritingTo: log))
+        defer { run.giveUp() }
+        var offset: Int = 0
+        var isOver: Bool = false
+        while !isOver {
+            guard isCurrent() else { throw Interruption.Notice() }
+            usleep(100_000)
+            isOver = run.isOver
+            try receive(run.results(from: &offset))
+        }
+        return (WatchOutput(String(decoding: try Data(contentsOf: log), as: UTF8.self)), run.status == 0)
+    }
+}
+
+/// What the graders have printed.
+private struct WatchOutput {
+    private let lines: [String]
+
+    init(_ text: String) { lines = text.components(separatedBy: "\n") }
+
+    /// - Parameter isAlone: whether there was only one test, which prints its report before the summary.
+    func summary(isAlone: Bool) -> [String] {
+        isAlone ? lines.filter { !isOfXCTest($0) } : lines.reversed().prefix { !isOfXCTest($0) }.reversed()
+    }
+
+    /// The report of a test that ran alone, and its step. The score of that one run would mislead.
+    func report(of test: String) -> [String] {
+        let report: ArraySlice<String> = lines.drop { !$0.contains("\(test) failed: ") }.prefix { !isOfXCTest($0) }
+        guard !report.isEmpty else { return summary(isAlone: true) }
+        let step: ArraySlice<String> = lines.drop { !$0.hasPrefix("Score, ") }.dropFirst().drop { $0.hasPrefix(" ") }
+        return Array(report) + [""] + step
+    }
+
+    private func isOfXCTest(_ line: String) -> Bool {
+        ["Test Case '", "Test Suite '", "\t Executed "].contains(where: line.hasPrefix)
+    }
+}

@@ -12,9 +12,11 @@ func initialise(_ arguments: inout Arguments) throws {
     guard track == nil || labs.isEmpty else {
         throw CommandError("--track chooses all its labs. Omit it, and name yours: labs init MIT2 MIT3A.", status: 2)
     }
-    let path = Kit.path(Course.fileName)
+    let variable: String = ProcessInfo.processInfo.environment[Course.variable] ?? ""
+    let isNamed: Bool = !["", "none"].contains(variable)
+    let path: String = isNamed ? variable : Kit.path(Course.fileName)
     let catalogue = TestCatalogue(kit: Kit.root)
-    guard !FileManager.default.fileExists(atPath: Kit.path(".checksum")) else {
+    guard isNamed || !FileManager.default.fileExists(atPath: Kit.path(".checksum")) else {
         throw CommandError("an installed kit cannot hold a course. Run labs init in your clone of Quorum.", status: 2)
     }
     if FileManager.default.fileExists(atPath: path) {
@@ -67,6 +69,9 @@ extension Course {
         if let impliedVersionWarning { notes.append(impliedVersionWarning) }
         if lateHours != nil, latePolicies.values.allSatisfy({ $0.deadline == nil }) {
             notes.append("late-hours has no effect yet. Add a deadline below a line such as [Lab2A].")
+        }
+        for name in latePolicies.keys.sorted() {
+            notes += latePolicy(of: name).warnings(for: name, lateHours: lateHours, zone: timeZone)
         }
         let overview =
             "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label)."

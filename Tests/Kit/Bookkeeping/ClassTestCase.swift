@@ -10,9 +10,12 @@ class ClassTestCase: FolderTestCase {
     var options = ClassOptions(course: Course(), names: ["Lab2", "Lab2A", "Lab2B"])
     var basis = GradeRecord.Basis(submission: "", tests: "1", kit: "1", seeds: "1", limits: "1", rules: "1")
     var part = "Lab2A"
+    /// The parts of `part`, if that is a lab. Each after the first has a test of 5 points, which always passes.
+    var parts: [String]?
     /// The points of the two tests. The second test is hidden.
     var points = [22, 8]
-    var profile = Profile.standard
+    /// The value of `--profile`.
+    var profile: Profile? = .standard
     var isForced = false
     var showsReplay = false
     var format = SheetFormat.text
@@ -35,7 +38,8 @@ class ClassTestCase: FolderTestCase {
     }
 
     /// Replaces the class folder.
-    /// - Parameter files: the contents of each file: `30`, `22` or `0` for the points that it earns, or `refused`.
+    /// - Parameter files: the contents of each file: `30`, `22` or `0` for the points that it earns, `broken` or
+    ///   `refused`.
     func download(_ files: [String: String]) throws {
         try? FileManager.default.removeItem(atPath: "\(folder)/Class")
         for (name, text) in files { try put("Class/\(name)", text) }
@@ -43,8 +47,9 @@ class ClassTestCase: FolderTestCase {
 
     func grade(_ files: [String: String]? = nil, to out: String? = nil) throws {
         if let files { try download(files) }
-        let assignment = Assignment(parts: [part])
         let records = try GradesFolder(out ?? grades)
+        let assignment = records.resolve(requested, tests: exam.tests, column: options.column)
+        let (profile, note) = records.profile(of: assignment, in: options.course) { self.profile ?? $0 }
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         var options = options
         options.testOptions = [:]
@@ -64,13 +69,14 @@ class ClassTestCase: FolderTestCase {
         }
         try records.adopt(options, for: [assignment])
         output = try ClassGrades(records, about: [assignment], options: options).publish()
+        output.insert(contentsOf: [note].compactMap(\.self), at: 0)
     }
 
     /// Simulates `--dry-run`.
     func preview(_ files: [String: String]? = nil) throws {
         if let files { try download(files) }
-        let assignment = Assignment(parts: [part])
         let records = try GradesFolder(grades)
+        let assignment = records.resolve(requested, column: options.column)
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         let all = try list.entries.map { Submitted($0, source: try source(of: $0)) }
         try records.adopt(options, for: [assignment])
@@ -93,20 +99,24 @@ class ClassTestCase: FolderTestCase {
 
     private var exam: Exam { usual.following(options.course, others: []) }
 
+    private var requested: Assignment { Assignment(parts: parts ?? [part], named: [part]) }
+
     private var usual: Exam {
-        Exam(
-            tests: zip(["\(part)Tests.T/testPublic", "Exam.\(part)Exam/testSecret"], points).map {
-                Exam.Test(name: $0, points: $1, isHidden: $0.hasPrefix("Exam"))
-            })
+        let first: String = requested.parts[0]
+        let tests: [Exam.Test] = zip(["\(first)Tests.T/testPublic", "Exam.\(first)Exam/testSecret"], points).map {
+            Exam.Test(name: $0, points: $1, isHidden: $0.hasPrefix("Exam"))
+        }
+        return Exam(tests: tests + requested.parts.dropFirst().map { .init(name: "\($0)Tests.T/testMore", points: 5) })
     }
 
     private func sheet(_ blank: ScoreSheet, earning score: String) -> ScoreSheet {
         var sheet = blank
         sheet.isComplete = true
         guard let earned = Int(score) else {
-            sheet.obstacle = .refused(["no"])
+            sheet.obstacle = score == "broken" ? .doesNotBuild("no", errors: []) : .refused(["no"])
             return sheet
         }
+        for test in usual.tests { sheet.enter([test.name: TestResult(passes: 1, seeds: 1, nil)]) }
         for (test, (needed, seed)) in zip(usual.tests, [(22, UInt64(0xa1)), (30, 0xb2)]) {
             let failure = Ledger.Failure(kind: "noLeader", message: "In \(test.name).", question: nil, section: nil)
             let verdict =
@@ -134,13 +144,13 @@ class ClassTestCase: FolderTestCase {
 
     /// The grade of each student who has one, such as `22 of 30`.
     func values(of part: String, in path: String? = nil) throws -> [String: String] {
-        let listed = try current(in: path).all.first { $0.assignment.key == part }?.listed ?? []
+        let listed = try current(in: path).all.first { $0.assignment.isCalled(part) }?.listed ?? []
         return listed.reduce(into: [:]) { $0[$1.student] = $1.value }
     }
 
     /// Each student's result, keyed by the first word of the name.
     func results() throws -> [String: String] {
-        let records = try current().all.first { $0.assignment.key == part }?.records ?? []
+        let records = try current().all.first { $0.assignment.isCalled(part) }?.records ?? []
         let pairs = records.flatMap { $0.sheet.outcomes ?? [] }.map {
             (String($0.student.prefix(while: \.isLetter)), $0.resultText)
         }

@@ -41,8 +41,13 @@ final class HiddenTestSecrecyTests: ClassTestCase {
                 let target = path[0] != "Hidden" ? "Lab2ATests" : path.count == 2 ? "HiddenTests" : path[1]
                 XCTAssertEqual(TestName.target(ofFolder: String(target)), String(target))
                 let name = "\(target).\(match.1)/\(match.2)"
-                return Exam.Test(name: name, points: 5, isHidden: !catalogue.isPublic(name))
+                let line = surveyLine(name, in: "\(package)/Tests/\(file)")
+                return Exam.Test(name: name, points: 5, isHidden: catalogue.publicTests(among: [line]).isEmpty)
             })
+    }
+
+    private func surveyLine(_ test: String, in file: String) -> SurveyLine {
+        SurveyLine(test: test, points: [:], isMITs: false, lab: "Lab2Raft", rubric: nil, file: file)
     }
 
     private func failedSheet(of exam: Exam, showing level: HiddenTests) -> ScoreSheet {
@@ -82,6 +87,25 @@ final class HiddenTestSecrecyTests: ClassTestCase {
         for level in [HiddenTests.name, .rule] {
             try assertNoFormat(shows: "\(marker) asserts", "0xfeed", of: failedSheet(of: exam, showing: level))
         }
+    }
+
+    func testATestBesideHiddenOnesIsPublicOnlyOnEvidence() throws {
+        try put("kit/Tests/Lab2Raft/2A/U.swift", "class U: T { func testShared () {} }\n/*\nfunc testMoved() {}\n*/")
+        try put("kit/Tests/Lab2Raft/2A/Exam/E.swift", "class E: T { func testSpace () {} }")
+        let files: [String: String] = [
+            "T/testPublic": "2A/T", "U/testShared": "MIT/Scenarios", "E/testSpace": "2A/Exam/E",
+            "U/testMoved": "2A/Exam/E", "T/testWithReleasedHelper": "2A/T", "E/testPublic": "MIT/Scenarios",
+        ]
+        let lines = files.map { surveyLine("Lab2ATests.\($0)", in: "\(kit)/Tests/Lab2Raft/\($1).swift") }
+        let catalogue = TestCatalogue(kit: kit)
+        XCTAssertEqual(catalogue.publicTests(among: lines), ["Lab2ATests.T/testPublic", "Lab2ATests.U/testShared"])
+        XCTAssertEqual(catalogue.tests().filter(\.isHidden).map(\.key), ["Lab2A/testSpace"])
+    }
+
+    func testHiddenAndPublicTestsNeverShareAProcess() {
+        let tests = [true, true, false, false, false, false, true].map { Exam.Test(name: "t", points: 1, isHidden: $0) }
+        XCTAssertEqual(
+            tests.indices.map { Examiner.batch(from: tests[$0...], atMost: 3).count }, [2, 1, 3, 3, 2, 1, 1])
     }
 
     func testATestOfNoPartKeepsItsPointsUnderAnyFolderName() throws {

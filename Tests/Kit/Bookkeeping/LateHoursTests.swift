@@ -77,6 +77,25 @@ final class LateHoursTests: ClassTestCase {
         XCTAssertEqual(try table().dropFirst(), ["al,0,0,72", "bo,0,0,72", "cy,0,0,72", "di,0,0,72", "ed,48,48,24"])
     }
 
+    func testWorkWithoutAGradeSpendsNoHours() throws {
+        try useCourse(course)
+        try adjust("jo,Lab2A,submitted,2027-02-11 00:00,mail", "jo,Lab2B,submitted,2027-02-23 09:00,mail")
+        try grade(["jo/a": "broken"])
+        XCTAssert(try text("Grades/reports/jo.txt").contains("0 used here"))
+        part = "Lab2B"
+        try grade(["jo/a": "30"])
+        XCTAssertEqual(try table().last, "jo,0,21,21,51")
+        part = "Lab2A"
+        try preview(["jo/a": "30"])
+        assertSaid("would change: Lab2B of jo: 30 of 30 -> 30 of 30, adjusted to 27")
+    }
+
+    func testHoursWithoutAPenaltyGetAWarning() throws {
+        try useCourse("late-hours = 24\n" + deadlines)
+        try grade("Lab2A", at: ["jo": "20 12:00"])
+        assertSaid("check: late-hours changes no grade of Lab2A, because it has no late-penalty")
+    }
+
     func testEachTeamMemberHasABudget() throws {
         try useCourse(course)
         try grade("Lab2A", at: ["jo": "11 12:00", "al": "08 12:00"])

@@ -112,6 +112,26 @@ final class OutdatedInputTests: ClassTestCase {
         assertSaid("Lab2B uses \(folder)/term.csv, like the last assignment")
     }
 
+    func testAStaleGradebookIsReportedUntilItIsWritten() throws {
+        try useRoster(canvas())
+        for name in ["Lab2A", "Lab2B"] {
+            part = name
+            try grade(["doejo_12_1_a.zip": "22"])
+        }
+        options.roster = nil
+        try adjust("12,Lab2A,points,5,appeal")
+        for (name, isStale) in [(nil, true), (nil, true), ("Lab2A", false), (nil, false)] {
+            try merge([], to: grades, assignment: name)
+            XCTAssertEqual(output.contains { $0.contains("gradebook.csv lacks the changes of Lab2A") }, isStale)
+        }
+    }
+
+    func testARecordWithAnUnknownProfileIsRefused() throws {
+        try grade(["al/a": "22"])
+        try put("Grades/records/al.json", text("Grades/records/al.json").replacing("standard ", with: "standard 9"))
+        assertProblem("al.json was graded with standard 9", "Update the kit") { try merge([], to: grades) }
+    }
+
     func testBlankFolderCountsAsNoSubmission() throws {
         try useRoster("Username\nal\ned\njo\n")
         try grade(["al/a": "30", "ed/lab.zip": "", "jo/comments.txt": "", "jo/files/.DS_Store": "Bud1"])

@@ -7,7 +7,7 @@ import XCTest
 
 /// Simulates random semesters, and compares every grade and every listed change with a simple model.
 final class TermTests: ClassTestCase {
-    /// The model's state for one lab. Times are days of February.
+    /// The model's state for one lab. Day 1 is 6 March, and New York's clocks go forward during day 9.
     private struct Lab {
         /// Each student's current submission, and the submission that the last `labs grade` saw.
         var handedIn: [String: Int] = [:]
@@ -21,6 +21,11 @@ final class TermTests: ClassTestCase {
         var days: [String: Int] = [:]
         var extended: Set<String> = []
         var publicPoints: Int = 22
+        /// How many parts the course has, and how many the last `labs grade` saw.
+        var parts: Int = 1
+        var gradedParts: Int = 1
+        /// The course's version at the first grading.
+        var version: Int?
     }
 
     private struct Row {
@@ -29,15 +34,21 @@ final class TermTests: ClassTestCase {
     }
 
     private let students = ["ann", "bob", "cy", "dee", "eve"]
-    private let deadlines = ["Lab2A": 4, "Lab2B": 8]
+    private let deadlines = ["Lab2A": 4, "Lab3": 8]
+    /// Work that does not build.
+    private let broken: Int = -1
     private var term: [String: Lab] = [:]
     private var roster: [String: Row] = [:]
     private var state: UInt64 = 0
     private var events: [String] = []
 
     func testGradesMatchModelOverRandomSemesters() throws {
+        try put("kit/Tests/Lab3KVRaft/3A/Tests.swift")
         try useCourse(
-            "late-penalty = 2 points per day\n[Lab2A]\ndeadline = 2027-02-04\n[Lab2B]\ndeadline = 2027-02-08\n")
+            "profile = standard 4\ntime-zone = America/New_York\nlate-penalty = 2 points per day\n"
+                + "[Lab2A]\ndeadline = 2027-03-09\n[Lab3]\ndeadline = 2027-03-13\n")
+        options.names += ["Lab3"]
+        profile = nil
         var changes = 0
         let seeds: UInt64 = sampleSize(4, of: 12)
         for seed in 1...seeds {
@@ -50,20 +61,27 @@ final class TermTests: ClassTestCase {
     private func play(_ seed: UInt64) throws -> Int {
         state = seed
         events = []
+        options.course.profile = Profile("standard 4")
+        options.course.lateHours = seed % 4 == 0 ? nil : 60
         grades = "\(folder)/\(seed)/Grades"
         term = deadlines.mapValues { _ in Lab(handedIn: ["ann": 30, "dee": 22]) }
         roster = Dictionary(uniqueKeysWithValues: students.map { ($0, Row(team: pick(["red", "blue"]), lastPush: 1)) })
         var before: [String: [String: String]] = [:]
         var listed: Int = 0
         for day in 2...12 {
-            for _ in 1...2 { try happen(on: day) }
+            for _ in 1...3 { try happen(on: day) }
+            if day > 2, pick([true, false]) { options.course.profile = Profile("standard 5") }
             try runACommand(isFirst: day == 2)
-            let after = term.filter { !$0.value.roster.isEmpty }.reduce(into: [:]) { $0[$1.key] = expected($1.key) }
+            var used: [String: Int] = [:]
+            var after: [String: [String: String]] = [:]
+            for name in term.keys.sorted() where term[name]?.version != nil { after[name] = expected(name, &used) }
+            let all: ClassGrades = try current()
+            try checkVersions(of: all, andHours: used)
             var real: [String] = []
             for (lab, expected) in after.sorted(by: { $0.key < $1.key }) {
-                guard try values(of: lab) == expected else {
-                    throw Mismatch(description: "grades of \(lab): \(try values(of: lab)), not \(expected)")
-                }
+                let listed: [ListedGrade] = all.all.filter { $0.assignment.title == lab }.flatMap(\.listed)
+                let values: [String: String] = listed.reduce(into: [:]) { $0[$1.student] = $1.value }
+                guard values == expected else { throw Mismatch(description: "\(lab): \(values), not \(expected)") }
                 guard let old = before[lab] else { continue }
                 real += students.filter { old[$0] != expected[$0] }.map { "\(lab) \($0)" }
             }
@@ -78,22 +96,35 @@ final class TermTests: ClassTestCase {
         return listed
     }
 
+    private func checkVersions(of all: ClassGrades, andHours used: [String: Int]) throws {
+        let versions: [Set<Int>] = all.all.map { Set($0.records.map(\.sheet.profile.version)) }
+        guard versions == term.keys.sorted().compactMap({ term[$0]?.version.map { [$0] } }) else {
+            throw Mismatch(description: "assignments: \(all.all.map(\.assignment.key)) have the versions \(versions)")
+        }
+        for row in CSV.rows(in: Data(all.lateHours.csv.utf8)).dropFirst()
+        where Int(row[row.count - 2]) != used[row[0], default: 0] {
+            throw Mismatch(description: "late hours: \(row), not \(used)")
+        }
+    }
+
     private func happen(on day: Int) throws {
         let student = pick(students)
-        let lab = pick(["Lab2A", "Lab2B"])
-        let event = pick(["hand in", "hand in", "hand in", "withdraw", "team", "drop", "extend", "points", "move"])
+        let lab = pick(["Lab2A", "Lab3"])
+        let event = pick(
+            Array(repeating: "hand in", count: 5) + ["withdraw", "team", "drop", "extend", "points", "move", "parts"])
         events.append("\(event) \(student) \(lab)")
         // The first three students stay enrolled, so that their deadline extensions remain valid.
         let stays = students.prefix(3).contains(student)
         switch event {
         case "hand in":
-            term[lab]?.handedIn[student] = pick([0, 22, 30])
+            term[lab]?.handedIn[student] = pick([0, 22, 30, broken])
             roster[student]?.lastPush = day
         case "withdraw" where student != "ann": term[lab]?.handedIn[student] = nil
         case "team": roster[student]?.team = pick(["red", "blue", "green"])
         case "drop" where !stays: roster[student] = roster[student] == nil ? Row(team: "green", lastPush: day) : nil
         case "extend" where stays: term[lab]?.extended.formSymmetricDifference([student])
         case "points": term[lab]?.publicPoints = pick([22, 12, 40])
+        case "parts": term["Lab3"]?.parts = pick([1, 2, 3])
         case "move" where FileManager.default.fileExists(atPath: grades):
             try FileManager.default.moveItem(atPath: grades, toPath: grades + "x")
             grades += "x"
@@ -102,14 +133,14 @@ final class TermTests: ClassTestCase {
     }
 
     private func runACommand(isFirst: Bool) throws {
-        let name = pick(["Lab2A", "Lab2B"])
+        let name = pick(["Lab2A", "Lab3"])
         var lab = term[name, default: Lab()]
         let rows = term.flatMap { lab in lab.value.extended.map { "\($0),\(lab.key),extension,3 days,illness\n" } }
         let adjustments = "student,assignment,kind,value,reason\n" + rows.sorted().joined()
         try GradesFolder.write(Data(adjustments.utf8), to: "\(grades)/term.csv")
         options.adjustments = isFirst ? "\(grades)/term.csv" : nil
         for (name, lab) in term {
-            options.course.testPoints["\(name)/testPublic"] = lab.publicPoints == 22 ? nil : lab.publicPoints
+            options.course.testPoints["\(name.prefix(4))A/testPublic"] = lab.publicPoints == 22 ? nil : lab.publicPoints
         }
         options.roster = nil
         options.sharesWithTeams = false
@@ -126,6 +157,8 @@ final class TermTests: ClassTestCase {
         }
         lab.hasTeams = lab.hasTeams || options.sharesWithTeams
         lab.graded = lab.handedIn
+        lab.gradedParts = lab.parts
+        lab.version = lab.version ?? options.course.profile?.version
         for (student, work) in lab.graded {
             guard let day = lab.roster[student]?.lastPush else { continue }
             let known = lab.times[student]?.first { $0.work == work }?.day
@@ -136,28 +169,41 @@ final class TermTests: ClassTestCase {
         }
         term[name] = lab
         part = name
+        parts = ["A", "B", "C"].prefix(lab.parts).map { name.prefix(4) + $0 }
         events.append("GRADE \(name), roster: \(options.roster != nil), teams: \(options.sharesWithTeams)")
-        try grade(Dictionary(uniqueKeysWithValues: lab.graded.map { ("\($0)/a", "\($1)") }))
+        try grade(Dictionary(uniqueKeysWithValues: lab.graded.map { ("\($0)/a", $1 == broken ? "broken" : "\($1)") }))
     }
 
     private func exportRoster() throws {
-        let rows = roster.map { "\($0),\($1.team),2027-02-\($1.lastPush) 12:00\n" }
+        let rows = roster.map { "\($0),\($1.team),2027-03-\($1.lastPush + 5) 00:30\n" }
         try useRoster("Username,Team,submission_timestamp\n" + rows.sorted().joined())
     }
 
     /// The model: each student's grade, such as `20 of 30`.
-    private func expected(_ name: String) -> [String: String] {
+    /// - Parameter used: the late hours that each student has spent.
+    private func expected(_ name: String, _ used: inout [String: Int]) -> [String: String] {
         let lab = term[name, default: Lab()]
-        return lab.roster.reduce(into: [:]) { grades, student in
-            let results = lab.graded.compactMap { author, work -> Int? in
-                guard author == student.key || lab.hasTeams && lab.roster[author]?.team == student.value.team,
+        let extra: Int = 5 * (lab.gradedParts - 1)
+        var grades: [String: String] = [:]
+        for (student, row) in lab.roster {
+            let left: Int = (options.course.lateHours ?? 0) - used[student, default: 0]
+            var results: [(points: Int?, hours: Int)] = []
+            for (author, work) in lab.graded.sorted(by: { $0.key < $1.key }) {
+                guard author == student || lab.hasTeams && lab.roster[author]?.team == row.team,
                     let day = lab.days[author], lab.roster[author] != nil
-                else { return nil }
-                let daysLate = day - deadlines[name, default: 0] - (lab.extended.contains(student.key) ? 3 : 0)
-                return max(0, (work >= 22 ? lab.publicPoints : 0) + (work == 30 ? 8 : 0) - 2 * max(0, daysLate))
+                else { continue }
+                // Work comes in at 00:30, so the first late day begins one hour. Day 9 has only 23.
+                let days: Int = day - deadlines[name, default: 0] - (lab.extended.contains(student) ? 3 : 0)
+                let hours: Int = max(0, 24 * (days - 1) + (day > 9 ? 0 : 1))
+                let penalty: Int = 2 * ((max(0, hours - left) + 23) / 24)
+                let earned: Int = (work >= 22 ? lab.publicPoints : 0) + (work == 30 ? 8 : 0) + extra
+                results.append((work == broken ? nil : max(0, earned - penalty), min(hours, left)))
             }
-            if Set(results).count == 1 { grades[student.key] = "\(results[0]) of \(lab.publicPoints + 8)" }
+            guard Set(results.map(\.points)).count == 1, let points = results[0].points else { continue }
+            grades[student] = "\(points) of \(lab.publicPoints + 8 + extra)"
+            used[student, default: 0] += results[0].hours
         }
+        return grades
     }
 
     private func pick<Value>(_ values: [Value]) -> Value {

@@ -213,6 +213,15 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(try read(text).deadlinesSection, "")
     }
 
+    func testDeadlinesSayThatLateHoursDoNotMoveTheLimit() throws {
+        let start = "late-hours = 72\nlate-penalty = 10%\ngrace = 15min\n[Lab3]\ndeadline = 2027-04-12\nlate-limit = "
+        let endings: [String: String] = [
+            "0": "15 minutes; no points after the grace period; late hours cannot be used |",
+            "2 days": "a penalty of 10%; no points after 2 days, even with late hours |",
+        ]
+        for (limit, ending) in endings { XCTAssert(try read(start + limit).deadlinesSection.contains(ending), limit) }
+    }
+
     func testKitFingerprintDependsOnlyOnCode() throws {
         func code(_ files: [String: String]) throws -> [Data] {
             try GradeRecord.Basis.code(in: folder(with: files), ["Tests"])

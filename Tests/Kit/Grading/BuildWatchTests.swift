@@ -15,11 +15,11 @@ final class BuildWatchTests: XCTestCase {
     override func tearDown() { try? FileManager.default.removeItem(atPath: folder) }
 
     private func build(_ script: String) throws -> (ending: ChildProcess.Ending?, excess: String?) {
-        var watch = BuildWatch(folder: folder, megabytes: 4, processes: 8)
+        var watch = try BuildWatch(folder: folder, megabytes: 4, processes: 8)
         let ending = try Tool.run(
             ["bash", "-c", script], in: folder, patience: .seconds(300), isTooMuch: { watch.isExceeded(by: $0) }
         ).ending
-        return (ending, watch.excessAtTheEnd())
+        return (ending, try watch.excessAtTheEnd())
     }
 
     func testExistingFilesDoNotCountTowardsDiskLimit() throws {
@@ -33,6 +33,17 @@ final class BuildWatchTests: XCTestCase {
         let built = try build("for n in $(seq 6); do head -c 1M /dev/urandom >$n; done; sleep 200")
         XCTAssertNil(built.ending)
         XCTAssertEqual(built.excess, "the build was stopped because it wrote more than 4 MB.")
+    }
+
+    func testAFolderThatCannotBeMeasuredStopsGrading() {
+        XCTAssertThrowsError(try build("rmdir '\(folder)'")) { XCTAssert("\($0)".contains("du gave no total")) }
+    }
+
+    /// Even root cannot reach a file behind a loop of links.
+    func testALeftoverThatCannotBeDeletedStopsGrading() throws {
+        try Mirror.removeLeftover("\(folder)/objects/Raft.o")
+        try FileManager.default.createSymbolicLink(atPath: "\(folder)/objects", withDestinationPath: "objects")
+        XCTAssertThrowsError(try Mirror.removeLeftover("\(folder)/objects/Raft.o"))
     }
 
     func testDiskLimitIsCheckedAfterShortBuild() throws {

@@ -126,7 +126,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(json["max-score"] as? Int, 18)
         let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
         XCTAssertEqual(Set(tests[0].keys), ["test-name", "passed", "score", "max-score"])
-        XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [true, false, false, true, false])
+        XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [true, false, false, true, false, false, false])
     }
 
     func testClassroom50SheetIncludesRunnerVariablesAndRefusal() throws {
@@ -147,7 +147,7 @@ final class SheetTests: XCTestCase {
         let sheet = ScoreSheet("bob", exam: Exam(tests: [election, hidden]), seeds: 1, notes: [])
         let json = try object(SheetFormat.gradescope.render(sheet))
         let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
-        XCTAssertEqual(tests.map { $0["visibility"] as? String }, ["visible", "after_published"])
+        XCTAssertEqual(tests.map { $0["visibility"] as? String }, ["visible", "after_published", "after_published"])
         XCTAssertEqual((json["output"] as? String)?.hasPrefix("0 of 8 points"), true)
     }
 

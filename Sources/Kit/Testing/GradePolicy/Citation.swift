@@ -16,6 +16,9 @@ package struct Citation: Codable, Hashable, Sendable {
         self.sentence = sentence
     }
 
+    /// For example `2A.3 (twoLeaders)`.
+    package var label: String { requirement.map { "\($0) (\(kind))" } ?? kind }
+
     /// For example `safety, 2A.3 (twoLeaders): At most one server leads a term.`
     package var line: String {
         guard let requirement else { return "\(severity.rawValue) (\(kind))" }

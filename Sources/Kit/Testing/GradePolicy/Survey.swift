@@ -12,13 +12,16 @@ package struct SurveyLine: Codable, Sendable {
     package let rubric: Rubric?
     /// The name of that rubric, such as `Lab2Raft`.
     package let lab: String
+    /// The `#filePath` of the call that starts the test's scenario. That call may be in a helper which tests share.
+    package let file: String?
 
-    package init(test: String, points: [String: Int], isMITs: Bool, lab: String, rubric: Rubric?) {
+    package init(test: String, points: [String: Int], isMITs: Bool, lab: String, rubric: Rubric?, file: String? = nil) {
         self.test = test
         self.points = points
         self.isMITs = isMITs
         self.lab = lab
         self.rubric = rubric
+        self.file = file
     }
 
     /// The test's points in a course; nil if the course or the profile excludes the test.

@@ -8,20 +8,23 @@ package struct Tally: Codable, Equatable, Sendable {
     package private(set) var lost: Int
     /// The most serious failure.
     package private(set) var failure: Citation?
+    /// The most serious finding that cost a run its points.
+    package private(set) var cause: Citation?
     /// The kinds of harm that followed a precursor.
     package private(set) var laterHarm: Set<String>
     /// For each `Work.absence`, how many of the runs that count towards the points reported it.
     private var absences: [String: Int]
 
     package init(
-        passed: Int = 0, kept: Int = 0, lost: Int = 0, failure: Citation? = nil, laterHarm: Set<String> = [],
-        absences: [String: Int] = [:]
+        passed: Int = 0, kept: Int = 0, lost: Int = 0, failure: Citation? = nil, cause: Citation? = nil,
+        laterHarm: Set<String> = [], absences: [String: Int] = [:]
     ) {
         self.absences = absences
         self.passed = passed
         self.kept = kept
         self.lost = lost
         self.failure = failure
+        self.cause = lost > 0 ? cause ?? failure : nil
         self.laterHarm = laterHarm
     }
 
@@ -32,16 +35,19 @@ package struct Tally: Codable, Equatable, Sendable {
     /// Counts a run.
     /// - Parameters:
     ///   - failure: nil if it passed.
+    ///   - cause: the later finding that cost the points, if the run continued after its failure.
     ///   - keepsPoints: whether it counts towards the points in spite of its failure.
     ///   - laterHarm: the kind of harm that followed, if the failure is a precursor.
     ///   - missingWork: the `Work.absence`, if the run did not show the work that the test is about.
     package mutating func add(
-        failure: Citation?, keepsPoints: Bool = false, laterHarm: String? = nil, missingWork: String? = nil
+        failure: Citation?, cause: Citation? = nil, keepsPoints: Bool = false, laterHarm: String? = nil,
+        missingWork: String? = nil
     ) {
         if let missingWork, failure == nil || keepsPoints { absences[missingWork, default: 0] += 1 }
         guard let failure else { return passed += 1 }
         if keepsPoints { kept += 1 } else { lost += 1 }
         self.failure = min(self.failure ?? failure, failure)
+        if !keepsPoints { self.cause = [self.cause, cause ?? failure].compactMap(\.self).min() }
         if let laterHarm { self.laterHarm.insert(laterHarm) }
     }
 }

@@ -1,15 +1,12 @@
 extension Totals {
     /// What one test contributes.
-    package struct Item: Sendable {
+    package struct Item: Equatable, Sendable {
         let part: String
-        let earned, worth: Int
+        package let earned, worth: Int
         let isPassed, isUnsafe, isMITs: Bool
-        /// Whether it failed only for precursors that cost no points.
-        private(set) var keepsPoints: Bool = false
+        package private(set) var outcome: TestOutcome
         /// The kinds of harm that followed its precursors.
         private(set) var laterHarm: Set<String> = []
-        /// Why it lost points, if it did.
-        private(set) var cause: String = "not run"
         /// Whether the tool skipped seeds that a final score needs.
         private(set) var isCutShort: Bool = false
         /// Whether a run has cost it points, which no other seed can give back.
@@ -26,6 +23,7 @@ extension Totals {
             self.isPassed = isPassed
             self.isUnsafe = isUnsafe
             self.isMITs = isMITs
+            outcome = isPassed ? .earned : .notRun
         }
 
         /// Scores the runs of a test.
@@ -38,14 +36,18 @@ extension Totals {
                 part: part, earned: scoring.points(for: tally, worth: worth), worth: worth,
                 isPassed: tally.runs > 0 && tally.failure == nil && tally.passed == tally.runs && !isCutShort,
                 isUnsafe: tally.failure?.severity == .safety, isMITs: isMITs)
-            keepsPoints = tally.kept > 0 && tally.lost == 0 && tally.missingWork == nil
-            let failure: String? = tally.failure.map { cited in
-                cited.requirement.map { "\($0) (\(cited.kind))" } ?? cited.kind
-            }
-            cause = (tally.lost == 0 ? tally.missingWork : failure) ?? cause
+            outcome = TestOutcome(tally)
             laterHarm = tally.laterHarm
             self.isCutShort = isCutShort
             hasLostRun = tally.lost > 0
+        }
+
+        /// The same score, without the harm that followed and with other words for its outcome.
+        package func redacted(to outcome: TestOutcome) -> Item {
+            var item: Item = self
+            item.outcome = outcome
+            item.laterHarm = []
+            return item
         }
     }
 }

@@ -72,7 +72,7 @@ package struct Totals: Sendable {
     private static func consequences(in items: [Item]) -> [String] {
         let harmed: Int = items.count { !$0.laterHarm.isEmpty }
         let kinds: String = Set(items.flatMap(\.laterHarm)).sorted().joined(separator: ", ")
-        let kept: Int = items.count(where: \.keepsPoints)
+        let kept: Int = items.count { $0.outcome == .kept }
         return (harmed == 0 ? [] : ["Harm followed in \(counted(harmed, "test")): \(kinds)."])
             + (kept == 0 ? [] : ["\(counted(kept, "failed test")) lost no points, because no harm followed there."])
     }
@@ -80,9 +80,9 @@ package struct Totals: Sendable {
     /// A sentence for each cause of lost points in each part, with the greatest loss first.
     private static func losses(in items: [Item]) -> [String] {
         let groups: [[Item]] = Array(
-            Dictionary(grouping: items.filter { $0.earned < $0.worth }) { [$0.part, $0.cause] }.values)
+            Dictionary(grouping: items.filter { $0.earned < $0.worth }) { [$0.part, $0.outcome.cause] }.values)
         let losses: [(part: String, points: Int, cause: String, tests: Int)] = groups.map { same in
-            (same[0].part, same.reduce(0) { $0 + $1.worth - $1.earned }, same[0].cause, same.count)
+            (same[0].part, same.reduce(0) { $0 + $1.worth - $1.earned }, same[0].outcome.cause ?? "not run", same.count)
         }
         return losses.sorted { ($0.part, $1.points, $0.cause) < ($1.part, $0.points, $1.cause) }.map {
             "\($0.part) loses \(counted($0.points, "point")) in \(counted($0.tests, "test")): \($0.cause)."

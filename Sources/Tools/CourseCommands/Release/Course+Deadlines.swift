@@ -7,14 +7,12 @@ extension Course {
         func position(_ name: String) -> Int { order.firstIndex { LabName.part($0, isIn: name) } ?? order.count }
         let names: [String] = latePolicies.keys.sorted { (position($0), $0) < (position($1), $1) }
         let rows: [String] = names.compactMap { name in
-            let ofLab: LatePolicy? = LabName.lab(of: name).flatMap { latePolicies[$0] }
-            guard let policy = latePolicies[name]?.completed(by: ofLab).completed(by: latePolicy),
-                let deadline = policy.deadline
-            else { return nil }
+            let policy: LatePolicy = latePolicy(of: name)
+            guard let deadline = policy.deadline else { return nil }
             let terms: [String?] = [
                 policy.grace.map { "a grace period of \(LatePolicy.text(minutes: $0))" },
-                policy.penalty.map { "a penalty of \($0)" },
-                policy.limit.map { $0 == 0 ? "no points" : "no points after \(LatePolicy.text(minutes: $0))" },
+                policy.acceptsLateWork ? policy.penalty.map { "a penalty of \($0)" } : nil,
+                limitText(of: policy),
             ]
             return "| \(name) | \(deadline) | \(terms.compactMap(\.self).joined(separator: "; ")) |"
         }
@@ -27,5 +25,21 @@ extension Course {
         }
         let table: [String] = ["", "## Deadlines", "", "| Assignment | Due | Late work |", "|---|---|---|"] + rows
         return (table + (remarks.isEmpty ? [] : [""] + remarks)).map { $0 + "\n" }.joined()
+    }
+
+    /// The settings of a lab's or part's section, with those that it inherits.
+    func latePolicy(of name: String) -> LatePolicy {
+        (latePolicies[name] ?? LatePolicy()).completed(by: LabName.lab(of: name).flatMap { latePolicies[$0] })
+            .completed(by: latePolicy)
+    }
+
+    private func limitText(of policy: LatePolicy) -> String? {
+        guard let limit = policy.limit else { return nil }
+        let hasLateHours: Bool = lateHours ?? 0 > 0
+        if policy.acceptsLateWork {
+            return "no points after \(LatePolicy.text(minutes: limit))" + (hasLateHours ? ", even with late hours" : "")
+        }
+        return (policy.grace ?? 0 > 0 ? "no points after the grace period" : "no points")
+            + (hasLateHours ? "; late hours cannot be used" : "")
     }
 }

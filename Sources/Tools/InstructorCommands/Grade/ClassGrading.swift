@@ -19,7 +19,7 @@ struct ClassGrading {
         let options = grading.options
         for sentence in folder.unreadable { note("note: \(sentence), so it gives no grade") }
         let parts = Set(grading.exam.tests.map(\.part))
-        let assignment = Assignment(of: grading.exam.tests, named: options.labs)
+        let assignment = folder.resolve(options.requested, tests: grading.exam.tests, column: options.forClass.column)
         try folder.retire(allBut: Set(list.entries.map(\.name.capped)), of: assignment)
         try grading.checkReference(after: folder.latestSheet(of: assignment)?.referenceCheck)
         var basis = try grading.basis()

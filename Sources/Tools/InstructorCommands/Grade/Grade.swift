@@ -31,8 +31,8 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             return status(of: try prepare(options, labs).grade(intake, as: name, to: file), options)
         case .all(let directory, let out, let shard):
             // A mistyped path or a missing program shows here, before minutes go into a build.
-            let folder = options.grades ?? GradesFolder()
-            let assignment = folder.storedForm(of: options.assignment)
+            let folder = options.grades
+            let assignment = options.assignment
             let roster = try options.forClass.roster ?? folder.roster(of: assignment)
             let list = try ClassList(absolute(directory), besides: options.ownPaths, roster: roster)
             let entries = try list.shard(shard.number, of: shard.count).map { ($0, checked(try $0.read(folders))) }

@@ -33,11 +33,12 @@ struct GradeOptions {
     /// Whether sheets show the command that replays each failed public test.
     let showsReplay: Bool
     let forClass: ClassOptions
-    /// The parts of `labs` that are in the course. Only the built graders know whether a profile leaves one of them
-    /// out.
+    /// The parts of `labs` that are in the course.
+    let requested: Assignment
+    /// The assignment that they mean in `grades`.
     let assignment: Assignment
-    /// The class's folder as it was before this run; nil without `--to`.
-    let grades: GradesFolder?
+    /// The class's folder as it was before this run; empty without `--to`.
+    let grades: GradesFolder
     /// The instructor's own files, which are not submissions even if they are in the class folder.
     let ownPaths: [String]
     let requiresSandbox: Bool
@@ -80,11 +81,10 @@ struct GradeOptions {
             let writesMatching: Bool = forClass.matching != nil && FileManager.default.fileExists(atPath: out)
             if !isDryRun || writesMatching { try FolderLock.acquire(out) { note($0) } }
         }
-        grades = if case .all(_, let out?, _) = subject { try GradesFolder(out) } else { nil }
-        if let grades {
-            let labs = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !namedHidden.isEmpty)
-            try given.complete(from: grades, for: grades.storedForm(of: Assignment(grading: labs)))
-        }
+        grades = if case .all(_, let out?, _) = subject { try GradesFolder(out) } else { GradesFolder() }
+        let first = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !namedHidden.isEmpty)
+        let meant: Assignment = grades.resolve(try Assignment(grading: first), column: forClass.column)
+        try given.complete(from: grades, for: meant)
         hidden = given.values["--hidden"] ?? []
         if hidden != namedHidden { try Course.load(hidden: hidden) }
         allowed = Set(given.values["--allow"] ?? [])
@@ -113,22 +113,22 @@ struct GradeOptions {
         forClass.course = .current
         forClass.testOptions = given.values
         self.forClass = forClass
-        assignment = try Assignment(grading: labs)
+        requested = try Assignment(grading: labs)
+        // A stored --hidden can widen a command that names no lab.
+        assignment = labs == first ? meant : grades.resolve(requested, column: forClass.column)
         // Reuse the last sheet's settings, so that a changed default or a forgotten option does not change grades.
-        let own = grades?.latestSheet(of: assignment)
-        let earlier = own ?? grades?.latestSheet(of: nil)
-        profile = try Self.profile(continuing: earlier)
-        for part in assignment.parts where !profile.has(part: part) {
+        let own = grades.latestSheet(of: assignment)
+        let chosen = grades.profile(of: assignment, in: .current, override: Profile.chosen(default:))
+        profile = chosen.profile
+        for part in requested.parts where !profile.has(part: part) {
             let old = profile.label
             let new = Profile(profile.name).label
             throw CommandError("the profile \(old) has no tests of \(part). Pass --profile '\(new)'.", status: 2)
         }
-        if own == nil, profile.name != Profile.chosen.name {
-            note("note: \(assignment.title) uses \(profile.label), like the last assignment. --profile names another.")
-        }
+        if let text = chosen.note { note("note: \(text)") }
         let defaultCap: Int = profile.defaultSafetyCap
         let storedCap: Int? =
-            own?.profile.defaultSafetyCap == defaultCap ? grades?.implicitSafetyCap(of: assignment) : nil
+            own?.profile.defaultSafetyCap == defaultCap ? grades.implicitSafetyCap(of: assignment) : nil
         safetyCap = namedCap ?? storedCap ?? defaultCap
         // This comes last, because it may write a file. Scoring by pass rate needs many seeds.
         let choice = SeedChoice(
@@ -142,24 +142,6 @@ struct GradeOptions {
     /// A sentence for each group of hidden tests that does not count.
     var unusedHiddenTests: [String] {
         Course.current.unusedHiddenTests(in: TestCatalogue(kit: Kit.root, hidden: hidden), grading: labs)
-    }
-
-    /// A class keeps the profile version of its earlier grades, unless `--profile` or `LAB_PROFILE` names another.
-    private static func profile(continuing sheet: ScoreSheet?) throws -> Profile {
-        guard let label = sheet?.profileLabel else { return .chosen }
-        guard let earlier = Profile(label) else {
-            throw CommandError(
-                "the class was graded with \(label), which this kit does not have. Update the kit.", status: 2)
-        }
-        let profile = Profile.chosen(default: Profile((Course.current.profile ?? earlier).name, at: earlier.revision))
-        if profile != earlier {
-            note(
-                "note: the class was graded with \(label) and is now graded with \(profile.label), so grades can change"
-            )
-        } else if let wanted = Course.current.profile, wanted.name == profile.name, wanted != profile {
-            note("note: the class keeps \(label). To grade it as the course says, pass --profile '\(wanted.label)'")
-        }
-        return profile
     }
 
     /// The name of the requested lab, which must support `--isolate`.

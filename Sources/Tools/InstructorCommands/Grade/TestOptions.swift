@@ -44,7 +44,7 @@ struct TestOptions {
         guard !stored.isEmpty else { return }
         values.merge(stored) { given, _ in given }
         let words = Self.words(stored).joined(separator: " ")
-        note("note: \(assignment.title) keeps \(words), from \(folder.path)/facts/\(assignment.key).json")
+        note("note: \(assignment.title) keeps \(words), from \(folder.factsPath(of: assignment))")
     }
 
     private static func words(_ values: [String: [String]]) -> [String] {

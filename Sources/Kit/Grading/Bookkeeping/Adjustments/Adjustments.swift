@@ -96,10 +96,12 @@ struct Adjustments {
         switch kind.letters {
         case "extension":
             if let minutes = LatePolicy.minutes(value) { return .extended(minutes) }
-            guard let time = Timestamp(value) else { throw mistake("\(Timestamp.advice) Or write 2 days.") }
+            guard let time = Timestamp(value) else {
+                throw mistake("\(Timestamp.advice(for: value)) Or write 2 days.")
+            }
             return .extendedTo(time)
         case "submitted":
-            guard let time = Timestamp(value) else { throw mistake(Timestamp.advice) }
+            guard let time = Timestamp(value) else { throw mistake(Timestamp.advice(for: value)) }
             return .submitted(time)
         case "excused", "excuse":
             guard ["", "yes", "ex", "true"].contains(value.letters) else { throw mistake("Leave it empty.") }

@@ -17,6 +17,8 @@ struct ScoreAdjuster {
     private(set) var lacksTime: Bool = false
     /// The line that reports late work to the instructor; nil if it was on time.
     private(set) var lateLine: String?
+    /// A warning for each of the student's times that may not be the one that was meant.
+    private(set) var doubts: [String] = []
     /// The inputs of the result other than the score. They are compared to explain why a grade changed.
     let inputs: [String: String]
     static let adjustmentsInput: String = "the adjustments"
@@ -45,10 +47,11 @@ struct ScoreAdjuster {
         self.inputs = inputs
         var time = time
         var deadline = policy.deadline
+        var extraMinutes: Int = 0
         for row in rows {
             switch row.change {
             case .extended(let minutes):
-                deadline = deadline?.adding(minutes: minutes)
+                extraMinutes = minutes
                 steps.append(.init(text: "Extension of \(LatePolicy.text(minutes: minutes))", reason: row.reason))
             case .extendedTo(let date):
                 if let usual = policy.deadline, date.minutes(after: usual, in: zone) ?? 0 < 0 {
@@ -70,7 +73,9 @@ struct ScoreAdjuster {
             if isMarkedLate { lateLine = "late: \(student)" + (lacksTime ? unknown : "") }
             return
         }
-        guard let minutes = time.minutes(after: deadline, in: zone) else {
+        doubts = (deadline == policy.deadline ? [time] : [time, deadline]).compactMap { $0.doubt(in: zone) }
+            .map { "check: \(student): \($0)" }
+        guard let minutes = time.minutes(after: deadline, in: zone).map({ $0 - extraMinutes }) else {
             throw ClassProblem(
                 sentence: "the time \(time) of \(student) cannot be compared with the deadline \(deadline), because "
                     + "one is a local time. Add a line such as time-zone = Europe/Berlin to \(Course.fileName).")
@@ -83,6 +88,7 @@ struct ScoreAdjuster {
         guard minutes > policy.grace ?? 0 else { return }
         minutesLate = minutes
         lateLine = "late: \(student), by \(LatePolicy.text(minutes: minutes))"
+        if let zone, time.isAcrossClockChange(from: deadline, in: zone) { lateLine? += " (the clocks have changed)" }
         // Spend no hours where they could not change the result.
         guard let left = lateHours?.left, minutes <= policy.limit ?? .max,
             !rows.contains(where: \.change.replacesScore)

@@ -40,11 +40,17 @@ extension ClassGrades {
             try setAside("feedback", ".zip", for: feedback)
             try GradesFolder.write(feedback, to: "\(folder.path)/feedback.zip")
         }
+        folder.state.stale = staleExports(after: exports)
         try logChanges()
         try folder.save()
     }
 
     private func writeReports() throws {
+        // Nobody should hand out a sheet that no longer counts. It is written again if the assignment returns.
+        for var record in folder.retiredAssignments.flatMap(folder.records) where record.format != nil {
+            record.removed = true
+            try folder.writeReport(of: record)
+        }
         for grades in all {
             let assignment = grades.assignment
             // A legacy record does not store its report's format, so keep that report unless adjustments must be shown.
@@ -75,6 +81,23 @@ extension ClassGrades {
                 try folder.keep(record, archiving: false)
             }
         }
+    }
+
+    /// The assignments whose changes each exported file lacks. A change stays here until it is exported.
+    private func staleExports(after exports: ClassExports) -> [String: [String]] {
+        func outdated(_ file: String) -> [String] {
+            guard folder.ownFile(file) != nil else { return [] }
+            return all.map(\.assignment.key).filter {
+                changes[$0]?.isEmpty == false || folder.state.stale?[file]?.contains($0) == true
+            }
+        }
+        let exported: [String] = exports.gradebook?.columns.map(\.grades.assignment.key) ?? []
+        return [
+            "gradebook.csv": outdated("gradebook.csv").filter { !exported.contains($0) },
+            "feedback.zip": outdated("feedback.zip").filter {
+                exports.feedback == nil && folder.state.contents["feedback.zip"] == $0
+            },
+        ]
     }
 
     private func logChanges() throws {

@@ -28,7 +28,7 @@ extension ClassGrades {
             report[report.count - 1] += "; import \(folder.path)/gradebook.csv"
             report.insert(contentsOf: gradebook.report, at: 0)
         }
-        report += staleLines(exported: exports.gradebook?.columns.map(\.grades.assignment.key) ?? [])
+        report += staleLines
         if !lateHours.isEmpty {
             report.append("late hours: \(lateHours.summary); see \(folder.path)/\(LateHoursLedger.tableName).csv")
         }
@@ -42,18 +42,12 @@ extension ClassGrades {
     }
 
     /// A warning for each exported file that lacks the latest changes.
-    private func staleLines(exported: [String]) -> [String] {
-        all.filter { changes[$0.assignment.key]?.isEmpty == false }.flatMap { grades in
-            let key = grades.assignment.key
-            let title = grades.assignment.title
-            let lacksGrades = !exported.contains(key) && folder.ownFile("gradebook.csv") != nil
-            let lacksFeedback =
-                folder.state.contents["feedback.zip"] == key && folder.ownFile("feedback.zip") != nil
-                && !(options.writesFeedbackArchive && isChosen(grades.assignment))
-            return [("gradebook.csv", "--roster", lacksGrades), ("feedback.zip", "--feedback-archive", lacksFeedback)]
-                .filter(\.2).map { name, option, _ in
-                    "stale: \(folder.path)/\(name) lacks the changes of \(title); run labs merge with --assignment "
-                        + "\(key) and \(option)"
+    private var staleLines: [String] {
+        all.map(\.assignment).flatMap { assignment in
+            [("gradebook.csv", "--roster"), ("feedback.zip", "--feedback-archive")]
+                .filter { folder.state.stale?[$0.0]?.contains(assignment.key) == true }.map { name, option in
+                    "stale: \(folder.path)/\(name) lacks the changes of \(assignment.title); run labs merge with "
+                        + "--assignment \(assignment.key) and \(option)"
                 }
         }
     }

@@ -59,6 +59,7 @@ package struct ClassGrades {
             noteWhatIsMissing(in: grades, isPending: download != nil && isChosen(assignment))
         }
         all.sort { $0.assignment.key < $1.assignment.key }
+        notes += folder.retirementNotices + overlaps
         notes += lateHours.notes + uncountedLateHours + unusedHiddenPoints + unreadAdjustments(besides: users.keys)
         for (path, users) in users.sorted(by: { $0.key < $1.key }) {
             notes += (adjustments[path]?.unused(by: users) ?? []) + (matchings[path]?.unused(by: assignments) ?? [])
@@ -109,7 +110,10 @@ package struct ClassGrades {
             return ($0, submissions, rules(of: $0, submissions))
         }
         guard inputs.contains(where: { $0.rules.lateHours != nil }) else { return inputs }
-        return inputs.sorted { $0.rules.isDue(before: $1.rules.policy.deadline) }
+        // Of two that overlap and are due together, the larger one comes last, so that its hours count.
+        return inputs.map { input in
+            (input, inputs.count { Set($0.assignment.parts).isStrictSubset(of: input.assignment.parts) })
+        }.sorted { $0.1 < $1.1 }.map(\.0).sorted { $0.rules.isDue(before: $1.rules.policy.deadline) }
     }
 
     private func submissions(of assignment: Assignment, in download: [Submitted]?) -> [Submitted] {
@@ -146,7 +150,8 @@ package struct ClassGrades {
             options.course.labs?.contains { LabName.part($0, isIn: name) || LabName.part(name, isIn: $0) } ?? true
                 || name == Course.puzzlePart || assignments.contains { $0.overlaps(name) }
         }
-        return try Adjustments(path, names: names + assignments.map(\.key), others: options.names)
+        let keys: [String] = (assignments + folder.retiredAssignments).map(\.key)
+        return try Adjustments(path, names: names + keys, others: options.names)
     }
 
     /// The rules from the course file. If that file is missing or lacks the assignment, the stored rules apply until
@@ -176,6 +181,8 @@ package struct ClassGrades {
                 : "unused: \(Course.fileName) has a deadline for \(others), but that of \(assignment.title) applies"
             notes.append("\(problem). Grade them separately to apply it.")
         }
+        notes += rules.policy.warnings(for: assignment.title, lateHours: rules.lateHours, zone: rules.zone)
+            .map { "check: \($0)" }
         return rules
     }
 
@@ -222,6 +229,28 @@ package struct ClassGrades {
         }.map {
             "check: \(folder.path)/\($0) is not read. To apply it, save it as \(Adjustments.fileName), or pass it with "
                 + "--adjustments."
+        }
+    }
+
+    /// A warning for each two assignments that grade the same part. One may be a checkpoint, or only a trial.
+    private var overlaps: [String] {
+        all.indices.flatMap { index in
+            all[(index + 1)...].compactMap { second -> String? in
+                let first: AssignmentGrades = all[index]
+                let pair: [Assignment] = [first.assignment, second.assignment]
+                let shared: [String] = pair[0].parts(sharedWith: pair[1])
+                guard !shared.isEmpty else { return nil }
+                let names: [String] = pair.map { pair[0].title == pair[1].title ? $0.key : $0.title }
+                var effect: String = "each gives a grade"
+                if [first, second].allSatisfy({ $0.rules.lateHours != nil && $0.rules.policy.deadline != nil }) {
+                    effect +=
+                        first.rules.isDue(with: second.rules)
+                        ? ". They have one deadline, so late hours are spent once" : " and spends late hours"
+                }
+                return "check: \(names[0]) and \(names[1]) both include \(shared.joined(separator: " and ")), and "
+                    + "\(effect). If one was only a trial, set isWithdrawn to true in "
+                    + "\(pair.map { folder.factsPath($0.key) }.joined(separator: " or ")), and run labs merge."
+            }
         }
     }
 

@@ -37,8 +37,9 @@ struct EarlierFolder: Decodable {
     func convert(_ folder: GradesFolder) throws {
         folder.state.exports = exports
         folder.state.contents["gradebook.csv"] = gradebook
-        folder.state.contents["feedback.zip"] = folder.assignments.count > 1 ? "earlier" : folder.assignments.first?.key
-        for assignment in folder.assignments {
+        let assignments: [Assignment] = folder.storedAssignments
+        folder.state.contents["feedback.zip"] = assignments.count > 1 ? "earlier" : assignments.first?.key
+        for assignment in assignments {
             let records = folder.records(of: assignment)
             guard records.allSatisfy({ $0.usualPoints == nil }) else { continue }
             var facts = Facts(column: columns[assignment.key], sharesWithTeams: withTeams.contains(assignment.key))

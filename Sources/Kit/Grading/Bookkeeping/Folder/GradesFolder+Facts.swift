@@ -7,7 +7,7 @@ extension GradesFolder {
     /// because a file often serves a whole term.
     func facts(of assignment: Assignment) -> Facts {
         if let own = facts[assignment.key] { return own }
-        let last = assignments.filter { facts[$0.key] != nil }.max { lastChecked($0) < lastChecked($1) }
+        let last = storedAssignments.filter { facts[$0.key] != nil }.max { lastChecked($0) < lastChecked($1) }
         let earlier = last.flatMap { facts[$0.key] }
         return Facts(matching: earlier?.matching, adjustments: earlier?.adjustments)
     }
@@ -84,6 +84,8 @@ extension GradesFolder {
         facts.adjustments = options.adjustments.map(stored) ?? facts.adjustments
         if let values = options.testOptions {
             facts.selection = TestSelection(options)
+            facts.requestedParts = target?.requestedParts
+            facts.isWithdrawn = false
             facts.options = values.filter { !ClassOptions.pathOptions.contains($0.key) }
             facts.paths = values.filter { ClassOptions.pathOptions.contains($0.key) }.mapValues { $0.map(stored) }
         }

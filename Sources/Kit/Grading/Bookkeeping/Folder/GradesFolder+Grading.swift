@@ -46,8 +46,8 @@ extension GradesFolder {
     /// - Throws: `ClassProblem` if one of them cannot be read.
     package func merge(_ other: GradesFolder) throws {
         try other.checkThatAllWereRead()
-        for assignment in other.assignments {
-            try mergeFacts(of: assignment, from: other)
+        for assignment in other.storedAssignments {
+            if !other.isUnfinished(assignment) { try mergeFacts(of: assignment, from: other) }
             // Save first: once the records are copied, a retry could not tell which folder has the newer facts.
             try save()
             for record in other.allRecords(of: assignment) {
@@ -82,6 +82,10 @@ extension GradesFolder {
         theirs.matching = try file(theirs.matching, MatchingFile.name)
         theirs.adjustments = try file(theirs.adjustments, Adjustments.fileName)
         theirs.paths = try theirs.paths.mapValues { try $0.map { moved(try $0.resolved(from: other.path)) } }
+        let earlier: [Assignment] = assignments.filter {
+            lastChecked($0) < other.lastChecked(assignment) && !other.assignments.contains($0)
+        }
+        supersede(oneOf: earlier, by: assignment, column: theirs.column)
         let own = facts[assignment.key] ?? theirs
         let isLater = other.lastChecked(assignment) > lastChecked(assignment)
         var (merged, rest) = isLater ? (theirs, own) : (own, theirs)

@@ -17,6 +17,8 @@ package final class GradesFolder {
         var roster: CSVTable?
         /// Maps `gradebook.csv` and `feedback.zip` to the keys of the assignments that each file covers.
         var contents: [String: String] = [:]
+        /// Maps the same files to the keys of the assignments whose latest changes they lack. Nil in older folders.
+        var stale: [String: [String]]?
     }
 
     private struct Stored {
@@ -31,6 +33,8 @@ package final class GradesFolder {
     var state: State = State()
     /// By the assignment's key.
     var facts: [String: Facts] = [:]
+    /// Set by `resolve`.
+    var target: Target?
     /// Notices for the instructor, printed at the end of the run.
     var notices: [String] = []
     /// How many submissions were graded again, for each reason.
@@ -52,7 +56,7 @@ package final class GradesFolder {
     }
 
     /// Reads a folder, which need not exist. It writes nothing.
-    /// - Throws: `ClassProblem` if its stored state or facts are damaged.
+    /// - Throws: `ClassProblem` if its stored state or facts are damaged, or a record has an unknown profile.
     package init(_ path: String) throws {
         self.path = path
         let files = (FileManager.default.subpaths(atPath: "\(path)/records") ?? []).filter { $0.hasSuffix(".json") }
@@ -61,6 +65,11 @@ package final class GradesFolder {
             guard var record = try? JSONDecoder().decode(GradeRecord.self, from: data) else {
                 unreadable.append("\(path)/records/\(file) is damaged, or was written by a later version".capped)
                 continue
+            }
+            guard Profile(record.sheet.profileLabel) != nil else {
+                throw ClassProblem(
+                    sentence: "\(path)/records/\(file) was graded with \(record.sheet.profileLabel)".capped
+                        + ", which this kit does not have. Update the kit.")
             }
             record.author = record.author ?? EarlierFolder.author(inRecord: data)
             let isExposed: Bool = record.sheet.hideTestsThatCannotBePublic()
@@ -83,6 +92,7 @@ package final class GradesFolder {
             }
             own.times = own.times ?? own.receipts?.mapValues { [$0] }
             own.receipts = nil
+            own.isWithdrawn = own.isWithdrawn ?? false
             facts[key] = own
         }
         let data = FileManager.default.contents(atPath: statePath)
@@ -100,8 +110,8 @@ package final class GradesFolder {
 
     // MARK: - Reading
 
-    /// The folder's assignments, sorted by their lab parts.
-    package var assignments: [Assignment] {
+    /// All assignments that have records, sorted by their lab parts.
+    var storedAssignments: [Assignment] {
         stored.sorted { $0.key < $1.key }.compactMap { _, records in
             records.values.max { ($0.record.checked ?? 0, $0.file) < ($1.record.checked ?? 0, $1.file) }?.record
                 .assignment
@@ -117,20 +127,7 @@ package final class GradesFolder {
         (stored[assignment.key] ?? [:]).sorted { $0.key < $1.key }.map(\.value.record)
     }
 
-    /// The assignment as it is stored, without the lab parts that its profile excludes.
-    package func storedForm(of assignment: Assignment) -> Assignment {
-        guard stored[assignment.key] == nil else { return assignment }
-        return assignments.last { $0.title == assignment.title && Set($0.parts).isSubset(of: assignment.parts) }
-            ?? assignment
-    }
-
     func record(of name: String, in assignment: Assignment) -> GradeRecord? { stored[assignment.key]?[name]?.record }
-
-    /// The score sheet of the most recently checked record.
-    /// - Parameter assignment: nil for any.
-    package func latestSheet(of assignment: Assignment?) -> ScoreSheet? {
-        (assignment.map { [$0] } ?? assignments).flatMap(records).max { $0.checked ?? 0 < $1.checked ?? 0 }?.sheet
-    }
 
     /// The safety cap on the assignment's latest sheet; nil if an option or the course file set the cap, because those
     /// may have changed since.

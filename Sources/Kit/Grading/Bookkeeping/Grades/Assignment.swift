@@ -43,6 +43,14 @@ package struct Assignment: Equatable, Sendable {
 
     /// Whether a lab or part, such as `Lab2`, has a part in common with this assignment.
     package func overlaps(_ name: String) -> Bool { parts.contains { LabName.part($0, isIn: name) } }
+
+    /// The parts that this assignment and a different one both grade.
+    func parts(sharedWith other: Assignment) -> [String] { key == other.key ? [] : parts.filter(other.parts.contains) }
+
+    /// Whether this is `other` with some parts added, or with some dropped.
+    func isVariant(of other: Assignment) -> Bool {
+        title == other.title && parts(sharedWith: other).count == max(1, min(parts.count, other.parts.count))
+    }
 }
 
 /// A mistake in one of the instructor's files, or a folder of grades that cannot be used.

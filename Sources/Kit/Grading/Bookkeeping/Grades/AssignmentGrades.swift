@@ -58,7 +58,7 @@ struct AssignmentGrades {
         unmatchedRows = found?.unmatchedRows ?? [:]
         let maximum = maxima.last ?? 0
         var results: [String] = []
-        if let budget = rules.lateHours { self.lateHours.begin(assignment, roster: match.roster, budget: budget) }
+        self.lateHours.begin(assignment, roster: match.roster, rules: rules)
         for student in match.roster.students.indices {
             results += try grade(student, rows: found?.rows[student] ?? [], maximum: maximum)
         }
@@ -105,13 +105,19 @@ struct AssignmentGrades {
                 found.merge(adjuster.inputs, uniquingKeysWith: +)
             }
             inputs.merge(found, uniquingKeysWith: +)
-            if let name = submission?.name { sheets[name]?.outcomes = (sheet?.outcomes ?? []) + all.suffix(1) }
         }
-        if let used = all[0].lateHours?.used { lateHours.spend(used, of: index) }
         let ungraded = all.firstIndex { $0.result == nil && !$0.isExcused }
         let agree = all.allSatisfy { $0.result == all[0].result }
         if ungraded == nil, agree { outcomes[index] = all[0] }
         let isPending = own.contains { $0.record == nil }
+        // Only work that has a grade spends late hours. A dry run expects that new work will get one.
+        let spends: Bool = outcomes[index] != nil || isPending
+        if let used = all[0].lateHours?.used { lateHours.spend(spends ? used : nil, of: index) }
+        for position in all.indices where !spends { all[position].lateHours?.used = 0 }
+        for (submission, outcome) in zip(own, all) {
+            let others: [Outcome] = sheets[submission.name]?.outcomes ?? []
+            sheets[submission.name]?.outcomes = others + [outcome]
+        }
         let sheet = own.isEmpty ? nil : sheets[own[ungraded ?? 0].name]
         listed.append(
             ListedGrade(
@@ -127,6 +133,6 @@ struct AssignmentGrades {
         let steps = all[0].steps.map { $0.line() }.joined(separator: "; ")
         let left: String = all[0].lateHours.map { "; \(counted($0.left, "late hour")) left" } ?? ""
         if !isPending { return lines + ["adjusted: \(student): \(steps); result: \(all[0].resultText)\(left)"] }
-        return ["adjusted: \(student): \(all[0].steps.compactMap(\.reason).joined(separator: "; "))"]
+        return ["adjusted: \(student): \(all[0].steps.compactMap(\.reason).joined(separator: "; "))\(left)"]
     }
 }

@@ -62,6 +62,10 @@ struct CourseRules: Codable, Equatable {
         return other.map { deadline.minutes(after: $0, in: zone ?? .gmt) ?? 0 < 0 } ?? true
     }
 
+    func isDue(with other: CourseRules) -> Bool {
+        !isDue(before: other.policy.deadline) && !other.isDue(before: policy.deadline)
+    }
+
     /// The tests that count, but that a sheet lacks.
     func testsMissing(from sheet: ScoreSheet) -> Set<String> {
         Set(points.filter { $0.value != nil }.keys).subtracting(sheet.lines.map(\.test.name))

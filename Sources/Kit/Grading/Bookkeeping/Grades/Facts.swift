@@ -39,6 +39,10 @@ struct Facts: Codable, Equatable {
     var selection: TestSelection?
     /// While this is set, it takes the place of the roster, the deadline and the adjustments.
     var earlier: EarlierGrades?
+    /// The parts that the command asked for, including those without a test that counts. Nil in older facts.
+    var requestedParts: [String]?
+    /// The instructor sets this to withdraw the assignment's grades. Grading it again resets it.
+    var isWithdrawn: Bool? = false
 
     var hasRoster: Bool { earlier?.needsRoster ?? (roster != nil) }
 }

@@ -76,6 +76,8 @@ struct GradeList: Codable {
         if old.value == new.value { return "the gradebook's maximum changed" }
         let changed = new.inputs.filter { old.inputs[$0.key] ?? $0.value != $0.value }.keys.sorted()
         if changed.isEmpty, new.submissions.isEmpty { return "the points changed" }
+        // With the same inputs and the same earned score, only an earlier kit's count of the time can differ.
+        if changed.isEmpty, old.earned == new.earned { return "lateness is now counted in elapsed hours" }
         return changed.isEmpty ? "the tests ran again" : changed.joined(separator: " and ") + " changed"
     }
 }

@@ -18,6 +18,10 @@ struct LateHoursLedger {
 
     private var accounts: [Account] = []
     private var assignments: [Assignment] = []
+    private var rules: [CourseRules] = []
+    /// The keys of the earlier assignments that share a part and the deadline with the current one. They grade the
+    /// same late work, so the current one's hours replace theirs.
+    private var replaced: [String] = []
     private var budget: Int = 0
     /// The account of each student on the current assignment's roster.
     private var current: [Int: Int] = [:]
@@ -31,7 +35,11 @@ struct LateHoursLedger {
     var isEmpty: Bool { assignments.isEmpty }
 
     /// Finds or opens an account for each student of the next assignment.
-    mutating func begin(_ assignment: Assignment, roster: Roster, budget: Int) {
+    mutating func begin(_ assignment: Assignment, roster: Roster, rules: CourseRules) {
+        guard let budget = rules.lateHours else { return }
+        replaced = zip(assignments, self.rules)
+            .filter { !$0.parts(sharedWith: assignment).isEmpty && $1.isDue(with: rules) }.map(\.0.key)
+        self.rules.append(rules)
         assignments.append(assignment)
         self.budget = budget
         current = [:]
@@ -59,12 +67,17 @@ struct LateHoursLedger {
 
     /// - Parameter student: an index into the current assignment's roster.
     func balance(of student: Int) -> Outcome.LateHours {
-        Outcome.LateHours(budget: budget, usedBefore: current[student].map { accounts[$0].used } ?? 0)
+        let hours: [String: Int] = current[student].map { accounts[$0].hours } ?? [:]
+        let used: Int = hours.filter { !replaced.contains($0.key) }.values.reduce(0, +)
+        return Outcome.LateHours(budget: budget, usedBefore: used)
     }
 
-    mutating func spend(_ hours: Int, of student: Int) {
+    /// - Parameter hours: nil if the student's work has no grade.
+    mutating func spend(_ hours: Int?, of student: Int) {
         guard let index = current[student], let assignment = assignments.last else { return }
-        accounts[index].hours[assignment.key] = hours
+        accounts[index].hours[assignment.key] = hours ?? 0
+        guard let hours else { return }
+        for key in replaced { accounts[index].hours[key]? = 0 }
         guard hours > 0, index >= firstNew, !missing.isEmpty else { return }
         let others: String = missing.prefix(3).joined(separator: " or ") + (missing.count > 3 ? " or another" : "")
         notes.append(

@@ -47,6 +47,9 @@ struct ListedGrade: Codable, Equatable {
     /// Nil unless the grade is a number of points.
     var maximum: Double? { numbers.count == 2 && numbers[1] > 0 ? numbers[1] : nil }
 
+    /// The score before adjustments, such as `22 of 30`.
+    var earned: Substring { text.prefix { $0 != "," } }
+
     var result: Double? { numbers.first }
 
     /// `text`, with the maximum score appended if it is missing.

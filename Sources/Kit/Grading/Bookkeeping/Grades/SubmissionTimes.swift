@@ -64,6 +64,7 @@ struct SubmissionTimes {
         if let line = adjuster.lateLine, match.roster.table != nil || rules.policy.deadline != nil {
             lines.append(line)
         }
+        lines += adjuster.doubts
         return adjuster
     }
 
@@ -137,6 +138,6 @@ struct SubmissionTimes {
         guard time == nil, isNeeded else { return time }
         throw ClassProblem(
             sentence: "\(match.roster.path): the time \(cell.debugDescription) of \(student.shown) is ambiguous or "
-                + "not a time. Export the roster again, or correct it. \(Timestamp.advice)")
+                + "not a time. Export the roster again, or correct it. \(Timestamp.advice(for: cell))")
     }
 }

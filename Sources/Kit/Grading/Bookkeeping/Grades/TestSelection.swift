@@ -5,7 +5,7 @@ import Grading
 struct TestSelection: Codable, Equatable {
     private let profile: String
     private let seeds: Int?
-    private let parts: [String]
+    let parts: [String]
     /// The tests to which the course gives points, which adds them to the profile.
     private let tests: [String]
 
@@ -29,8 +29,10 @@ struct TestSelection: Codable, Equatable {
         // An option may have overridden a setting, so only a change since the grading counts, if that is known.
         let then: TestSelection? = grades.facts.selection
         var lines: [String] = []
-        if then.map({ $0.profile != now.profile }) ?? (options.course.profile != nil), now.profile != sheet.profileLabel
-        {
+        let hasChanged: Bool = then.map { $0.profile != now.profile } ?? (options.course.profile != nil)
+        // Students see the course's version at home, so another version is always worth a warning.
+        let isOtherVersion: Bool = options.course.numberedProfile.map { $0.version != sheet.profile.version } ?? false
+        if isOtherVersion || hasChanged && now.profile != sheet.profileLabel {
             lines.append(
                 "was graded with \(sheet.profileLabel), but the course has \(now.profile). "
                     + "To follow it, grade it again "

@@ -186,13 +186,10 @@ struct AssignmentSection {
     private var students: Markup {
         let rows: [Markup] = sheets.enumerated().map { index, sheet in
             var seen: Set<String> = []
-            let failures: [Ledger.Failure] = sheet.failedLines.compactMap(\.verdict?.failure)
-            let harmful: [String?] = failures.filter { $0.harm != nil }.map(\.requirement)
-            let titles = failures.filter {
-                $0.harm != nil || $0.requirement == nil || !harmful.contains($0.requirement)
-            }
-            .map { ($0.requirement ?? $0.kind) + ($0.harm.map { " (led to \($0))" } ?? "") }
-            .filter { seen.insert($0).inserted }
+            let mistakes: [ScoreSheet.Line.Mistake] = sheet.failedLines.flatMap(\.mistakes)
+            let harmful: [String] = mistakes.filter { $0.harm != nil }.map(\.title)
+            let titles: [String] = mistakes.filter { $0.harm != nil || !harmful.contains($0.title) }
+                .map { $0.title + ($0.harm.map { " (led to \($0))" } ?? "") }.filter { seen.insert($0).inserted }
             let total = sheet.totals.total
             let adjusted: Markup = sheet.adjustedResult.map { " <span class=\"tag\">adjusted: \($0)</span>" } ?? ""
             let result: Markup =

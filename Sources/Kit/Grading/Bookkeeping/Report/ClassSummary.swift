@@ -66,15 +66,12 @@ struct ClassSummary {
             for line in sheet.lines {
                 var test = tests[line.test.name] ?? Test(test: line.test)
                 defer { tests[line.test.name] = test }
-                guard let failure = line.verdict?.failure else {
-                    if line.isPassed { test.passed += 1 }
-                    continue
+                if line.outcome == .earned { test.passed += 1 }
+                if let last = line.mistakes.last { test.failures[last.title, default: 0] += 1 }
+                for (title, sentence, severity, harm) in line.mistakes {
+                    findings[title, default: Mistake(title: title)].add(index, isWarning: false, sentence, severity)
+                    if let harm { findings[title]?.harm[harm, default: []].insert(index) }
                 }
-                let title = failure.requirement ?? failure.kind
-                test.failures[title, default: 0] += 1
-                findings[title, default: Mistake(title: title)]
-                    .add(index, isWarning: false, failure.requirementText, failure.severity)
-                if let harm = failure.harm { findings[title]?.harm[harm, default: []].insert(index) }
             }
             for citation in sheet.warnings.map(\.citation) {
                 let title = citation.requirement ?? citation.kind
@@ -118,6 +115,23 @@ extension ClassSummary.Mistake {
         self.severity = [self.severity, severity].compactMap(\.self).min()
         guard failed.last != index, warned.last != index else { return }
         if isWarning { warned.append(index) } else { failed.append(index) }
+    }
+}
+
+extension ScoreSheet.Line {
+    typealias Mistake = (title: String, sentence: String?, severity: Severity?, harm: String?)
+
+    /// What the test found. If it lost points, the last one is the cause.
+    var mistakes: [Mistake] {
+        var all: [Mistake] = []
+        if let failure = verdict?.failure {
+            all.append((failure.requirement ?? failure.kind, failure.requirementText, failure.severity, failure.harm))
+        }
+        if let cause = verdict?.failure?.cause {
+            all.append((cause.requirement ?? cause.kind, cause.sentence, cause.severity, nil))
+        }
+        if case .missingWork(let absence) = outcome { all.append((absence, nil, nil, nil)) }
+        return all
     }
 }
 

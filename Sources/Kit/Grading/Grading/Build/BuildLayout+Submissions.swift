@@ -23,16 +23,18 @@ extension BuildLayout {
     }
 
     /// Deletes what was compiled from a lab, so that none of it is taken for the next submission's.
-    func removeProducts(of lab: String, isRelease: Bool = false) {
+    func removeProducts(of lab: String, isRelease: Bool = false) throws {
         let files: FileManager = .default
         let folder: String = objects(of: lab, isRelease: isRelease)
         // Keep the files of the build plan, because SwiftPM recreates them only when the plan changes.
         let plan: [String] = ["output-file-map.json", "sources"]
-        for name in (try? files.contentsOfDirectory(atPath: folder)) ?? [] where !plan.contains(name) {
-            try? files.removeItem(atPath: "\(folder)/\(name)")
+        if let names = try? files.contentsOfDirectory(atPath: folder) {
+            for name in names where !plan.contains(name) { try Mirror.removeLeftover("\(folder)/\(name)") }
+        } else {
+            try Mirror.removeLeftover(folder)
         }
         for suffix in ["swiftmodule", "swiftdoc", "abi.json", "swiftsourceinfo", "o"] {
-            try? files.removeItem(atPath: "\(modules(isRelease: isRelease))/\(lab).\(suffix)")
+            try Mirror.removeLeftover("\(modules(isRelease: isRelease))/\(lab).\(suffix)")
         }
     }
 }

@@ -46,11 +46,22 @@ enum Mirror {
         return differs
     }
 
+    /// Deletes a file or folder of the previous submission, if it exists.
+    /// - Throws: `SubmissionBuilder.Problem` if it may still be there.
+    static func removeLeftover(_ path: String) throws {
+        try? FileManager.default.removeItem(atPath: path)
+        var status: stat = stat()
+        if lstat(path, &status) != 0, errno == ENOENT { return }
+        throw SubmissionBuilder.Problem(
+            sentence: "\(path) cannot be deleted, so the previous submission's code could end up in this one. Check "
+                + "its permissions, delete it, and repeat the command.")
+    }
+
     /// Makes a folder hold just these files.
     /// - Parameter contents: each file's data, by its relative path.
     static func write(_ contents: [String: Data], to target: String) throws {
         let files = FileManager.default
-        try? files.removeItem(atPath: target)
+        try removeLeftover(target)
         for (path, data) in contents {
             let url = URL(fileURLWithPath: "\(target)/\(path)")
             try files.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)

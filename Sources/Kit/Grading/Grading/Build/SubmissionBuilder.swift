@@ -243,7 +243,7 @@ package final class SubmissionBuilder {
     package func build(
         _ submission: Submission, seconds: Int, progress: @escaping (String) -> Void, isGivenUp: () -> Bool
     ) throws -> RunProgram {
-        removePreviousBuild()
+        try removePreviousBuild()
         try Mirror.write(submission.files, to: "\(package)/Submission")
         try compile(submission, isFast: false, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
         guard isolated != nil else { return RunProgram(bundle: product) }
@@ -273,7 +273,7 @@ package final class SubmissionBuilder {
     ) throws {
         let files = FileManager.default
         try files.createDirectory(atPath: temporary, withIntermediateDirectories: true)
-        var watch = BuildWatch(folder: "\(package)/.build")
+        var watch = try BuildWatch(folder: "\(package)/.build")
         let deadline = ContinuousClock.now + .seconds(seconds)
         func run(_ command: [String]) throws -> Tool.Output {
             try Tool.run(
@@ -286,8 +286,8 @@ package final class SubmissionBuilder {
         if built.ending == .status(0), isolated == nil, layout.system == .swiftbuild {
             built = try run(graders.linkCommand)
         }
-        if let excess = watch.excessAtTheEnd() {
-            if isFast { removeObjects(isFast: true) } else { removePreviousBuild() }
+        if let excess = try watch.excessAtTheEnd() {
+            if isFast { try removeObjects(isFast: true) } else { try removePreviousBuild() }
             throw BuildFailure(sentence: excess, errors: [])
         }
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/Submission/", with: "") }
@@ -326,9 +326,8 @@ package final class SubmissionBuilder {
     }
 
     /// Deletes everything that was built from the previous submission, so that none of it is linked into the next.
-    private func removePreviousBuild() {
-        let files = FileManager.default
-        for path in [product, temporary] { try? files.removeItem(atPath: path) }
+    private func removePreviousBuild() throws {
+        for path in [product, temporary] { try Mirror.removeLeftover(path) }
         // Prune the index store, which would grow with each submission. Keep the graders' entries, which SwiftPM needs
         // for test discovery.
         func source(of path: String) -> String {
@@ -339,13 +338,13 @@ package final class SubmissionBuilder {
         where entry.contains(".swift") && !graders.contains(source(of: entry)) {
             unlink(entry)
         }
-        removeObjects(isFast: false)
-        if allowsFast { removeObjects(isFast: true) }
+        try removeObjects(isFast: false)
+        if allowsFast { try removeObjects(isFast: true) }
     }
 
-    private func removeObjects(isFast: Bool) {
-        if isFast { try? FileManager.default.removeItem(atPath: fastGraders.path) }
-        for lab in labs { layout.removeProducts(of: lab, isRelease: isFast) }
+    private func removeObjects(isFast: Bool) throws {
+        if isFast { try Mirror.removeLeftover(fastGraders.path) }
+        for lab in labs { try layout.removeProducts(of: lab, isRelease: isFast) }
     }
 
     // MARK: - Build output

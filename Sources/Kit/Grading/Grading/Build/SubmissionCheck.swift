@@ -38,7 +38,7 @@ package struct SubmissionCheck {
         defer { withExtendedLifetime(lock) {} }
         let layout: BuildLayout = BuildLayout(.chosen, scratch: "\(home)/build")
         let sources: String = "\(home)/Submission"
-        for lab in labs { layout.removeProducts(of: lab) }
+        for lab in labs { try layout.removeProducts(of: lab) }
         try Mirror.write(submission.files, to: sources)
         let built = try layout.repeatingCrashes {
             try Tool.run(

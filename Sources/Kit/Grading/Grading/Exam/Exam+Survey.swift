@@ -34,7 +34,7 @@ extension Exam {
             throw SubmissionBuilder.Problem(sentence: "the graders do not run, so nothing can be graded: \(reason)")
         }
         let lines = names.compactMap { found[$0] }
-        let visible: Set<String> = Set(names.filter(catalogue.isPublic))
+        let visible: Set<String> = catalogue.publicTests(among: lines)
         return Dictionary(uniqueKeysWithValues: Profile.all.map { ($0.label, Exam(lines, in: $0, showing: visible)) })
     }
 

@@ -87,10 +87,16 @@ package final class Examiner: Sendable {
             guard !state.waiting.isEmpty, state.problem == nil, !isGivenUp() else { return nil }
             // Batches shrink toward the end, so that all processes finish at about the same time.
             let fair = rules.jobs == 1 ? state.waiting.count : state.waiting.count / (2 * rules.jobs)
-            let batch = state.waiting.prefix(max(1, min(rules.testsPerProcess, fair)))
+            let batch = Self.batch(from: state.waiting, atMost: max(1, min(rules.testsPerProcess, fair)))
             state.waiting = state.waiting.dropFirst(batch.count)
-            return Array(batch)
+            return batch
         }
+    }
+
+    /// The next tests to share a process. Hidden and public tests never do, so nothing that a submission prints or
+    /// remembers in a hidden test can reach a public test's message.
+    static func batch(from waiting: ArraySlice<Exam.Test>, atMost count: Int) -> [Exam.Test] {
+        Array(waiting.prefix(count).prefix { $0.isHidden == waiting.first?.isHidden })
     }
 
     /// Runs a batch of tests, and starts a new process for the rest whenever one dies.

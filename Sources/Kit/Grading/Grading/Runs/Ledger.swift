@@ -32,6 +32,8 @@ package struct Ledger: Sendable {
         package var keepsPoints: Bool?
         /// The kind of harm that followed such a violation.
         package var harm: String?
+        /// The finding that cost the points, if it is not this one. Nil in older records.
+        package var cause: Citation?
 
         package var citation: Citation {
             Citation(kind: kind, severity: severity ?? .liveness, requirement: requirement, sentence: requirementText)
@@ -129,6 +131,7 @@ package struct Ledger: Sendable {
                 // forfeits them. Keep that failure instead of `.repeated`, so that the safety cap still applies.
                 precursor.keepsPoints = false
                 precursor.afterwards = line.failure?.capped.afterwards
+                precursor.cause = line.failure?.capped.cause
                 entries[pair] = .failed(precursor)
             } else {
                 entries[pair] = .repeated
@@ -199,6 +202,11 @@ extension Ledger.Failure {
             kind: String(kind.prefix(64)), message: message.capped, question: question?.capped,
             section: section.map { String($0.prefix(64)) }, severity: severity,
             requirement: requirement.map { String($0.prefix(16)) }, requirementText: requirementText?.capped,
-            afterwards: afterwards?.capped, harm: afterwards == nil ? nil : harm.map { String($0.prefix(64)).capped })
+            afterwards: afterwards?.capped, harm: afterwards == nil ? nil : harm.map { String($0.prefix(64)).capped },
+            cause: cause.map {
+                Citation(
+                    kind: String($0.kind.prefix(64)).capped, severity: $0.severity,
+                    requirement: $0.requirement.map { String($0.prefix(16)).capped }, sentence: $0.sentence?.capped)
+            })
     }
 }

@@ -38,7 +38,7 @@ package struct TestResult: Codable, Equatable, Sendable {
     var tally: Tally {
         Tally(
             passed: passes, kept: harmless ?? 0, lost: seeds - earningSeeds, failure: failure?.citation,
-            laterHarm: Set([failure?.harm].compactMap(\.self)), absences: absences ?? [:])
+            cause: failure?.cause, laterHarm: Set([failure?.harm].compactMap(\.self)), absences: absences ?? [:])
     }
 
     init(
@@ -129,6 +129,7 @@ extension Ledger.Failure {
         guard keepsPoints == true, let other, other.keepsPoints != true else { return self }
         var failure: Self = self
         failure.keepsPoints = false
+        failure.cause = other.cause ?? other.citation
         failure.afterwards = "No harm followed, but another run failed with \(other.kind): \(other.message)".capped
         return failure
     }

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 
 /// `result.json` of Classroom 50. The keys that identify the submission come from the variables that its runner sets.
 enum ClassroomSheet {
@@ -46,14 +47,19 @@ enum ClassroomSheet {
         // The format has no free-text field, so the profile, the cap and all reasons are added as zero-point tests.
         let totals = sheet.totals
         let failures = Dictionary(grouping: sheet.lines.compactMap { $0.verdict?.failure }, by: \.citation)
-        let problems = (sheet.obstacle?.sentences ?? []) + totals.caps + failures.keys.sorted().map(\.line)
+        let losses: [String] = sheet.lines.filter { $0.points < $0.test.points }.map {
+            "\($0.test.name) loses \(counted($0.test.points - $0.points, "point")): \($0.outcome.cause ?? "")."
+        }
+        let problems = (sheet.obstacle?.sentences ?? losses) + totals.caps + failures.keys.sorted().map(\.line)
         let facts = ["Profile \(sheet.profileLabel)"] + totals.scalings + (totals.mit.map { [$0.line] } ?? [])
         var remarks = facts.map { ($0, true) }
         remarks += problems.map { ($0, false) }
         remarks += (sheet.warningLines + sheet.intakeLines).map { ($0, true) }
         let tests =
             sheet.lines.map { line in
-                Result.Test(name: line.test.name, passed: line.isPassed, score: line.points, maximum: line.test.points)
+                Result.Test(
+                    name: line.test.name, passed: line.outcome == .earned, score: line.points, maximum: line.test.points
+                )
             } + remarks.map { Result.Test(name: $0.capped, passed: $1, score: 0, maximum: 0) }
         return try JSONSheet.encode(
             Result(

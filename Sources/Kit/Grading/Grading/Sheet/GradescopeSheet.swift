@@ -24,16 +24,26 @@ enum GradescopeSheet {
     }
 
     static func render(_ sheet: ScoreSheet) throws -> Data {
-        let tests = sheet.lines.map { line in
+        var tests = sheet.lines.map { line in
             Results.Test(
                 name: line.test.name, score: line.points, max_score: line.test.points,
-                status: line.isPassed ? "passed" : "failed", output: sheet.reason(for: line) ?? "",
+                status: line.outcome == .earned ? "passed" : "failed", output: sheet.reason(for: line) ?? "",
                 tags: [line.test.part] + [line.verdict?.failure?.severity?.rawValue].compactMap(\.self),
                 visibility: line.test.isHidden ? "after_published" : "visible")
         }
-        // Students see the summary at once, so it must not count hidden tests.
-        var visible = sheet
-        visible.lines.removeAll(where: \.test.isHidden)
-        return try JSONSheet.encode(Results(score: sheet.points, output: visible.summary, tests: tests))
+        var summary: String = sheet.summary
+        if sheet.lines.contains(where: \.test.isHidden), sheet.obstacle == nil {
+            // Students see the summary at once, so whatever depends on hidden tests gets an entry of its own.
+            tests.append(
+                Results.Test(
+                    name: "Score with the hidden tests", score: 0, max_score: 0,
+                    status: sheet.hasAllPoints ? "passed" : "failed", output: summary, tags: [],
+                    visibility: "after_published"))
+            var visible: ScoreSheet = sheet
+            visible.lines.removeAll(where: \.test.isHidden)
+            visible.outcomes = nil
+            summary = visible.summary + "\nThis summary counts only the public tests."
+        }
+        return try JSONSheet.encode(Results(score: sheet.points, output: summary, tests: tests))
     }
 }

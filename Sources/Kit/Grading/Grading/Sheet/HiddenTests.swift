@@ -24,8 +24,8 @@ extension ScoreSheet {
                 hiddenTests == .points
                 ? "\(line.test.part)Hidden/test\(counts[line.test.part, default: 0])" : line.test.name
             return Line(
-                test: line.test.hidden(as: name),
-                verdict: line.verdict?.redacted(hiddenTests), scoring: line.scoring)
+                test: line.test.hidden(as: name), verdict: line.verdict?.redacted(hiddenTests), scoring: line.scoring,
+                fixedScore: line.score.redacted(to: hiddenTests == .rule ? line.outcome : line.outcomeWithoutRule))
         }
         sheet.obstacle = obstacle?.redacted
         sheet.notes = notes.filter { note in !names.contains(where: note.contains) }
@@ -46,6 +46,17 @@ extension ScoreSheet {
     }
 }
 
+extension ScoreSheet.Line {
+    /// The outcome in words that name no requirement.
+    fileprivate var outcomeWithoutRule: TestOutcome {
+        switch outcome {
+        case .earned, .kept, .notRun: outcome
+        case .missingWork: .missingWork("no run showed the work that the test is about")
+        case .lost: .lost(cause: "a hidden failure" + (verdict?.tally.cause.map { " (\($0.severity.rawValue))" } ?? ""))
+        }
+    }
+}
+
 extension ScoreSheet.Obstacle {
     /// Replaces the compiler's errors in hidden tests, because they quote the tests' code.
     fileprivate var redacted: Self {
@@ -62,9 +73,10 @@ extension ScoreSheet.Obstacle {
 }
 
 extension TestResult {
-    /// Removes the message, seeds and warnings, which could reveal the scenario. The severity stays, because the cap
-    /// depends on it.
+    /// Removes the message, seeds and warnings, which could reveal the scenario.
     fileprivate func redacted(_ level: HiddenTests) -> TestResult {
+        // Without a run, the message is our own, and says why there was none.
+        guard seeds > 0 else { return self }
         let shown = failure.map { failure in
             level == .rule
                 ? Ledger.Failure(
@@ -74,10 +86,13 @@ extension TestResult {
                     question: nil,
                     section: failure.section,
                     severity: failure.severity, requirement: failure.requirement,
-                    requirementText: failure.requirementText)
+                    requirementText: failure.requirementText, cause: failure.cause)
                 : Ledger.Failure(
                     kind: "failed", message: "The details of this test are hidden.", question: nil, section: nil,
-                    severity: failure.severity)
+                    severity: failure.severity,
+                    cause: failure.cause.map {
+                        Citation(kind: "failed", severity: $0.severity, requirement: nil, sentence: nil)
+                    })
         }
         return TestResult(passes: passes, seeds: seeds, shown, harmless: harmless ?? 0)
     }

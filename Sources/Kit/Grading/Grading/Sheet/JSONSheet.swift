@@ -11,6 +11,8 @@ package enum JSONSheet {
             let points: Int
             let maxPoints: Int
             let passed: Bool
+            let outcome: String
+            let cause: String?
             let seedsPassed: Int?
             let seeds: Int?
             let failedSeed: UInt64?
@@ -52,7 +54,8 @@ package enum JSONSheet {
         let tests = sheet.lines.map { line in
             Sheet.Test(
                 name: line.test.name, part: line.test.part, points: line.points, maxPoints: line.test.points,
-                passed: line.isPassed, seedsPassed: line.verdict?.passes, seeds: line.verdict?.seeds,
+                passed: line.isPassed, outcome: line.outcome.name, cause: line.outcome.cause,
+                seedsPassed: line.verdict?.passes, seeds: line.verdict?.seeds,
                 failedSeed: line.verdict?.seed, kind: line.verdict?.failure?.kind,
                 severity: line.verdict?.failure?.severity,
                 requirement: line.verdict?.failure?.requirement, reason: sheet.reason(for: line),

@@ -5,7 +5,7 @@ import Foundation
 /// therefore unique, a test that did not run counts as failed, and there is only one suite.
 enum JUnitSheet {
     static func render(_ sheet: ScoreSheet) -> String {
-        let failures = sheet.lines.count { !$0.isPassed }
+        let failures = sheet.lines.count { $0.outcome != .earned }
         var lines = [
             #"<?xml version="1.0" encoding="UTF-8"?>"#,
             "<testsuites>",
@@ -19,7 +19,7 @@ enum JUnitSheet {
                 lines.append(start + "/>")
                 continue
             }
-            let kind = line.verdict?.failure?.kind ?? "notRun"
+            let kind = line.verdict?.failure?.kind ?? line.outcome.name
             lines.append(start + ">")
             lines.append(
                 #"      <failure type="\#(escaped(kind))" "#

@@ -8,9 +8,21 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         /// Nil if the test has not run.
         package let verdict: TestResult?
         package let scoring: Scoring
+        /// The score from before `verdict` was redacted, so that hiding a detail cannot change it.
+        var fixedScore: Totals.Item?
 
+        private enum CodingKeys: CodingKey { case test, verdict, scoring }
+
+        var score: Totals.Item {
+            fixedScore
+                ?? Totals.Item(
+                    part: test.part, worth: test.points, isMITs: test.isMITs == true, runs: verdict?.tally ?? Tally(),
+                    scoring: scoring)
+        }
         /// The points that were earned.
-        package var points: Int { scoring.points(for: verdict?.tally ?? Tally(), worth: test.points) }
+        package var points: Int { score.earned }
+        package var outcome: TestOutcome { score.outcome }
+        /// Whether no run failed. The test may still have missed its work.
         package var isPassed: Bool { verdict?.isPassed == true }
     }
 
@@ -97,9 +109,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     /// The profile and its version, such as `standard 1`.
     package var profileLabel: String { profileVersion ?? "strict 1" }
-    package var profile: Profile {
-        Profile(profileLabel) ?? Profile(String(profileLabel.prefix { $0 != " " })) ?? .strict
-    }
+    /// A folder of grades refuses a record whose profile this kit does not have.
+    package var profile: Profile { Profile(profileLabel) ?? .strict }
 
     package var status: Status {
         switch obstacle {
@@ -111,12 +122,9 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     /// The points for each part and in total, after the safety cap.
     package var totals: Totals {
-        let items = lines.map { line in
-            Totals.Item(
-                part: line.test.part, worth: line.test.points, isMITs: line.test.isMITs == true,
-                runs: line.verdict?.tally ?? Tally(), scoring: line.scoring)
-        }
-        return Totals(items, profile: profile, safetyCap: safetyCap ?? profile.defaultSafetyCap, scales: scales ?? [:])
+        Totals(
+            lines.map(\.score), profile: profile, safetyCap: safetyCap ?? profile.defaultSafetyCap,
+            scales: scales ?? [:])
     }
 
     /// The points that were earned.
@@ -127,10 +135,11 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// Whether no test has lost points. Each test is checked, because rounding a scaled total may hide a small loss.
     package var hasAllPoints: Bool { points == maximum && lines.allSatisfy { $0.points == $0.test.points } }
 
-    /// The tests that did not pass, in the order in which to fix them. Those without a result come last.
+    /// The tests that failed or lost points, in the order in which to fix them. Those without a failure come last.
     package var failedLines: [Line] {
         let judged = lines.compactMap { line in line.verdict?.failure.map { (line, $0.citation) } }
-        return judged.sorted { $0.1 < $1.1 }.map(\.0) + lines.filter { !$0.isPassed && $0.verdict?.failure == nil }
+        return judged.sorted { $0.1 < $1.1 }.map(\.0)
+            + lines.filter { $0.outcome != .earned && $0.verdict?.failure == nil }
     }
 
     /// The severity of the most serious failure; nil if none is known.
@@ -143,8 +152,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     /// Why a test failed or lost its points; nil if it did neither.
     package func reason(for line: Line) -> String? {
-        let unpaid: String? = line.verdict?.tally.missingWork.map { "The test earns no points, because \($0)." }
-        if line.isPassed { return unpaid }
+        if line.isPassed { return line.explanation }
         switch obstacle {
         case .refused(let reasons): return "The submission was refused: \(reasons.first ?? "")".capped
         case .doesNotBuild(let sentence, _): return "The submission was not run: \(sentence)".capped
@@ -157,18 +165,29 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         if let section = failure.section { text += "\n\(section.hasPrefix("step") ? "See" : "Paper"): \(section)" }
         if let question = failure.question { text += "\nCheck: \(question)" }
         if let afterwards = failure.afterwards { text += "\nAfterwards: \(afterwards)" }
-        if let unpaid {
-            text += "\n\(unpaid)"
-        } else if verdict.harmless != nil {
-            text +=
-                "\n\(verdict.earningSeeds) of \(verdict.seeds) runs count, so the test earns "
-                + "\(line.points) of \(line.test.points) points."
-        } else if line.scoring == .byRate {
-            text += "\n\(verdict.passes) of \(verdict.seeds) runs passed: \(line.points) of \(line.test.points) points."
-        }
+        if let explanation = line.explanation { text += "\n\(explanation)" }
         guard showsReplay == true, !line.test.isHidden, let seed = verdict.seed else { return text.capped }
         // Leave room for the command, so that a later truncation cannot cut it.
         return String(text.capped.prefix(3000)) + "\nReplay: "
             + command(running: line.test, with: "LAB_SEED=0x\(String(seed, radix: 16))")
+    }
+}
+
+extension ScoreSheet.Line {
+    /// What became of the points, unless that is plain from a pass or from the failure itself.
+    fileprivate var explanation: String? {
+        switch outcome {
+        case .earned, .notRun: return nil
+        case .missingWork(let absence): return "The test earns no points, because \(absence)."
+        case .kept: return "The test keeps its points."
+        case .lost(let cause):
+            var sentences: [String] = verdict?.failure?.cause == nil ? [] : ["The points are lost for \(cause)."]
+            if scoring == .byRate, let verdict {
+                let runs: String = verdict.harmless == nil ? "runs passed" : "runs count"
+                sentences.append(
+                    "\(verdict.earningSeeds) of \(verdict.seeds) \(runs): \(points) of \(test.points) points.")
+            }
+            return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+        }
     }
 }

@@ -52,6 +52,9 @@ package struct Course: Equatable, Sendable {
             + "\(newest.label) for the newest tests, or profile = \(implied.label) to keep these."
     }
 
+    /// The profile, if the course file gives it with a version.
+    package var numberedProfile: Profile? { impliesVersion ? nil : profile }
+
     /// The course file's name, in the kit's top folder.
     package static let fileName: String = "course.ini"
     /// The variable that names another course file, or `none`.

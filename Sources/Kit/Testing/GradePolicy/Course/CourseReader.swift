@@ -220,7 +220,7 @@ package struct CourseReader {
         }
         var policy = policy
         switch key {
-        case "deadline": policy.deadline = try checked(Timestamp(text), Timestamp.advice)
+        case "deadline": policy.deadline = try checked(Timestamp(text), Timestamp.advice(for: text))
         case "late-penalty":
             policy.penalty = try checked(LatePolicy.Penalty(text), "Write 10% per day, 2 points per hour or 20%.")
         case "late-limit": policy.limit = try checked(LatePolicy.minutes(text), "Write a time such as 3 days.")

@@ -50,6 +50,22 @@ package struct LatePolicy: Codable, Equatable, Sendable {
         return policy
     }
 
+    /// Whether work can be late and still earn points.
+    package var acceptsLateWork: Bool { limit ?? .max > grace ?? 0 }
+
+    /// A sentence for each setting that is valid, but probably a mistake.
+    /// - Parameter name: the assignment that has this policy.
+    package func warnings(for name: String, lateHours: Int?, zone: TimeZone?) -> [String] {
+        guard let deadline else { return [] }
+        var lines: [String] = deadline.doubt(in: zone).map { ["the deadline of \(name): \($0)"] } ?? []
+        if lateHours ?? 0 > 0, penalty == nil, acceptsLateWork {
+            lines.append(
+                "late-hours changes no grade of \(name), because it has no late-penalty. Add one to \(Course.fileName)."
+            )
+        }
+        return lines
+    }
+
     private static let units: [(name: String, minutes: Int)] = [
         ("week", 7 * 24 * 60), ("day", 24 * 60), ("hour", 60), ("minute", 1),
     ]

@@ -10,6 +10,8 @@ package struct TestCatalogue {
         /// The first paragraph of its documentation comment.
         package fileprivate(set) var summary: String
         package let isHidden: Bool
+        /// The classes that its file declares or extends above it.
+        fileprivate var classes: [String] = []
 
         /// The name that identifies the test in a course file.
         package var key: String { "\(TestName.target(ofFolder: part))/\(method)" }
@@ -63,11 +65,7 @@ package struct TestCatalogue {
 
     /// Reads all tests, including those in `Tests/Hidden`.
     package func tests() -> [Test] {
-        var visible = parts.flatMap { part in
-            Self.tests(below: "\(kit)/\(graders(of: part))", target: "\(part)Tests", isHidden: false) {
-                !$0.contains("/")
-            }
-        }
+        var visible = parts.flatMap(releasedTests)
         // A test without a doc comment takes its description from the shared scenario of the same name.
         let scenarios = Self.contents("\(kit)/Tests").flatMap { lab in
             Self.tests(below: "\(kit)/Tests/\(lab)/MIT", target: "", isHidden: false)
@@ -92,17 +90,33 @@ package struct TestCatalogue {
         return inFolders + loose + parts.flatMap(unreleasedTests)
     }
 
+    private func releasedTests(of part: String) -> [Test] {
+        Self.tests(below: "\(kit)/\(graders(of: part))", target: "\(part)Tests", isHidden: false) { !$0.contains("/") }
+    }
+
     /// The tests in subfolders of a part's folder. They share its target, but a release leaves them out.
     private func unreleasedTests(of part: String) -> [Test] {
         Self.tests(below: "\(kit)/\(graders(of: part))", target: "\(part)Tests", isHidden: true) { $0.contains("/") }
     }
 
-    /// Whether students have a test. Every test that is not known to be public is hidden.
-    /// - Parameter name: `Target.Class/method`.
-    package func isPublic(_ name: String) -> Bool {
-        let test: TestName = TestName(name)
-        return test.part != nil && folders[test.coursePart] != nil
-            && !unreleasedTests(of: test.coursePart).contains { $0.method == test.method }
+    /// The names of the tests that students have. Every test that is not known to be public is hidden.
+    package func publicTests(among lines: [SurveyLine]) -> Set<String> {
+        Set(parts.flatMap { part in publicTests(of: part, among: lines.filter { $0.test.hasPrefix("\(part)Tests.") }) })
+    }
+
+    private func publicTests(of part: String, among lines: [SurveyLine]) -> [String] {
+        let folder: String = graders(of: part)
+        guard !lines.isEmpty, let paths = FileManager.default.subpaths(atPath: "\(kit)/\(folder)") else { return [] }
+        // The target has only released files.
+        if paths.allSatisfy({ !$0.contains("/") && $0.hasSuffix(".swift") }) { return lines.map(\.test) }
+        let declared: Set<String> = Set(
+            releasedTests(of: part).flatMap { test in test.classes.map { "\(part)Tests.\($0)/\(test.method)" } })
+        // Neither sign suffices: a hidden test may call a released helper, and a declaration may be commented out.
+        return lines.filter { line in
+            guard declared.contains(line.test), let pieces = line.file?.components(separatedBy: "/\(folder)/")
+            else { return false }
+            return pieces.dropFirst().last?.contains("/") != true
+        }.map(\.test)
     }
 
     /// Each folder of hidden tests once, with a target's name that no other tests have.
@@ -152,24 +166,29 @@ package struct TestCatalogue {
 
     private static func tests(in file: String, target: String, isHidden: Bool) -> [Test] {
         var tests = [Test]()
-        var type = ""
+        var classes: [String] = []
         var comment = [String]()
         for bytes in FileManager.default.contents(atPath: file).map([UInt8].init)?.lines ?? [] {
             let line = String(decoding: bytes, as: UTF8.self)
-            let words = line.split(separator: " ", maxSplits: 3).map { $0.prefix(while: isInName) }
             if line.hasPrefix("///") {
                 comment.append(String(line.dropFirst(4)))
                 continue
             }
-            for (keyword, name) in zip(words, words.dropFirst()) where !line.hasPrefix("//") {
+            // Stop before a comment or a string.
+            let code: Substring = line.prefix { $0 != "/" && $0 != "\"" }
+            let words: [Substring] = code.split { !isInName($0) }
+            for (keyword, name) in zip(words, words.dropFirst()) {
                 if ["class", "extension"].contains(keyword), name.first?.isUppercase == true {
-                    type = String(name)
+                    classes.append(String(name))
                 }
-                guard keyword == "func", name.hasPrefix("test"), line.contains("\(name)()") else { continue }
+                guard keyword == "func", name.hasPrefix("test"),
+                    code[name.endIndex...].filter({ !$0.isWhitespace && $0 != "`" }).hasPrefix("()")
+                else { continue }
                 tests.append(
                     Test(
-                        part: TestName("\(target).\(type)/\(name)").coursePart, method: String(name),
-                        summary: comment.prefix { !$0.isEmpty }.joined(separator: " "), isHidden: isHidden))
+                        part: TestName("\(target).\(classes.last ?? "")/\(name)").coursePart, method: String(name),
+                        summary: comment.prefix { !$0.isEmpty }.joined(separator: " "), isHidden: isHidden,
+                        classes: classes))
             }
             comment = []
         }

@@ -1,0 +1,149 @@
+import GradePolicy
+import Grading
+
+/// Decides which assignment a command means, and which of the stored assignments count.
+extension GradesFolder {
+    /// The assignment that `labs grade` is working on.
+    struct Target {
+        let assignment: Assignment
+        let requestedParts: [String]
+        /// The assignment that it supersedes.
+        let predecessor: Assignment?
+    }
+
+    /// The assignments that give grades, sorted by their parts. The others only keep their records.
+    package var assignments: [Assignment] {
+        let candidates: [Assignment] = candidates
+        return candidates.filter { successor(of: $0, among: candidates) == nil }
+    }
+
+    private var candidates: [Assignment] {
+        let others: [Assignment] = storedAssignments.filter {
+            $0.key != target?.assignment.key && facts[$0.key]?.isWithdrawn != true && !isUnfinished($0)
+        }
+        return (others + [target?.assignment].compactMap(\.self)).sorted { $0.key < $1.key }
+    }
+
+    /// Whether the grading of a successor was interrupted. Facts are stored only when all submissions are graded.
+    func isUnfinished(_ new: Assignment) -> Bool {
+        facts[new.key] == nil && storedAssignments.contains { new.isVariant(of: $0) && facts[$0.key] != nil }
+    }
+
+    /// Two variants that share a column of the gradebook are one assignment, and the one that was graded last counts.
+    private func successor(of old: Assignment, among candidates: [Assignment]) -> Assignment? {
+        func time(_ assignment: Assignment) -> Double {
+            assignment.key == target?.assignment.key ? .infinity : lastChecked(assignment)
+        }
+        return candidates.filter { new in
+            new.isVariant(of: old) && facts[new.key] != nil && time(new) > time(old)
+                && facts[new.key]?.column == facts[old.key]?.column
+        }.max { time($0) < time($1) }
+    }
+
+    /// Finds the assignment that `labs grade` means. It writes nothing.
+    /// - Parameters:
+    ///   - requested: the parts of the course that the command names.
+    ///   - tests: the tests that count; nil if the graders are not built yet.
+    ///   - column: the value of `--roster-column`.
+    package func resolve(_ requested: Assignment, tests: [Exam.Test]? = nil, column: String?) -> Assignment {
+        target = nil
+        let assignment: Assignment =
+            tests.map { Assignment(of: $0, named: [requested.title]) } ?? storedForm(of: requested)
+        let predecessor: Assignment? = supersede(oneOf: assignments, by: assignment, column: column)
+        target = Target(assignment: assignment, requestedParts: requested.parts, predecessor: predecessor)
+        return assignment
+    }
+
+    /// Gives an assignment the facts and the list of grades of the one that it supersedes, and returns that one.
+    @discardableResult
+    func supersede(oneOf earlier: [Assignment], by assignment: Assignment, column: String?) -> Assignment? {
+        let own: Facts? = facts[assignment.key]
+        let predecessor: Assignment? = earlier.filter { old in
+            guard assignment.isVariant(of: old), let theirs = facts[old.key] else { return false }
+            return theirs.column == column ?? (own ?? theirs).column
+        }.max { lastChecked($0) < lastChecked($1) }
+        if let old = predecessor?.key {
+            facts[assignment.key] = facts[old]
+            state.lists[assignment.key] = state.lists[old]
+            state.contents = state.contents.mapValues { $0 == old ? assignment.key : $0 }
+        }
+        return predecessor
+    }
+
+    /// Only the built graders know which parts have no test that counts, so assume the same ones as last time.
+    private func storedForm(of requested: Assignment) -> Assignment {
+        let same: [Assignment] = assignments.filter { old in
+            guard old.title == requested.title, Set(old.parts).isSubset(of: requested.parts) else { return false }
+            if let parts = facts[old.key]?.requestedParts { return parts == requested.parts }
+            return Set(requested.parts).isSubset(of: facts[old.key]?.selection?.parts ?? requested.parts)
+        }
+        return same.max { $0.parts.count < $1.parts.count } ?? requested
+    }
+
+    // MARK: - What an assignment inherits
+
+    private func predecessor(of assignment: Assignment) -> Assignment? {
+        target?.assignment.key == assignment.key ? target?.predecessor : nil
+    }
+
+    /// The file from which an assignment's facts were read.
+    package func factsPath(of assignment: Assignment) -> String {
+        factsPath((predecessor(of: assignment) ?? assignment).key)
+    }
+
+    /// The most recently checked score sheet of an assignment, or of the one that it supersedes.
+    package func latestSheet(of assignment: Assignment) -> ScoreSheet? {
+        latestSheet(among: [assignment, predecessor(of: assignment)].compactMap(\.self))
+    }
+
+    private func latestSheet(among assignments: [Assignment]) -> ScoreSheet? {
+        assignments.flatMap(records).max { $0.checked ?? 0 < $1.checked ?? 0 }?.sheet
+    }
+
+    /// The profile with which to grade an assignment, and a note if it differs from an earlier one or the course's.
+    /// Work that was graded keeps its version. New work follows the course file, or else the folder.
+    /// - Parameter override: applies `--profile` and `LAB_PROFILE` to the default.
+    package func profile(of assignment: Assignment, in course: Course, override: (Profile) -> Profile)
+        -> (profile: Profile, note: String?)
+    {
+        let overlapping: [Assignment] = assignments.filter { !assignment.parts(sharedWith: $0).isEmpty }
+        let own: Profile? = (latestSheet(of: assignment) ?? latestSheet(among: overlapping))?.profile
+        guard let earlier = own ?? latestSheet(among: assignments)?.profile else {
+            return (override(course.effectiveProfile), nil)
+        }
+        let continued: Profile = Profile((course.profile ?? earlier).name, at: earlier.revision)
+        let profile: Profile = override(own == nil ? course.numberedProfile ?? continued : continued)
+        let (title, old, new): (String, String, String) = (assignment.title, earlier.label, profile.label)
+        var note: String?
+        if profile != earlier {
+            note =
+                own == nil
+                ? "\(title) is graded with \(new), and the last assignment keeps \(old)"
+                : "\(title) was graded with \(old) and is now graded with \(new), so grades can change"
+        } else if let wanted = course.profile, wanted.name == profile.name, wanted != profile {
+            note = "\(title) keeps \(old). To grade it as the course says, pass --profile '\(wanted.label)'"
+        } else if own == nil, profile.name != override(course.effectiveProfile).name {
+            note = "\(title) uses \(old), like the last assignment. --profile names another."
+        }
+        return (profile, note)
+    }
+
+    // MARK: - Assignments that do not count
+
+    var retiredAssignments: [Assignment] {
+        let keys: [String] = assignments.map(\.key)
+        return storedAssignments.filter { !keys.contains($0.key) }
+    }
+
+    /// Says why each of them gives no grades, and how to change that.
+    var retirementNotices: [String] {
+        retiredAssignments.map { old in
+            if isUnfinished(old) { return "unfinished: \(old.key) gives no grades until you repeat its labs grade" }
+            guard facts[old.key]?.isWithdrawn != true, let new = successor(of: old, among: candidates) else {
+                return "withdrawn: \(old.key) gives no grades, because isWithdrawn is true in \(factsPath(old.key))"
+            }
+            return "superseded: \(new.title) is now \(new.key), so \(old.key) keeps its records but gives no grades. "
+                + "If both should count, grade \(old.parts.joined(separator: " ")) with its own --roster-column."
+        }
+    }
+}

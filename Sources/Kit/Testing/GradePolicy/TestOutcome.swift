@@ -1,0 +1,41 @@
+/// What became of a test's points. Every summary and format shows this, and none decides it again.
+package enum TestOutcome: Equatable, Sendable {
+    case earned
+    /// No run cost the points, but none showed the work that the test is about. It has the `Work.absence`.
+    case missingWork(String)
+    /// The test failed only for precursors that cost it nothing.
+    case kept
+    /// A run cost some or all of the points.
+    case lost(cause: String)
+    case notRun
+
+    init(_ tally: Tally) {
+        if tally.lost > 0 {
+            self = tally.cause.map { .lost(cause: $0.label) } ?? .notRun
+        } else if tally.runs == 0 {
+            self = .notRun
+        } else {
+            self = tally.missingWork.map(Self.missingWork) ?? (tally.kept > 0 ? .kept : .earned)
+        }
+    }
+
+    /// The word for it in a format that programs read.
+    package var name: String {
+        switch self {
+        case .earned: "earned"
+        case .missingWork: "missingWork"
+        case .kept: "kept"
+        case .lost: "lost"
+        case .notRun: "notRun"
+        }
+    }
+
+    /// Why the test lost points; nil if it has all of them.
+    package var cause: String? {
+        switch self {
+        case .earned, .kept: nil
+        case .missingWork(let cause), .lost(let cause): cause
+        case .notRun: "not run"
+        }
+    }
+}

@@ -1,0 +1,124 @@
+import Foundation
+import GradePolicy
+import XCTest
+
+@testable import Bookkeeping
+
+/// Assignments that share parts. Jo's work is always 40 hours late for Lab2.
+final class OverlapTests: ClassTestCase {
+    private let course: String = "late-hours = 72\nlate-penalty = 10% per day\n[Lab2]\ndeadline = 2027-02-08 12:00\n"
+
+    override func setUpWithError() throws {
+        try super.setUpWithError()
+        try useCourse("profile = standard 4\n" + course)
+        profile = nil
+        try download(["Lab2_jo_attempt_2027-02-10-04-00-00_a.zip": "30"])
+    }
+
+    /// - Parameter letters: the parts of Lab 2.
+    private func choose(_ letters: String) {
+        parts = letters.map { "Lab2\($0)" }
+        part = letters.count == 1 ? "Lab2\(letters)" : "Lab2"
+    }
+
+    private func gradeInTurn(_ assignments: String...) throws {
+        for letters in assignments {
+            choose(letters)
+            try grade()
+        }
+    }
+
+    private func hours() throws -> [String] { try lines("Grades/late-hours.csv").map { String($0.drop { $0 != "," }) } }
+    private func versions() throws -> [Int] { try current().all.map { $0.records[0].sheet.profile.version } }
+
+    func testAnAddedPartSupersedesTheAssignmentAndKeepsItsSettings() throws {
+        try useRoster("Username\njo\n")
+        try gradeInTurn("AB")
+        options.roster = nil
+        try useCourse("profile = standard 5\n" + course)
+        choose("ABC")
+        try preview()
+        assertSaid("superseded: Lab2 is now Lab2A+Lab2B+Lab2C")
+        try grade()
+        assertSaid("changed: Lab2 of jo: 35 of 35 -> 40 of 40", "stale: Lab2 was graded with standard 4")
+        XCTAssertEqual(try hours(), [",Lab2,used,left", ",40,40,32"])
+        XCTAssertEqual(try lines("Grades/scores.csv").count, 2)
+        XCTAssertEqual(try current().all.map { $0.records[0].sheet.safetyCap }, [75])
+        try shell("test -f Grades/records/*.json && test ! -f Grades/reports/*.txt")
+        try merge([grades], to: "\(folder)/Merged")
+        XCTAssertEqual(try GradesFolder("\(folder)/Merged").retiredAssignments.map(\.key), ["Lab2A+Lab2B"])
+        try gradeInTurn("AB")
+        assertSaid("changed: Lab2 of jo: 40 of 40 -> 35 of 35")
+        XCTAssertEqual(ran, [])
+    }
+
+    func testAnInterruptedGradingSupersedesNothing() throws {
+        try gradeInTurn("AB", "ABC")
+        try shell("rm Grades/facts/Lab2A+Lab2B+Lab2C.json")
+        for _ in 1...2 { try merge([], to: grades) }
+        assertSaid("unfinished: Lab2A+Lab2B+Lab2C")
+        XCTAssertEqual(Array(try values(of: "Lab2").values), ["35 of 35"])
+    }
+
+    func testAShardThatSupersedesAnAssignmentKeepsItsRoster() throws {
+        try useRoster("Username\njo\n")
+        try gradeInTurn("AB")
+        options.roster = nil
+        choose("ABC")
+        try grade(to: "\(folder)/Shard")
+        try merge(["\(folder)/Shard"], to: grades)
+        assertSaid("changed: Lab2 of jo: 35 of 35 -> 40 of 40", "import")
+    }
+
+    func testADryRunKnowsWhichPartsHaveNoTests() throws {
+        options.course.testsOff = ["Lab2C/testMore"]
+        try gradeInTurn("ABC")
+        XCTAssertEqual(
+            try GradesFolder(grades).resolve(Assignment(parts: parts ?? []), column: nil).key, "Lab2A+Lab2B")
+    }
+
+    func testAColumnOfItsOwnKeepsAnAssignment() throws {
+        try useRoster("Username,Checkpoint\njo,\n")
+        try gradeInTurn("AB", "ABC")
+        options.column = "Checkpoint"
+        try gradeInTurn("AB")
+        assertSaid("check: Lab2A+Lab2B and Lab2A+Lab2B+Lab2C both include Lab2A and Lab2B")
+        options.column = nil
+        try gradeInTurn("ABC", "AB")
+        XCTAssertEqual(try hours().last, ",0,40,40,32")
+    }
+
+    func testATrialSpendsNothingAndIsReportedUntilItIsWithdrawn() throws {
+        try gradeInTurn("B", "AB")
+        XCTAssertEqual(try hours(), [",Lab2B,Lab2,used,left", ",0,40,40,32"])
+        try merge([], to: grades)
+        assertSaid("check: Lab2 and Lab2B both include Lab2B", "set isWithdrawn to true")
+        let facts: String = "Grades/facts/Lab2B.json"
+        try put(facts, text(facts).replacing("isWithdrawn\" : false", with: "isWithdrawn\" : true"))
+        try merge([], to: grades)
+        assertSaid("withdrawn: Lab2B gives no grades")
+        XCTAssertEqual(try hours(), [",Lab2,used,left", ",40,40,32"])
+        try gradeInTurn("B")
+        XCTAssertEqual(try current().all.count, 2)
+    }
+
+    func testACheckpointWithItsOwnDeadlineSpendsItsOwnHours() throws {
+        try useCourse(course + "[Lab2A]\ndeadline = 2027-02-10 00:00")
+        try gradeInTurn("A", "AB")
+        assertSaid("each gives a grade and spends late hours")
+        XCTAssertEqual(try hours().last, ",40,4,44,28")
+    }
+
+    func testOnlyANewAssignmentFollowsTheVersionOfTheCourse() throws {
+        try gradeInTurn("A")
+        try useCourse("profile = standard 5")
+        try gradeInTurn("AB", "C")
+        assertSaid("Lab2C is graded with standard 5, and the last assignment keeps standard 4")
+        profile = Profile("standard 3")
+        try gradeInTurn("D")
+        profile = nil
+        try useCourse("profile = standard")
+        try gradeInTurn("E")
+        XCTAssertEqual(try versions(), [4, 4, 5, 3, 3])
+    }
+}

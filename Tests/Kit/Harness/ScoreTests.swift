@@ -99,6 +99,18 @@ final class ScoreTests: XCTestCase {
 
     // MARK: - Properties
 
+    func testAllToolsBlameTheFindingThatCostThePoints() throws {
+        // The stall follows a harmless precursor, in the same run or in another.
+        for stalled in 0...1 {
+            var runs = Self.tests.flatMap { test in Self.seeds.map { (test: test, result: sampleResult(seed: $0)) } }
+            findings[1](&runs[0].result)
+            Self.end(&runs[stalled].result, with: .noLeader)
+            for totals in [ofSwiftTest(runs, .standard), try ofWatch(runs, .standard), try ofGrade(runs, .standard)] {
+                XCTAssertEqual(totals.consequences, ["Lab2A loses 3 points in 1 test: noLeader."])
+            }
+        }
+    }
+
     func testAllToolsAgreeInAnyOrderOfRuns() throws {
         try check { runs, profile, random in
             let expected = ofSwiftTest(runs, profile)

@@ -9,7 +9,8 @@ extension [ResultLine] {
             for same in Dictionary(grouping: lines, by: \.seed).sorted(by: { $0.key < $1.key }).map(\.value) {
                 // An assertion that fails after the scenario adds a second line for a run.
                 tally.add(
-                    failure: same.compactMap(\.failure?.citation).min(), keepsPoints: same.allSatisfy(\.earnsPoints),
+                    failure: same.compactMap(\.failure?.citation).min(), cause: same.compactMap(\.failure?.cause).min(),
+                    keepsPoints: same.allSatisfy(\.earnsPoints),
                     laterHarm: same.compactMap { $0.failure?.afterwards == nil ? nil : $0.failure?.harm }.min(),
                     missingWork: same.compactMap(\.missingWork).min())
             }

@@ -48,6 +48,8 @@ package struct ResultLine: Codable, Sendable {
         /// forgotten vote.
         package var afterwards: String?
         package var keepsPoints: Bool?
+        /// The later finding that cost the points of such a run.
+        package var cause: Citation?
         /// The kind of harm that the run showed, either as this failure or afterwards.
         package var harm: String?
 

@@ -48,7 +48,8 @@ struct Gradebook: Sendable {
 
         mutating func add(_ result: RunResult) {
             tally.add(
-                failure: result.finding?.citation, keepsPoints: result.earnsPoints,
+                failure: result.finding?.citation, cause: result.sequel?.finding?.citation,
+                keepsPoints: result.earnsPoints,
                 laterHarm: result.sequel == nil ? nil : result.harm?.rawValue, missingWork: result.missingWork)
             if let finding = result.finding {
                 beginning = failures.isEmpty || beginning == result.beginning ? result.beginning : nil

@@ -129,9 +129,9 @@ open class LabTestCase: XCTestCase {
         let test = testName
         let environment = LabEnvironment.current
         let rubric = (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric
-        if let file = environment.survey {
+        if let path = environment.survey {
             Logbook.prepare()
-            return Survey.describe(test, declared: points, rubric: rubric, to: file)
+            return Survey.describe(test, in: "\(file)", declared: points, rubric: rubric, to: path)
         }
         if let host = playHost { return host.serve(rubric: rubric, series: makeSeries) }
         var judge: Judge = Judge(test: test, rubric: rubric, profile: environment.profile)

@@ -46,6 +46,7 @@ enum ResultsFile {
         var failure: ResultLine.Failure? = result.finding.map(ResultLine.Failure.init)
         failure?.afterwards = result.sequel?.sentence
         failure?.keepsPoints = result.sequel?.keepsPoints
+        failure?.cause = result.sequel?.finding?.citation
         failure?.harm = result.harm?.rawValue
         var line: ResultLine = ResultLine(
             figuresOf: result, test: test, points: points, failure: failure,

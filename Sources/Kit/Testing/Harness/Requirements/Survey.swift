@@ -6,7 +6,7 @@ enum Survey {
     nonisolated(unsafe) private static var described: Set<String> = []
 
     /// Writes what a test is worth in each profile.
-    static func describe(_ test: String, declared points: Int, rubric: Rubric, to path: String) {
+    static func describe(_ test: String, in file: String, declared points: Int, rubric: Rubric, to path: String) {
         let name = TestName(test)
         let keys = Profile.all.map { ($0.label, $0) } + Profile.Name.allCases.map { ($0.rawValue, Profile($0)) }
         let worth = keys.compactMap { key, profile in
@@ -15,7 +15,7 @@ enum Survey {
         append(
             SurveyLine(
                 test: test, points: Dictionary(uniqueKeysWithValues: worth), isMITs: rubric.isMITs(name),
-                lab: rubric.lab, rubric: described.insert(rubric.lab).inserted ? rubric : nil), to: path)
+                lab: rubric.lab, rubric: described.insert(rubric.lab).inserted ? rubric : nil, file: file), to: path)
     }
 
     /// Writes the bounds that a run has enforced.

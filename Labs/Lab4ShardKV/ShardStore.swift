@@ -13,6 +13,15 @@ struct ShardStore: Codable, Sendable {
         // 4B: Add commands for a new configuration and for the steps of a migration, which also change the state.
     }
 
+    /// The result of a command.
+    enum Response: Codable, Sendable {
+        /// The key's value for a get, and an empty string for a put or an append.
+        case value(String)
+        /// The group does not serve the key's shard, or does not serve it yet.
+        case wrongGroup
+        // 4B: Add a result for the commands that you add.
+    }
+
     private let group: Int
     private(set) var configuration = ShardConfig()
 
@@ -22,9 +31,9 @@ struct ShardStore: Codable, Sendable {
     }
 
     /// Executes a command.
-    /// - Returns: the key's value for a get, or nil if this group does not serve the key's shard.
-    mutating func apply(_ command: Command) -> String? {
+    /// - Returns: the result, or nil if no client is waiting for it any more, as in Lab 3's `StateMachine`.
+    mutating func apply(_ command: Command) -> Response? {
         // 4B: Execute a client's command only if this group serves its shard (4B.1).
-        nil
+        .wrongGroup
     }
 }

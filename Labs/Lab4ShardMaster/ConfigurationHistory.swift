@@ -19,8 +19,9 @@ struct ConfigurationHistory: Codable, Sendable {
     }
 
     /// Executes a command.
-    /// - Returns: the requested configuration for a query, and the latest configuration for any other command.
-    mutating func apply(_ command: Command) -> ShardConfig {
+    /// - Returns: the requested configuration for a query, and the latest configuration for any other command. It is
+    ///   never nil, but Lab 3's `StateMachine` requires an optional.
+    mutating func apply(_ command: Command) -> ShardConfig? {
         // 4A: Answer a query, or append the configuration that the command produces (4A.2, 4A.4).
         // Sources/Lab4ShardMaster/HANDOUT.md#step-2-replicate-the-configurations
         configurations[0]

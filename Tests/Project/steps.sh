@@ -12,9 +12,10 @@ labs=$project_labs
 scratch=$zoo_scratch
 graders=$scratch/debug/QuorumPackageTests.xctest
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_SOLUTION=.build/steps/solution LAB_SEEDS=${LAB_SEEDS:-1} LAB_RERUNS=0
-(($#)) || set -- Lab2Raft Lab3KVRaft Lab9Transactions
+all=(Lab2Raft Lab3KVRaft Lab4ShardMaster Lab4ShardKV Lab9Transactions)
+(($#)) || set -- "${all[@]}"
 
-run() { LAB_STEP=$1 "$graders" "$("$graders" --list-tests | grep "^$LAB_ONLY" | paste -s -d ,)"; }
+run() { LAB_STEP=$1 "$graders" "$("$graders" --list-tests | grep -E "^Lab($parts)" | paste -s -d ,)"; }
 # The step after which its test still fails, and the one whose tests only warn without it.
 unfinished=Lab2Raft:1 advice=Lab2Raft:12
 
@@ -31,7 +32,7 @@ build() {
         expect 0 "1 of 1 apply" "$labs" zoo "$work/edit" --only stage --to "$work"
     else
         mkdir "$work/stage"
-        for file in Lab2Raft Lab3KVRaft Lab9Transactions; do cp -R "Sources/$file/Reference" "$work/stage/$file"; done
+        for file in "${all[@]}"; do cp -R "Sources/$file/Reference" "$work/stage/$file"; done
     fi
     (cd "$work/stage" && find . -name '*.swift') | while read -r file; do
         cmp -s "$work/stage/$file" "$LAB_SOLUTION/$file" || install -D -m 644 "$work/stage/$file" "$LAB_SOLUTION/$file"
@@ -45,6 +46,8 @@ build() {
 for lab; do
     page=Sources/$lab/HANDOUT.md steps=Tests/$lab/Steps
     export LAB_ONLY=${lab:0:4}
+    # Lab 4 has a page for each part.
+    parts=$(basename -a "Tests/$lab"/[0-9]* | paste -s -d '|')
     last=$(grep -c '^### Step ' "$page")
     for step in $(seq "$last"); do
         echo "$lab, step $step"

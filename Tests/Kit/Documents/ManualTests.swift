@@ -15,7 +15,7 @@ final class ManualTests: XCTestCase {
             let part = lab.prefix(3) + (Document.names(in: "Tests/\(lab)").first ?? "")
             let wanted = [
                 "](../../Sources/\(lab)/HANDOUT.md)", "](../../Tests/\(lab))",
-                "\nLAB_ONLY=\(lab.prefix(4)) swift test --filter \(part)\n",
+                "\nexport LAB_ONLY=", "\nLAB_STEP=", " swift test --filter \(part)\n", "labs watch \(part)`",
             ]
             assertNone(wanted.filter { !page.contains($0) }.map { "Labs/\(lab)/README.md lacks \($0)" })
         }

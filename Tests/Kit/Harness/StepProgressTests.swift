@@ -14,17 +14,19 @@ final class StepProgressTests: XCTestCase {
 
             **Tests:** `testB`
             ### Step 2: vote
+            Vote once (2A.10), and in time (2A.2).
             LAB_STEP=2 swift test --filter Lab2A
 
             **Tests:** `testA`
 
-            `testD` must wait.
+            `testD` must wait (2A.3).
             ### Step 3: send `it`, twice
             LAB_STEP=3 swift test --filter Lab2A
 
             **Tests:** `testC`,
             `testB`
             ### Step 4: the rest
+            Be quick (2A.2).
             swift test --filter Lab2A
             ### Step 5: replicate
             swift test --filter Lab2B
@@ -93,6 +95,53 @@ final class StepProgressTests: XCTestCase {
         XCTAssertEqual(words(progress), "Steps 1 to 3 pass. Next is step 4, the rest (0 of 1 test done):")
     }
 
+    private func summary(_ entries: [Gradebook.Entry], seeds: Int = 10, course: Course = Course()) -> String {
+        Summary(entries: entries, seeds: seeds, course: course, page: { _ in Self.page }).text ?? ""
+    }
+
+    func testARequirementOfAnEarlierStepIsPointedOut() {
+        var result = sampleResult(failure: LabFailure(.votedTwice, message: "oops"))
+        result.citation = Citation(kind: "votedTwice", severity: .safety, requirement: "2A.10", sentence: nil)
+        var failed = Gradebook.Entry(test: tests[3], points: 1)
+        failed.add(result)
+        XCTAssert(summary([failed]).contains("\nRequirement 2A.10 is taught in step 2, vote.\nNext is step 4"))
+        XCTAssertNil(Self.page.reminder(of: "2A.10", violatedIn: tests[0]))
+        for other in ["2A.1", "2A.2", "2A.3"] { XCTAssertNil(Self.page.reminder(of: other, violatedIn: tests[3])) }
+    }
+
+    func testAPassWithFewSeedsNamesTheNextStep() {
+        let ending = """
+            Steps 1 to 4 pass. Next, run more seeds than 1:
+            \(TestCommand(filter: "Lab2A").line)
+            Then go on with step 5, replicate:
+              \(Self.page.path)#step-5-replicate
+            \(TestCommand(filter: "Lab2B").line)
+            """
+        XCTAssert(summary(tests.map { entry($0, nil) }, seeds: 1).hasSuffix(ending))
+    }
+
+    func testAStepOutsideTheCourseIsNotOffered() {
+        var unreleased = progress("ABCD", [:])
+        unreleased.isReleased = { $0 == "Lab2A" }
+        XCTAssertEqual(words(unreleased), "Steps 1 to 4 pass.")
+        var course = Course()
+        course.labs = ["Lab2A"]
+        XCTAssert(summary(tests.map { entry($0, nil) }, course: course).contains("pass. Next, run many seeds"))
+        var shortened = progress("A", [:])
+        shortened.course.testsOff = ["Lab2A/testB", "Lab2A/testC"]
+        XCTAssertEqual(shortened.upcoming?.number, 4)
+    }
+
+    func testAPartWhoseFirstStepPassesHasBeenStarted() {
+        var result = sampleResult(failure: LabFailure(.noLeader, message: "oops"))
+        result.beginning = Beginning(part: "Lab 2A", fact: "nothing is sent", place: "", advice: "")
+        var unwritten = Gradebook.Entry(test: tests[1], points: 1)
+        unwritten.add(result)
+        let text = summary([entry(tests[0], nil), unwritten])
+        XCTAssert(text.hasPrefix("\nFailures, most serious first\n  nothing is sent: 1 test\nScore"), text)
+        XCTAssert(summary([entry(tests[0], .noLeader), unwritten]).contains("Not started yet"))
+    }
+
     func testTheWarmUpWaitsOnceAGradedTestPasses() {
         let failures = [entry("Lab1ATests.T/testA", .noLeader, points: 0), entry(tests[1], .noLeader)]
         XCTAssertEqual(StepProgress(entries: failures).focus?.part, "Lab1A")
@@ -120,6 +169,7 @@ final class StepProgressTests: XCTestCase {
             let names = tests.map { "\(part)Tests.T/\($0.method)" }
             let page = try XCTUnwrap(LabPage.of(names[0]))
             XCTAssertEqual(names.filter { page.step(of: $0) == nil }, [])
+            XCTAssertEqual(names.compactMap(page.step).min { $0.number < $1.number }.flatMap(page.part), part)
             XCTAssertEqual(page.steps.map(\.number), Array(1...page.steps.count))
             let text = try String(contentsOfFile: "\(LabEnvironment.kit)/\(page.path)", encoding: .utf8)
             for step in page.steps where !step.names.isEmpty {

@@ -10,6 +10,8 @@ struct LabPage {
         /// The methods and classes that its paragraph "Tests" lists. If there are any, they narrow the filters.
         fileprivate(set) var names: [Substring] = []
         fileprivate var isMarked: Bool = false
+        /// Its text up to its first command. The rest is about its tests, and may cite what a later step teaches.
+        fileprivate var instructions: [Substring] = []
 
         /// False if its tests still fail afterwards, or passed before. Such a step counts with the next.
         var makesTestsPass: Bool { !isMarked && !filters.isEmpty }
@@ -23,6 +25,11 @@ struct LabPage {
             let own: [Substring] = words(in: test)
             guard names.isEmpty else { return names.firstIndex(where: own.contains) }
             return words(in: filter.pattern).firstIndex(of: TestName(test).method) ?? .max
+        }
+
+        fileprivate func teaches(_ requirement: String) -> Bool {
+            let pattern: String = "\\b\(NSRegularExpression.escapedPattern(for: requirement))\\b"
+            return instructions.joined(separator: " ").range(of: pattern, options: .regularExpression) != nil
         }
     }
 
@@ -50,6 +57,8 @@ struct LabPage {
                 steps[last].isMarked = true
             } else if let filter = Self.filter(in: line) {
                 steps[last].filters.append(filter)
+            } else if steps[last].filters.isEmpty {
+                steps[last].instructions.append(line)
             }
         }
     }
@@ -77,6 +86,21 @@ struct LabPage {
         steps.prefix { $0.number < step.number }.reversed().prefix { !$0.makesTestsPass }.reversed() + [step]
     }
 
+    /// The part that a step belongs to, such as `Lab2A`. A step that runs the whole lab continues the part before it.
+    func part(of step: Step) -> String? {
+        steps.prefix { $0.number <= step.number }.flatMap(\.filters).compactMap { LabName(startOf: $0.pattern) }
+            .last { $0.isPart && $0.lab == LabName.lab(of: lab) }?.description
+    }
+
+    /// Such as `Requirement 3A.11 is taught in step 1, execute commands through the log.` Nil if the test's own step
+    /// teaches the requirement, or if no earlier step does.
+    func reminder(of requirement: String?, violatedIn test: String) -> String? {
+        guard let requirement, let own = step(of: test), !own.teaches(requirement) else { return nil }
+        let names: [String] = steps.filter { $0.number < own.number && $0.teaches(requirement) }
+            .map { "step \($0.number), \($0.title)" }
+        return names.isEmpty ? nil : "Requirement \(requirement) is taught in \(names.joined(separator: ", and in "))."
+    }
+
     var path: String { "Sources/\(lab)/HANDOUT.md" }
 
     /// The step's heading, with the anchor that GitHub and editors give it.
@@ -101,6 +125,9 @@ struct LabPage {
     private static let folders: [String: String] = TestCatalogue(kit: LabEnvironment.kit).folders
     /// By folder. Only the tests' thread uses them.
     nonisolated(unsafe) private static var pages: [String: LabPage] = [:]
+
+    /// Whether the kit has a part's tests. A release has a lab's whole page, but only the parts released so far.
+    static func isReleased(_ part: String) -> Bool { folders[part] != nil }
 
     /// The page of one of the labs' own tests; nil for any other test. A page that is missing has no steps.
     static func of(_ test: String) -> LabPage? {

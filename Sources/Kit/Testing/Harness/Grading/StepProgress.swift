@@ -7,6 +7,8 @@ struct StepProgress {
     /// The step that `LAB_STEP` names.
     var chosen: Int?
     var page: (_ test: String) -> LabPage? = LabPage.of
+    var course: Course = Course()
+    var isReleased: (_ part: String) -> Bool = LabPage.isReleased
 
     // MARK: - The failure to work on
 
@@ -86,6 +88,41 @@ struct StepProgress {
         return "S\(subject.dropFirst()) \(passed.count == 1 ? "passes" : "pass")."
     }
 
+    /// Names the earlier step that teaches what the failure to work on violates.
+    var reminder: String? {
+        guard let focus, focus.beginning == nil else { return nil }
+        return current?.reminder(of: focus.worst?.citation.requirement, violatedIn: focus.test)
+    }
+
+    /// Whether the student is past the first step of a part that a run takes for not started. That step's code need
+    /// not have an effect in other tests.
+    func isPastFirstStep(of beginning: Beginning) -> Bool {
+        let part: String = beginning.part.filter { $0 != " " }
+        guard let own = entries.lazy.filter({ $0.part == part }).compactMap({ page($0.test) }).first,
+            let first = own.steps.first(where: { $0.makesTestsPass && own.part(of: $0) == part })
+        else { return false }
+        guard let results = completeSteps(of: own)[first.number] else { return first.number < chosen ?? 0 }
+        return !results.contains(where: isOpen)
+    }
+
+    /// The first step of the course after those that pass; nil while a test fails.
+    var upcoming: LabPage.Step? {
+        guard focus == nil, let own = current, let last = passed?.upperBound else { return nil }
+        let tested: LabPage.Step? = own.steps.first { $0.number > last && $0.makesTestsPass && offers($0, of: own) }
+        return tested.flatMap { own.group(endingWith: $0).first { $0.number > last } }
+    }
+
+    private func offers(_ step: LabPage.Step, of own: LabPage) -> Bool {
+        guard let part = own.part(of: step) else { return true }
+        guard isReleased(part), course.includes(part: part) else { return false }
+        // This program may lack the tests of other parts.
+        guard entries.contains(where: { $0.part == part }) else { return true }
+        // A test that was selected and did not run is not in the course or its profile.
+        return (unselected + entries.map(\.test)).contains { test in
+            step.position(of: test) != nil && !course.testsOff.contains(TestName(test).key)
+        }
+    }
+
     /// The step to work on: a sentence, a link and a command. Nil if the page has no more to say.
     var next: (sentence: String, lines: [String])? {
         guard let own = current else { return nil }
@@ -93,8 +130,7 @@ struct StepProgress {
             (sentence, ["  " + own.link(to: first)] + [own.command(for: step)?.line].compactMap(\.self))
         }
         guard let focus else {
-            let later: [LabPage.Step] = own.steps.filter { $0.number > passed?.upperBound ?? .max }
-            guard let step = later.first, later.contains(where: \.makesTestsPass) else { return nil }
+            guard let step = upcoming else { return nil }
             return advice("Next is step \(step.number), \(step.title):", read: step, run: step)
         }
         guard let step = own.step(of: focus.test) else { return nil }

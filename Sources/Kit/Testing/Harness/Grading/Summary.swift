@@ -28,7 +28,7 @@ struct Summary {
     var page: (_ test: String) -> LabPage? = { _ in nil }
 
     private var progress: StepProgress {
-        StepProgress(entries: entries + ownEntries, unselected: unselected, chosen: step, page: page)
+        StepProgress(entries: entries + ownEntries, unselected: unselected, chosen: step, page: page, course: course)
     }
 
     /// The lines at the end in which a report should begin. The toolchain adds four more.
@@ -60,7 +60,8 @@ struct Summary {
 
     /// One line for each requirement.
     private func section(of failures: [Group]) -> [String] {
-        guard !failures.isEmpty else { return [] }
+        let unwritten: [String] = unwritten
+        guard !failures.isEmpty || !unwritten.isEmpty else { return [] }
         return ["Failures, most serious first"]
             + failures.map { citation, tests in
                 let (entry, occurrences) = tests[0]
@@ -69,7 +70,14 @@ struct Summary {
                 let share = occurrences.runs == entry.seeds ? "" : " (\(occurrences.runs) of \(entry.seeds)\(rest))"
                 let more = tests.count > 1 ? " and \(tests.count - 1) more" : ""
                 return "  \(name(of: citation)): \(TestName(entry.test).method)\(share)\(more)"
-            }
+            } + unwritten
+    }
+
+    /// One line for each part that has been started, but whose tests still run into the skeleton.
+    private var unwritten: [String] {
+        ordered.compactMap(\.beginning).uniqued().filter(progress.isPastFirstStep).map { beginning in
+            "  \(beginning.fact): \(counted(entries.count { $0.beginning == beginning }, "test"))"
+        }
     }
 
     private func name(of citation: Citation) -> String {
@@ -79,11 +87,11 @@ struct Summary {
 
     /// One entry for each part that has no code yet. Its tests break many requirements, all for the same reason.
     private var notStarted: [String] {
-        let beginnings = ordered.compactMap(\.beginning)
+        let beginnings = ordered.compactMap(\.beginning).uniqued().filter { !progress.isPastFirstStep(of: $0) }
         guard !beginnings.isEmpty else { return [] }
         return ["Not started yet"]
-            + beginnings.uniqued().flatMap { beginning in
-                let tests = counted(beginnings.count { $0 == beginning }, "test")
+            + beginnings.flatMap { beginning in
+                let tests = counted(entries.count { $0.beginning == beginning }, "test")
                 return Report.wrapped("\(beginning.part) (\(tests)): see \(beginning.page)", indent: 2)
             }
     }
@@ -149,10 +157,16 @@ struct Summary {
 
     private var nextStep: [String] {
         // A step is not done until it has passed with the usual seeds.
-        let onPage: (sentence: String, lines: [String])? = progress.focus == nil && hasFewSeeds ? nil : progress.next
-        let next: (sentence: String, lines: [String])? = onPage ?? nextCommand.map { ("Next, \($0):", [$1.line]) }
+        let postponed: LabPage.Step? = hasFewSeeds ? progress.upcoming : nil
+        let onPage: (sentence: String, lines: [String])? = progress.next
+        let next: (sentence: String, lines: [String])? =
+            (postponed == nil ? onPage : nil) ?? nextCommand.map { ("Next, \($0):", [$1.line]) }
         let text: String = [progress.sentence, next?.sentence].compactMap(\.self).joined(separator: " ")
-        return text.isEmpty ? [] : Report.wrapped(text, indent: 0) + (next?.lines ?? [])
+        guard !text.isEmpty else { return [] }
+        var lines: [String] = progress.reminder.map { Report.wrapped($0, indent: 0) } ?? []
+        lines += Report.wrapped(text, indent: 0) + (next?.lines ?? [])
+        guard let postponed, let onPage else { return lines }
+        return lines + ["Then go on with step \(postponed.number), \(postponed.title):"] + onPage.lines
     }
 
     private var hasFewSeeds: Bool { seeds < course.seeds ?? Int(LabEnvironment.defaultSeedCount) }

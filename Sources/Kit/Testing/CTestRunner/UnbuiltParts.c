@@ -1,14 +1,17 @@
 // `swift test --filter Lab3A` succeeds without running anything if LAB_ONLY left that part out. This file makes it
 // fail. SwiftPM does not pass the filter on: it asks the test program for its tests, and filters them itself. So when
-// the program is asked, it reads the filter from the command line of its parent.
+// the program is asked, it reads the filter from the command line of its parent. It also rejects `--filter lab3a`,
+// which matches nothing either.
 
 #if defined(__linux__) && !defined(QUORUM_PORTABLE)
 
+#include <ctype.h>
 #include <regex.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 // Package.swift defines QUORUM_UNBUILT_TARGETS as the bytes of the names of the graders that it left out, such as
@@ -28,6 +31,12 @@ static bool means_built_labs(const char *mention) {
     return (starts_with(mention, "MIT[0-9]") || strcmp(mention, "MIT") == 0) && strstr(built, "MIT") != NULL;
 }
 
+// Keeps a variable of the user's command in the one that is suggested.
+static void print_setting(const char *name) {
+    const char *value = getenv(name);
+    if (value != NULL && *value != '\0') fprintf(stderr, "%s=%s ", name, value);
+}
+
 static void exit_if_unbuilt(const char *mention) {
     regex_t pattern;
     if (means_built_labs(mention) || regcomp(&pattern, mention, REG_EXTENDED) != 0) return;
@@ -41,8 +50,8 @@ static void exit_if_unbuilt(const char *mention) {
         if (only == NULL) only = "";
         fprintf(stderr, "\nerror: the filter names %.*s, which was not built. Set LAB_ONLY=%s%s%.*s to build it.\n",
                 part_length, part, only, *only == '\0' ? "" : ",", lab_length, part);
-        const char *solution = getenv("LAB_SOLUTION");
-        if (solution != NULL && *solution != '\0') fprintf(stderr, "LAB_SOLUTION=%s ", solution);
+        print_setting("LAB_STEP");
+        print_setting("LAB_SOLUTION");
         fprintf(stderr, "LAB_ONLY=%s%s%.*s swift test --filter %.*s\n", only, *only == '\0' ? "" : ",", lab_length, part,
                 part_length, part);
         _exit(1);
@@ -61,7 +70,33 @@ static void exit_if_own_and_unbuilt(const char *mention) {
     _exit(1);
 }
 
+// A word such as lab2a or Mit3 means a lab or part, unless a target of hidden tests is spelled that way.
+static void exit_if_wrong_case(const char *word) {
+    bool is_lab = strncasecmp(word, "Lab", 3) == 0;
+    if ((!is_lab && strncasecmp(word, "MIT", 3) != 0) || !isdigit((unsigned char)word[3])) return;
+    char name[8];
+    if (snprintf(name, sizeof name, "%s%s", is_lab ? "Lab" : "MIT", word + 3) >= (int)sizeof name) return;
+    for (char *letter = name + 3; *letter != '\0'; letter++) *letter = (char)toupper((unsigned char)*letter);
+    if (strcmp(name, word) == 0 || strstr(built, word) != NULL) return;
+    exit_if_unbuilt(name);
+    if (strstr(built, name) == NULL) return;
+    fprintf(stderr, "\nerror: %s matches no test, because a filter is case-sensitive. Run:\n", word);
+    print_setting("LAB_STEP");
+    print_setting("LAB_SOLUTION");
+    print_setting("LAB_ONLY");
+    fprintf(stderr, "swift test --filter %s\n", name);
+    _exit(1);
+}
+
+static void check_case(const char *filter) {
+    // This flag makes a regular expression ignore case.
+    char *words = strstr(filter, "(?i") == NULL ? strdup(filter) : NULL;
+    for (char *rest = words; rest != NULL;) exit_if_wrong_case(strsep(&rest, "=^$|()[./"));
+    free(words);
+}
+
 static void check_filter(const char *filter) {
+    check_case(filter);
     if (strcmp(filter, "MIT") == 0) exit_if_unbuilt(filter);
     regex_t pattern;
     if (regcomp(&pattern, mention_pattern, REG_EXTENDED) != 0) return;

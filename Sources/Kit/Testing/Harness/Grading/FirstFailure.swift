@@ -20,7 +20,9 @@ enum FirstFailure {
         if result.beginning == nil, let question = finding.failure.question { facts.append(("Check", question)) }
         var (subject, command): (String, TestCommand) = ("seed", .replay(test, seed: result.seed))
         if let page, let step = page.step(of: test), let own = page.command(for: step) {
-            facts.append(("Step", "Its test belongs to step \(step.number), \(step.title)."))
+            let requirement: String? = result.beginning == nil ? finding.citation.requirement : nil
+            let reminder: String = page.reminder(of: requirement, violatedIn: test) ?? ""
+            facts.append(("Step", "This test belongs to step \(step.number), \(step.title). \(reminder)"))
             if StepSelection.number == nil { (subject, command) = ("step", own) }
         }
         return ["First failure: \(TestName(test).method), with seed \(LabEnvironment.name(ofSeed: result.seed))"]

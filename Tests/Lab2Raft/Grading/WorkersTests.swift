@@ -73,8 +73,9 @@ final class WorkersTests: XCTestCase {
         let tests = ["testLongRun", "testLongRunFails", "testLongRunThenFailingRun", "testShortRun"]
         let fixtures = tests.joined(separator: ",GradingRaftTests.ChildFixtures/")
         let shared = try compareWithOneProcess(fixtures)
-        // An added test's first seed and a second scenario run in the main process, as does the failure that is reported.
-        XCTAssertEqual(shared.seedsRun, [1, 1, 3, 3, 1] + (1...7) + [1])
+        // An added test's first seed and a second scenario run in the main process, as does the reported failure.
+        // A short first run is made twice, to check determinism.
+        XCTAssertEqual(shared.seedsRun, [1, 1, 3, 3, 1] + (1...7) + [1, 1])
     }
 
     func testWorkersMakeFailingRunsAcrossSpentBudgets() throws {
@@ -149,9 +150,9 @@ extension ChildFixtures {
 
     func testLongRunFails() { idle { _ in throw LabFailure(.noLeader, message: "made up.") } }
 
-    func testStalls() { idle(turns: 30_000, stalls: true) }
+    func testStalls() { idle(stalls: true) }
 
-    func testStallsAgain() { idle(turns: 60_000, stalls: true) }
+    func testStallsAgain() { idle(turns: 30_000, stalls: true) }
 
     func testStallsNoMore() { idle() }
 

@@ -2,7 +2,7 @@ import LabKit
 
 extension ReplicaGroup where Replica: LabActor {
     /// Inspects a server at the end of each step in which it has sent a message, since its state is then visible to
-    /// others. Call it before the servers start. It is faster than `look(at:)`, which finds the server's types each time.
+    /// others. Call it before the servers start. Unlike `look(at:)`, it finds the server's types only once.
     /// - Parameter makeCheck: returns the function that receives the states of one incarnation of a server.
     package func observeSenders<State>(
         inspecting inspect: @escaping (isolated Replica, Void) -> State,

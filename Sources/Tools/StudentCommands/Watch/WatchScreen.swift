@@ -2,8 +2,8 @@ import Foundation
 import GradePolicy
 import RunRecord
 
-/// The display of `labs watch`: the first failure's report, and later the summary of `swift test`. A terminal also shows
-/// a line of progress.
+/// The display of `labs watch`: the first failure's report, and later the summary of `swift test`.
+/// A terminal also shows a line of progress.
 struct WatchScreen {
     let lab: String
     let seeds: Int

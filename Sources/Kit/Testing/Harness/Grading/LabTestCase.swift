@@ -194,7 +194,7 @@ open class LabTestCase: XCTestCase {
             return result.compared(with: run(seed, false))
         }
         scenarios += 1
-        // A worker returns no events for `LAB_EVENTS`, and an added test may assert on what its scenario has left behind.
+        // A worker returns no events for `LAB_EVENTS`, and an added test may assert on the effects of its scenario.
         let firstShared: Int = environment.events != nil || judge.isAdded ? 1 : 0
         if environment.isWorker {
             if isShared { WorkerProcess.work(on: test, from: firstShared, run: runSeed) }

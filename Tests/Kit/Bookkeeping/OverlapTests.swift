@@ -88,6 +88,38 @@ final class OverlapTests: ClassTestCase {
         XCTAssertEqual(try hours().last, ",0,40,40,32")
     }
 
+    func testANewColumnKeepsBothAssignmentsAndTheRoster() throws {
+        try useRoster("Username,Final\njo,\n")
+        try gradeInTurn("AB")
+        options.roster = nil
+        options.column = "Final"
+        try gradeInTurn("ABC")
+        XCTAssertEqual(try current().all.map(\.facts.column), [nil, "Final"])
+    }
+
+    func testTheRemedyBringsBackASupersededAssignment() throws {
+        try useRoster("Username,Final\njo,\n")
+        try gradeInTurn("AB", "ABC")
+        assertSaid("grade Lab2 with a --roster-column of its own")
+        options.column = "Final"
+        try gradeInTurn("ABC")
+        XCTAssertEqual(try current().all.map(\.assignment.title), ["Lab2", "Lab2"])
+    }
+
+    func testOutdatedPagesAndGradebooksAreReported() throws {
+        try useRoster("Username\njo\n")
+        try gradeInTurn("AB")
+        try put("Grades/class.html", "")
+        try gradeInTurn("ABC")
+        assertSaid("class.html lacks these changes")
+        options.roster = nil
+        for facts in ["Grades/facts/Lab2A+Lab2B.json", "Grades/facts/Lab2A+Lab2B+Lab2C.json"] {
+            try put(facts, text(facts).replacing("isWithdrawn\" : false", with: "isWithdrawn\" : true"))
+        }
+        for _ in 1...2 { try merge([], to: grades) }
+        assertSaid("gradebook.csv holds grades of Lab2A+Lab2B+Lab2C, which no longer count")
+    }
+
     func testATrialSpendsNothingAndIsReportedUntilItIsWithdrawn() throws {
         try gradeInTurn("B", "AB")
         XCTAssertEqual(try hours(), [",Lab2B,Lab2,used,left", ",0,40,40,32"])

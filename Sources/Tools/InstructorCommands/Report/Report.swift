@@ -12,7 +12,9 @@ func report(_ arguments: inout Arguments) throws {
     let grades = try withCommandErrors { try GradesFolder(folder) }
     for sentence in grades.unreadable { note("note: \(sentence), so the page leaves it out") }
     guard !grades.assignments.flatMap(grades.records).isEmpty else {
-        throw CommandError("\(folder) holds no grades. Name the --to folder of labs grade --class.", status: 2)
+        let remedy: String =
+            grades.retirementNotices.first.map { "(\($0))" } ?? "Name the --to folder of labs grade --class."
+        throw CommandError("\(folder) holds no grades. \(remedy)", status: 2)
     }
     let options = ClassOptions(course: .current, names: TestCatalogue(kit: Kit.root).names)
     let current = try withCommandErrors { try ClassGrades(grades, about: [], options: options) }

@@ -28,7 +28,10 @@ extension ClassGrades {
             report[report.count - 1] += "; import \(folder.path)/gradebook.csv"
             report.insert(contentsOf: gradebook.report, at: 0)
         }
-        report += staleLines
+        report += staleLines + folder.retiredExports
+        if changes.values.contains(where: { !$0.isEmpty }), let page = folder.ownFile("class.html") {
+            report.append("stale: \(page) lacks these changes; run labs report \(folder.path)")
+        }
         if !lateHours.isEmpty {
             report.append("late hours: \(lateHours.summary); see \(folder.path)/\(LateHoursLedger.tableName).csv")
         }

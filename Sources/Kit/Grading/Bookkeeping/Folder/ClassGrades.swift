@@ -280,7 +280,7 @@ package struct ClassGrades {
                     + "\(earlier.needsRoster ? "--roster" : "course file") of that time.")
         }
         guard !isPending else { return }
-        notes += TestSelection.warnings(about: grades, options: options)
+        notes += TestSelection.warnings(about: grades, among: folder.assignments, options: options)
         if records.contains(where: { $0.usualPoints == nil }) {
             notes.append("\(start) the tests' usual points, so a change of points applies only when you grade it again")
         } else if let sheet = records.first?.sheet, case let missing = grades.rules.testsMissing(from: sheet),

@@ -50,6 +50,13 @@ extension GradesFolder {
         let assignment: Assignment =
             tests.map { Assignment(of: $0, named: [requested.title]) } ?? storedForm(of: requested)
         let predecessor: Assignment? = supersede(oneOf: assignments, by: assignment, column: column)
+        if facts[assignment.key] == nil, let variant = assignments.last(where: assignment.isVariant) {
+            // With a column of its own it supersedes nothing, but it still keeps the roster and the options.
+            facts[assignment.key] = facts[variant.key]
+            facts[assignment.key]?.column = column
+            facts[assignment.key]?.times = nil
+            facts[assignment.key]?.receipts = nil
+        }
         target = Target(assignment: assignment, requestedParts: requested.parts, predecessor: predecessor)
         return assignment
     }
@@ -135,15 +142,27 @@ extension GradesFolder {
         return storedAssignments.filter { !keys.contains($0.key) }
     }
 
+    /// A warning for each exported file that still holds their grades.
+    var retiredExports: [String] {
+        retiredAssignments.flatMap { old in
+            ["gradebook.csv", "feedback.zip"].filter {
+                state.contents[$0]?.split(separator: "-").contains(old.key[...]) == true
+            }.compactMap(ownFile).map {
+                "stale: \($0) holds grades of \(old.key), which no longer count. Do not upload it, and remove those "
+                    + "grades from your course system if you already have."
+            }
+        }
+    }
+
     /// Says why each of them gives no grades, and how to change that.
-    var retirementNotices: [String] {
+    package var retirementNotices: [String] {
         retiredAssignments.map { old in
             if isUnfinished(old) { return "unfinished: \(old.key) gives no grades until you repeat its labs grade" }
             guard facts[old.key]?.isWithdrawn != true, let new = successor(of: old, among: candidates) else {
                 return "withdrawn: \(old.key) gives no grades, because isWithdrawn is true in \(factsPath(old.key))"
             }
             return "superseded: \(new.title) is now \(new.key), so \(old.key) keeps its records but gives no grades. "
-                + "If both should count, grade \(old.parts.joined(separator: " ")) with its own --roster-column."
+                + "If both should count, grade \(new.title) with a --roster-column of its own."
         }
     }
 }

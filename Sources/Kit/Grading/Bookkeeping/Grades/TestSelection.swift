@@ -20,7 +20,7 @@ struct TestSelection: Codable, Equatable {
     }
 
     /// A warning for each setting that a new grading would follow, but the stored results do not.
-    static func warnings(about grades: AssignmentGrades, options: ClassOptions) -> [String] {
+    static func warnings(about grades: AssignmentGrades, among all: [Assignment], options: ClassOptions) -> [String] {
         let records: [GradeRecord] = grades.records
         let assignment: Assignment = grades.assignment
         guard let now = TestSelection(options), let sheet = records.first?.sheet,
@@ -44,9 +44,10 @@ struct TestSelection: Codable, Equatable {
                 "was graded with \(counted(sheet.seeds, "seed")), but the course has \(seeds). To follow it, grade it "
                     + "again with --seeds \(seeds)")
         }
+        let variants: [Assignment] = [assignment] + all.filter(assignment.isVariant)
         let changed: [String] = Set(now.parts).symmetricDifference(then?.parts ?? now.parts).sorted().filter { part in
             (assignment.title == "Labs" || LabName.part(part, isIn: assignment.title))
-                && now.parts.contains(part) != assignment.parts.contains(part)
+                && variants.allSatisfy { now.parts.contains(part) != $0.parts.contains(part) }
         }
         if !changed.isEmpty, assignment.parts.contains(where: now.parts.contains) {
             lines.append(

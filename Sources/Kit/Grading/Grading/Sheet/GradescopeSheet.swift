@@ -32,6 +32,7 @@ enum GradescopeSheet {
                 visibility: line.test.isHidden ? "after_published" : "visible")
         }
         var summary: String = sheet.summary
+        if sheet.adjustedResult != nil { summary += "\nGradescope shows the earned score, without these adjustments." }
         if sheet.lines.contains(where: \.test.isHidden), sheet.obstacle == nil {
             // Students see the summary at once, so whatever depends on hidden tests gets an entry of its own.
             tests.append(

@@ -108,7 +108,7 @@ struct TimestampReader {
         }
         guard text.wholeMatch(of: /[a-z]{1,3}t/) != nil else { throw Mistake() }
         throw Mistake(
-            cause: "An abbreviation such as \(text.uppercased()) is ambiguous, so set time-zone in \(Course.fileName), "
-                + "or give an offset such as -05:00.")
+            cause: "An abbreviation such as \(text.uppercased()) is ambiguous. Delete it to use the time-zone of "
+                + "\(Course.fileName), or replace it with an offset such as -05:00.")
     }
 }

@@ -35,6 +35,18 @@ final class StepProgressTests: XCTestCase {
             """)
     private let tests = ["A", "B", "C", "D"].map { "Lab2ATests.T/test\($0)" }
 
+    func testFirstFailureNamesTheStepAndItsCommand() {
+        var result = sampleResult(failure: LabFailure(.noLeader, message: "oops"))
+        func notice(_ test: Int) -> String {
+            FirstFailure.lines(about: result, of: tests[test], on: Self.page).joined(separator: "\n")
+        }
+        XCTAssert(notice(0).contains("belongs to step 2, vote.\n"), notice(0))
+        XCTAssert(notice(0).contains("LAB_STEP=2 swift test"), notice(0))
+        XCTAssert(notice(1).contains("It fails until then"), notice(1))
+        result.beginning = .election
+        XCTAssert(notice(1).contains("LAB_STEP=1 swift test"), notice(1))
+    }
+
     private func entry(_ test: String, _ kind: LabFailure.Kind?, points: Int = 1) -> Gradebook.Entry {
         var entry = Gradebook.Entry(test: test, points: points)
         entry.add(sampleResult(failure: kind.map { LabFailure($0, message: "oops") }))

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 import RunRecord
 
 /// What `labs watch` runs after a save: the last failure, then one seed of every test, and then all seeds.
@@ -74,7 +75,10 @@ private struct WatchOutput {
         let report: ArraySlice<String> = lines.drop { !$0.contains("\(test) failed: ") }.prefix { !isOfXCTest($0) }
         guard !report.isEmpty else { return summary(isAlone: true) }
         let step: ArraySlice<String> = lines.drop { !$0.hasPrefix("Score, ") }.dropFirst().drop { $0.hasPrefix(" ") }
-        return Array(report) + [""] + step
+        // The top of a report scrolls away.
+        let mainPoints: [String] = ReportText.mainPoints(of: Array(report))
+        let repeated: [String] = Terminal.isOutput ? ["", "\(TestName(test).method) fails"] + mainPoints : []
+        return Array(report) + repeated + [""] + step
     }
 
     private func isOfXCTest(_ line: String) -> Bool {

@@ -13,8 +13,10 @@ struct WatchScreen {
     private(set) var showsReport: Bool = false
     /// Whether each test has run since the last save, and none failed.
     private(set) var haveAllPassed: Bool = false
-    /// The number of seeds in the current pass over the tests, and the tests that have begun and failed in it.
-    private var pass: (seeds: Int, tests: Set<String>, failed: Set<String>) = (1, [], [])
+    /// The number of seeds in the current pass over the tests, and the tests that have begun in it.
+    private var pass: (seeds: Int, tests: Set<String>) = (1, [])
+    /// The tests that have failed since the last save.
+    private var failed: Set<String> = []
     private var start: Date = Date()
 
     init(lab: String, seeds: Int) {
@@ -25,6 +27,7 @@ struct WatchScreen {
     /// Called when a file is saved.
     mutating func begin() {
         showsReport = false
+        failed = []
         haveAllPassed = false
         start = Date()
         if Terminal.isOutput { show([lab]) }
@@ -40,6 +43,7 @@ struct WatchScreen {
     mutating func didReplay(report: [String]?) {
         if let report {
             showsReport = true
+            if let lastFailure { failed.insert(lastFailure.test) }
             show(report)
         } else if let fixed = lastFailure.take() {
             show([
@@ -48,14 +52,14 @@ struct WatchScreen {
         }
     }
 
-    mutating func beginPass(seeds: Int) { pass = (seeds, [], []) }
+    mutating func beginPass(seeds: Int) { pass = (seeds, []) }
 
     /// Called while a pass runs, with any new results.
     mutating func add(_ results: [ResultLine]) {
         pass.tests.formUnion(results.map(\.test))
-        pass.failed.formUnion(results.filter { !$0.passed }.map(\.test))
+        failed.formUnion(results.filter { !$0.passed }.map(\.test))
         let tests: String = counted(pass.tests.count, "test")
-        showProgress("testing with \(counted(pass.seeds, "seed")): \(tests) so far, \(pass.failed.count) failed ...")
+        showProgress("\(failed.count) failed; now testing with \(counted(pass.seeds, "seed")), \(tests) so far ...")
     }
 
     /// The tests are over.

@@ -19,11 +19,9 @@ enum FirstFailure {
         var facts: [(String, String)] = [("Problem", result.beginning?.sentence ?? finding.failure.message)]
         if result.beginning == nil, let question = finding.failure.question { facts.append(("Check", question)) }
         var (subject, command): (String, TestCommand) = ("seed", .replay(test, seed: result.seed))
-        if let page, let step = page.step(of: test), let own = page.command(for: step) {
-            let requirement: String? = result.beginning == nil ? finding.citation.requirement : nil
-            let reminder: String = page.reminder(of: requirement, violatedIn: test) ?? ""
-            facts.append(("Step", "This test belongs to step \(step.number), \(step.title). \(reminder)"))
-            if StepSelection.number == nil { (subject, command) = ("step", own) }
+        if let page, let (step, sentence) = step(of: test, on: page, after: result) {
+            facts.append(("Step", sentence))
+            if StepSelection.number == nil, let own = page.command(for: step) { (subject, command) = ("step", own) }
         }
         return ["First failure: \(TestName(test).method), with seed \(LabEnvironment.name(ofSeed: result.seed))"]
             + facts.flatMap { Report.paragraph($0.0, $0.1.plain) }
@@ -31,5 +29,18 @@ enum FirstFailure {
                 "  A report follows the last test. To get it sooner, press Ctrl-C and run only this \(subject):",
                 command.line,
             ]
+    }
+
+    private static func step(of test: String, on page: LabPage, after result: RunResult) -> (LabPage.Step, String)? {
+        func name(_ step: LabPage.Step) -> String { "step \(step.number), \(step.title)" }
+        guard let own = page.step(of: test), let first = page.steps.first(where: { $0.position(of: test) != nil })
+        else { return nil }
+        if result.beginning != nil { return (first, "This test is first run in \(name(first)).") }
+        // A step can run a test that still fails, before the tests of the steps in between.
+        let remark: String? =
+            first.number < own.number && StepSelection.number == nil
+            ? "It fails until then, so if you are at an earlier step, wait for the report."
+            : page.reminder(of: result.finding?.citation.requirement, violatedIn: test)
+        return (own, "This test belongs to \(name(own)). \(remark ?? "")")
     }
 }

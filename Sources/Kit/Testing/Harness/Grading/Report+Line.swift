@@ -23,12 +23,4 @@ extension Report {
         let cost: String = isPaid ? " (The test keeps its points.)" : ""
         return "\(finding.failure.kind.rawValue) (\(cited))\(share): \(text)\(cost)"
     }
-
-    /// The paragraphs of a report that say what happened and what to check.
-    static func mainPoints(of report: [String]) -> [String] {
-        ["  Problem: ", "  Check: "].flatMap { label -> [String] in
-            let rest: ArraySlice<String> = report.drop { !$0.hasPrefix(label) }
-            return Array(rest.prefix(1) + rest.dropFirst().prefix { $0.hasPrefix("   ") })
-        }
-    }
 }

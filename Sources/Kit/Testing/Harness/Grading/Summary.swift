@@ -1,4 +1,5 @@
 import Foundation
+import RunRecord
 
 /// What `swift test` prints at the end: a list of the failures and the warnings, one report, the score, and the next
 /// step. It claims nothing about tests that did not run.
@@ -44,7 +45,7 @@ struct Summary {
         if !report.isEmpty { lines += [""] + report + [""] }
         let ending: [String] = otherAccident + score + (isOver ? staticCheck + nextStep : [])
         if report.count + 1 + ending.count > Self.lastLines {
-            lines += ["The main points of this long report again"] + Report.mainPoints(of: report) + [""]
+            lines += ["The main points of this long report again"] + ReportText.mainPoints(of: report) + [""]
         }
         return (lines + ending).joined(separator: "\n")
     }

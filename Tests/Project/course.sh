@@ -117,7 +117,10 @@ expect 1 "Lab2A: 0 of 30 points" swift test --filter Lab2A
 holds "Lab 3 is not released yet" test ! -e Sources/Lab3KVRaft -a ! -e Labs/Lab3KVRaft
 expect 1 "Lab2A: 0 of 30 points" swift test --skip-build --filter Lab2A
 tests=$(grep -c "^Test Case .* started" "$work/output")
-holds "a first run is short" test "$(wc -l <"$work/output")" -le $((70 + 3 * tests))
+notice=$(sed -n '/^First failure: /,/^$/p' "$work/output" | wc -l)
+holds "the first failure takes a few lines" test "$notice" -gt 0 -a "$notice" -le 10
+# A blank line precedes the notice.
+holds "the rest of a first run is short" test $(($(wc -l <"$work/output") - notice - 1)) -le $((70 + 3 * tests))
 cp "$top"/Sources/Lab2Raft/Reference/*.swift Labs/Lab2Raft
 shown 0 "Lab2A: 30 of 30 points" swift test --filter Lab2A
 holds "the course's seeds are used" grep -q "with 2 seeds" "$work/output"

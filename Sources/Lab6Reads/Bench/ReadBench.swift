@@ -31,9 +31,7 @@ func readCosts() throws -> [Figure] {
 }
 
 private func row(_ name: String, _ cells: [String]) -> String {
-    cells.reduce(name.padding(toLength: 26, withPad: " ", startingAt: 0)) {
-        $0 + String(repeating: " ", count: max(1, 16 - $1.count)) + $1
-    }
+    cells.reduce(name.fitted(to: 26)) { $0 + $1.rightAligned(in: 16, gap: 1) }
 }
 
 private func brief(_ value: Double) -> String { value.formatted(.number.precision(.fractionLength(0...2))) }

@@ -40,9 +40,7 @@ func availability() -> [Figure] {
 }
 
 private func row(_ name: String, _ cells: [String], width: Int = 14) -> String {
-    cells.reduce(name.padding(toLength: 30, withPad: " ", startingAt: 0)) {
-        $0 + String(repeating: " ", count: max(2, width - $1.count)) + $1
-    }
+    cells.reduce(name.fitted(to: 30)) { $0 + $1.rightAligned(in: width, gap: 2) }
 }
 
 private func percent(_ probability: Double) -> String { probability.formatted(.percent) }

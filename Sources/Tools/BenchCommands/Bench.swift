@@ -29,7 +29,7 @@ func bench(_ arguments: inout Arguments) throws {
 /// Prints a result at once, because the next one can take minutes.
 private func show(_ result: BenchResult) -> BenchResult {
     for figure in result.figures where !result.isPrinted {
-        let name: String = figure.name.padding(toLength: max(52, figure.name.count), withPad: " ", startingAt: 0)
+        let name: String = figure.name.leftAligned(in: 52)
         print(name + String(format: "%12.2f ", figure.value) + figure.unit)
     }
     fflush(nil)

@@ -36,16 +36,13 @@ package enum Interruption {
     /// Waits until a program that was started has ended.
     /// - Parameter meanwhile: is called every 20 ms.
     /// - Throws: `Notice` on an interruption, after stopping the program.
-    package static func wait(for process: Process, meanwhile: () -> Void = {}) throws {
+    package static func wait(for process: Subprocess, meanwhile: () -> Void = {}) throws {
+        var isStopping: Bool = false
+        // An interrupted program may have more to write before it ends.
         while process.isRunning {
-            do { try check() } catch {
+            if isAsked, !isStopping {
                 process.interrupt()
-                // The program may have more to write before it ends.
-                while process.isRunning {
-                    meanwhile()
-                    usleep(20_000)
-                }
-                throw error
+                isStopping = true
             }
             meanwhile()
             usleep(20_000)

@@ -13,23 +13,18 @@ package enum Shell {
         isOnTerminal: Bool = false, watch: ((_ output: String) -> Void)? = nil
     ) throws -> (status: Int32, output: String) {
         if !words[0].contains("/") { try Programs.require([words[0]]) }
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = words
-        process.currentDirectoryURL = URL(fileURLWithPath: directory)
-        process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
         // Capture the output in a file. Reading a pipe would block, and delay Ctrl-C and progress updates.
-        let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).txt")
-        _ = FileManager.default.createFile(atPath: file.path, contents: nil)
-        defer { try? FileManager.default.removeItem(at: file) }
+        let folder: TemporaryFolder = try TemporaryFolder()
+        defer { folder.remove() }
+        let file: URL = folder.url(of: "output")
         let terminal: PseudoTerminal? = isOnTerminal ? PseudoTerminal() : nil
-        let output = try terminal?.device ?? FileHandle(forWritingTo: file)
+        let output = try terminal?.device ?? folder.createFile("output")
         func text(of bytes: Data) -> String {
             terminal == nil ? String(decoding: bytes, as: UTF8.self) : PseudoTerminal.plainText(of: bytes)
         }
-        process.standardOutput = output
-        process.standardError = output
-        try process.runExclusively()
+        let process: Subprocess = try Subprocess(
+            .name(words[0]), arguments: Array(words.dropFirst()), environment: environment, workingDirectory: directory,
+            output: .file(output), error: .file(output))
         var polls = 0
         try Interruption.wait(for: process) {
             polls += 1
@@ -37,6 +32,6 @@ package enum Shell {
             guard let watch, polls % 10 == 1, let printed = try? drained ?? Data(contentsOf: file) else { return }
             watch(text(of: printed.suffix(2000)))
         }
-        return (process.terminationStatus, text(of: try terminal?.drain() ?? Data(contentsOf: file)))
+        return (process.wait(), text(of: try terminal?.drain() ?? Data(contentsOf: file)))
     }
 }

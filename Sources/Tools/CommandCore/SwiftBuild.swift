@@ -76,8 +76,8 @@ package struct SwiftBuild {
                 throw CommandError(
                     "\(subject) cannot be linked: \(words[0]) printed\n\(output.suffix(2000))", status: 3)
             }
-        } catch let problem as GradersProgram.Problem {
-            throw CommandError(problem.sentence, status: 3)
+        } catch let problem as Problem {
+            throw CommandError(problem.description, status: 3)
         }
     }
 

@@ -40,7 +40,7 @@ package struct Puzzle {
     private init(_ number: Int, file: String, in kit: String) throws {
         let text: String
         do { text = try UserText.text(of: FileManager.default.contents(atPath: "\(kit)/\(file)") ?? Data()) } catch {
-            throw CommandError("\(file) \(error.reason)", status: 2)
+            throw CommandError("\(file) \(error)", status: 2)
         }
         let hintNames = (1...9).map { "Hint \($0)" }
         let fields = PatchHeader.fields(

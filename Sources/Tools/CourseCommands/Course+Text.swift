@@ -10,7 +10,7 @@ extension Course {
             guard let value else { return [] }
             let line = "\(name) = \(value)"
             guard reader == .instructor, !comment.isEmpty else { return [line] }
-            return [line + String(repeating: " ", count: max(2, 28 - line.count)) + "# \(comment)"]
+            return [line.leftAligned(in: 28, gap: 2) + "# \(comment)"]
         }
         let heading =
             reader == .instructor

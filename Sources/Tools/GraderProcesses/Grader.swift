@@ -89,24 +89,22 @@ package struct Grader {
 
     /// A grader process that has been started.
     package struct Run {
-        fileprivate let process: Process
-        fileprivate let file: URL
+        fileprivate let process: Subprocess
+        fileprivate let folder: TemporaryFolder
         package let tests: [String]
 
-        package var status: Int32 { process.terminationStatus }
+        package var status: Int32 { process.wait() }
 
         package var isOver: Bool { !process.isRunning }
 
         /// Whether the process ended because it was asked to.
-        package var wasInterrupted: Bool {
-            process.terminationReason == .uncaughtSignal && [SIGTERM, SIGINT].contains(status)
-        }
+        package var wasInterrupted: Bool { process.wasSignaled && [SIGTERM, SIGINT].contains(status) }
 
         /// Waits for the process to exit.
         /// - Returns: the result of each (test, seed) pair.
         /// - Throws: `Interruption.Notice` on an interruption.
         package func finish() throws -> [ResultLine] {
-            defer { try? FileManager.default.removeItem(at: file) }
+            defer { folder.remove() }
             try Interruption.wait(for: process)
             return resultsSoFar
         }
@@ -120,7 +118,7 @@ package struct Grader {
         /// The results that it has written after `offset`, which then advances past them.
         package func results(from offset: inout Int) -> [ResultLine] {
             let newline = UInt8(ascii: "\n")
-            let bytes = (try? Data(contentsOf: file))?.dropFirst(offset) ?? Data()
+            let bytes = (try? Data(contentsOf: folder.url(of: "results.jsonl")))?.dropFirst(offset) ?? Data()
             // A process that died, or still writes, may have left half a line.
             guard let end = bytes.lastIndex(of: newline) else { return [] }
             offset += bytes[...end].count
@@ -131,15 +129,15 @@ package struct Grader {
 
         /// Kills the process without waiting for it. Its result is then unknown.
         package func kill() {
-            if !isOver { Foundation.kill(process.processIdentifier, SIGKILL) }
-            try? FileManager.default.removeItem(at: file)
+            process.kill()
+            folder.remove()
         }
 
         /// Interrupts the process, waits for it to exit, and discards its results.
         package func giveUp() {
             process.interrupt()
-            process.waitUntilExit()
-            try? FileManager.default.removeItem(at: file)
+            process.wait()
+            folder.remove()
         }
 
         /// The tests without any result.
@@ -152,7 +150,7 @@ package struct Grader {
         /// lab code ended it.
         fileprivate func death(after results: [ResultLine]) -> String? {
             let missing = missing(in: results)
-            let isSignal = process.terminationReason == .uncaughtSignal
+            let isSignal = process.wasSignaled
             if results.last?.endedProcess == true { return nil }
             if missing.isEmpty, !isSignal, status == (results.allSatisfy(\.passed) ? 0 : 1) { return nil }
             let end = isSignal ? "died of signal \(status)" : "ended with status \(status)"
@@ -165,14 +163,13 @@ package struct Grader {
     package func start(_ tests: [String], environment: [String: String] = [:], output: FileHandle = .nullDevice) throws
         -> Run
     {
-        let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
-        let process = try process([tests.joined(separator: ",")])
-        process.standardOutput = output
-        process.standardError = output
-        process.environment = ProcessInfo.processInfo.environment
-            .merging(["LAB_RESULTS": file.path, "LAB_JOBS": "1", "LAB_STEP": ""]) { $1 }.merging(environment) { $1 }
-        try process.runExclusively()
-        return Run(process: process, file: file, tests: tests)
+        let program: Subprocess.Executable = try program()
+        let folder: TemporaryFolder = try TemporaryFolder()
+        let own: [String: String] = ["LAB_RESULTS": "\(folder.path)/results.jsonl", "LAB_JOBS": "1", "LAB_STEP": ""]
+        let process: Subprocess = try Subprocess(
+            program, arguments: [tests.joined(separator: ",")], environment: own.merging(environment) { $1 },
+            output: .file(output), error: .file(output))
+        return Run(process: process, folder: folder, tests: tests)
     }
 
     /// The names of the lab's tests that are enabled in the profile and the course.
@@ -188,8 +185,9 @@ package struct Grader {
 
     /// The metadata of the lab's tests, obtained without running them.
     package func survey() throws -> [SurveyLine] {
-        let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
-        defer { try? FileManager.default.removeItem(at: file) }
+        let folder: TemporaryFolder = try TemporaryFolder()
+        defer { folder.remove() }
+        let file: URL = folder.url(of: "survey.jsonl")
         _ = try start(listedTests(), environment: [SurveyLine.variable: file.path]).finish()
         let lines = ((try? Data(contentsOf: file)) ?? Data()).split(separator: 0x0a)
         return try lines.map { try JSONDecoder().decode(SurveyLine.self, from: $0) }
@@ -197,14 +195,7 @@ package struct Grader {
 
     /// The names of all tests of the lab.
     package func listedTests() throws -> [String] {
-        let process = try process(["--list-tests"])
-        let output = try process.runExclusively {
-            let pipe = Pipe()
-            process.standardOutput = pipe
-            return pipe
-        }
-        let text = String(decoding: try output.fileHandleForReading.readToEnd() ?? Data(), as: UTF8.self)
-        process.waitUntilExit()
+        let text: String = try Subprocess(program(), arguments: ["--list-tests"], output: .pipe).collectOutput()
         let tests = text.split(separator: "\n").map(String.init).filter { isOfLab($0) }
         guard !tests.isEmpty else {
             throw CommandError("\(bundle) has no tests of \(lab ?? "any lab").", status: 2)
@@ -217,14 +208,10 @@ package struct Grader {
         return lab.map { test.hasPrefix($0) } ?? (LabName.lab(of: test) != nil)
     }
 
-    private func process(_ arguments: [String]) throws -> Process {
+    private func program() throws -> Subprocess.Executable {
         guard FileManager.default.isExecutableFile(atPath: bundle) else {
             throw CommandError("\(bundle) cannot be run: there is no such program; build it first.", status: 2)
         }
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: bundle)
-        process.arguments = arguments
-        process.standardError = FileHandle.nullDevice
-        return process
+        return .path(bundle)
     }
 }

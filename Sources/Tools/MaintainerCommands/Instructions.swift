@@ -18,7 +18,7 @@ func instructions(_ arguments: inout Arguments) throws {
             let now = try counter.millions(of: test)
             let change = 100 * (now / before - 1)
             print(
-                test.padding(toLength: 64, withPad: " ", startingAt: 0)
+                test.fitted(to: 64)
                     + String(format: "%9.1f million", now) + (before > 0 ? String(format: " %+6.1f %%", change) : ""))
             if before > 0, change > InstructionCounts.bound { slower.append(test) }
             counts.millions[test] = (now * 10).rounded() / 10

@@ -169,6 +169,6 @@ extension PlayReply {
 /// An error as a sentence for the page.
 func sentence(for error: any Error) -> String {
     let text =
-        (error as? CommandError)?.message ?? (error as? MovesFile.Problem)?.description ?? error.localizedDescription
+        (error as? CommandError)?.message ?? error.localizedDescription
     return text.prefix(1).uppercased() + text.dropFirst()
 }

@@ -72,11 +72,7 @@ private func list(_ puzzles: [Puzzle], _ progress: PuzzleProgress) -> String {
                 points[puzzle.number].map(String.init) ?? "",
             ]
         }
-    let widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
-    let lines = rows.map { row in
-        zip(row, widths).map { $0 + String(repeating: " ", count: $1 + 2 - $0.count) }.joined().replacing(
-            /\s+$/, with: "")
-    }
+    let lines: [String] = TextLayout.table(rows)
     let open = puzzles.filter { progress.entries[$0.number]?.solution == nil }
     let advice = open.first.map { " Open the next with: labs puzzles \($0.number)" } ?? ""
     let deadline: Timestamp? = Course.current.latePolicies[Course.puzzlePart]?.deadline

@@ -36,11 +36,5 @@ private func openBrowser(at address: String) {
     #endif
     // Visual Studio Code sets BROWSER in a container, to a program that forwards the port.
     guard let program = environment["BROWSER"] ?? opener else { return }
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-    process.arguments = [program, address]
-    process.standardInput = FileHandle.nullDevice
-    process.standardOutput = FileHandle.nullDevice
-    process.standardError = FileHandle.nullDevice
-    try? process.run()
+    _ = try? Subprocess(.name(program), arguments: [address], input: .discarded)
 }

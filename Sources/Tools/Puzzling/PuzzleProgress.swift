@@ -72,7 +72,7 @@ package struct PuzzleProgress {
             }
             do {
                 for moves in [entry.solution, entry.attempt] { try MovesFile.check(moves ?? []) }
-            } catch let problem as MovesFile.Problem {
+            } catch let problem as Problem {
                 throw damage("has a mistake in puzzle \(number): \(problem.description.dropLast())")
             }
             guard (0...1000).contains(entry.hints ?? 0) else { throw damage("has a wrong number of hints") }

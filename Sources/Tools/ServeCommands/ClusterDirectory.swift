@@ -5,7 +5,7 @@ import LiveSupport
 /// It is locked for the lifetime of this object.
 final class ClusterDirectory {
     let name: String
-    private let lock: FileHandle
+    private let lock: FileLock
 
     /// Opens the directory, or creates it.
     init(_ path: String, servers: Int) throws {
@@ -13,21 +13,22 @@ final class ClusterDirectory {
         if FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory), !isDirectory.boolValue {
             throw CommandError("\(path) is a file; name a directory with --data.", status: 2)
         }
-        guard (try? Self.makeDirectory(path)) != nil, case let descriptor = open(path, O_RDONLY | O_CLOEXEC),
-            descriptor >= 0
-        else { throw Self.unwritable(path) }
-        lock = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
-        guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK else {
+        guard (try? Self.makeDirectory(path)) != nil, let lock = try? FileLock(nil, in: path) else {
+            throw Self.unwritable(path)
+        }
+        self.lock = lock
+        guard lock.attempt() != EWOULDBLOCK else {
             throw CommandError("\(path) is in use by another server. Stop that one, or choose another with --data.")
         }
         name = try Self.isUnused(path) ? Self.create(path, servers: servers) : Self.readName(path, servers: servers)
     }
 
     /// Runs `body` with a temporary directory in the kit's build folder.
-    static func temporary<Result>(_ body: (String) throws -> Result) rethrows -> Result {
-        let path = "\(ServerProgram.scratch)/data-\(UUID().uuidString)"
-        defer { try? FileManager.default.removeItem(atPath: path) }
-        return try body(path)
+    static func temporary<Result>(_ body: (String) throws -> Result) throws -> Result {
+        try FileManager.default.createDirectory(atPath: ServerProgram.scratch, withIntermediateDirectories: true)
+        let folder: TemporaryFolder = try TemporaryFolder(in: ServerProgram.scratch)
+        defer { folder.remove() }
+        return try body("\(folder.path)/data")
     }
 
     /// Whether the directory is empty, except for leftovers of a start that failed before any journal was created.

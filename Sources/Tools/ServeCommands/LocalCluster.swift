@@ -85,7 +85,7 @@ final class LocalCluster {
     /// - Throws: if a server has ended by itself.
     func checkForCrashes() throws {
         for (id, server) in servers.enumerated() {
-            if let end = server.end, !end.isKill { throw CommandError("S\(id) \(end); see its message above.") }
+            if let end = server.end, !end.isKill { throw CommandError("S\(id) \(end.words); see its message above.") }
         }
     }
 

@@ -23,7 +23,9 @@ func serve(_ arguments: inout Arguments) throws -> Int32 {
 
 /// Turns the errors of the kit's live modules into those of the command line.
 func explainingLiveErrors<Result>(status: Int32, _ body: () throws -> Result) throws -> Result {
-    do { return try body() } catch let error as LiveError { throw CommandError(error.description, status: status) }
+    do { return try body() } catch let error where error is LiveError || error is Problem {
+        throw CommandError("\(error)", status: status)
+    }
 }
 
 /// Prints at once, even into a file, so that the lines stay in order with those of the servers.

@@ -18,9 +18,9 @@ enum ServerProgram {
         let program = "\(scratch)/programs/\(label(of: lab))"
         try files.createDirectory(atPath: "\(scratch)/programs", withIntermediateDirectories: true)
         // Several members of a cluster may start at once.
-        let lock = open("\(scratch)/programs/.lock", O_CREAT | O_RDWR | O_CLOEXEC, 0o644)
-        defer { close(lock) }
-        while flock(lock, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK { try pause(for: .milliseconds(100)) }
+        let lock: FileLock? = try? FileLock(".lock", in: "\(scratch)/programs", permissions: 0o644)
+        defer { withExtendedLifetime(lock) {} }
+        while lock?.attempt() == EWOULDBLOCK { try pause(for: .milliseconds(100)) }
         let sources = Data(try fingerprint(of: lab).description.utf8)
         if files.contents(atPath: "\(program).sources") == sources, files.fileExists(atPath: program) { return program }
         let built = try build(lab)

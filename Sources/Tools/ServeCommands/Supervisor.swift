@@ -24,7 +24,7 @@ struct Supervisor {
                 guard let end = cluster.servers[id].end else { continue }
                 let wait = end.isKill ? restart : nil
                 restarts[id] = wait.map { uptime(after: $0) } ?? .max
-                report("S\(id) \(end); it " + (wait.map { "restarts in \($0.text)" } ?? "stays down"))
+                report("S\(id) \(end.words); it " + (wait.map { "restarts in \($0.text)" } ?? "stays down"))
             }
             for (id, time) in restarts where time <= uptime() {
                 restarts[id] = nil

@@ -167,7 +167,7 @@ class ClassTestCase: FolderTestCase {
         _ texts: String..., file: StaticString = #filePath, line: UInt = #line, in body: () throws -> Void
     ) {
         XCTAssertThrowsError(try body(), texts[0], file: file, line: line) { error in
-            let sentence = (error as? ClassProblem)?.sentence ?? ""
+            let sentence = (error as? Problem)?.description ?? ""
             for text in texts {
                 XCTAssert(sentence.contains(text), "'\(text)' is not in \(error)", file: file, line: line)
             }

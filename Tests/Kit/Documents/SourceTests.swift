@@ -5,6 +5,7 @@ import XCTest
 final class SourceTests: XCTestCase {
     private let longLine = "^.{121,}$"
     private let unmarkedKind: String = #"rawValue: "\w+",\s+severity: \.safety"#
+    private let launch: String = #"\bProcess(?:\(\)|\.(?:init|run|launchedProcess)\b)|\.executableURL ="#
     private let labName = "(?i)raft|shard|paxos|curp"
 
     private func occurrences(of pattern: String, in files: [Document]) -> [String] {
@@ -39,6 +40,13 @@ final class SourceTests: XCTestCase {
         }
         XCTAssertFalse(harness.isEmpty)
         assertNone(occurrences(of: labName, in: harness))
+    }
+
+    /// A launch that skips the lock of `Subprocess` can make another thread wait forever.
+    func testOnlySubprocessStartsPrograms() {
+        let files = Document.all.filter { $0.isSwift && $0.isIn("Sources/") && $0.text.contains("Process") }
+        let launchers = files.filter { !occurrences(of: launch, in: [$0]).isEmpty }
+        XCTAssertEqual(launchers.map(\.path), ["Sources/Kit/Testing/KitSupport/Subprocess.swift"])
     }
 
     func testSharedCodeMentionsNoLabBenchmark() {

@@ -17,7 +17,7 @@ final class BuildWatchTests: XCTestCase {
     private func build(_ script: String) throws -> (ending: ChildProcess.Ending?, excess: String?) {
         var watch = try BuildWatch(folder: folder, megabytes: 4, processes: 8)
         let ending = try Tool.run(
-            ["bash", "-c", script], in: folder, patience: .seconds(300), isTooMuch: { watch.isExceeded(by: $0) }
+            ["bash", "-c", script], in: folder, timeout: .seconds(300), exceedsLimits: { watch.isExceeded(by: $0) }
         ).ending
         return (ending, try watch.excessAtTheEnd())
     }

@@ -74,7 +74,7 @@ final class ConversationTests: XCTestCase {
 
     func testMissingProgramThrows() {
         XCTAssertThrowsError(try Conversation(["/no/such/program"], environment: [:], order: Data())) { error in
-            XCTAssertTrue("\((error as? ChildProcess.Problem)?.sentence ?? "")".contains("can't be started"))
+            XCTAssertTrue("\((error as? Problem)?.description ?? "")".contains("can't be started"))
         }
     }
 }

@@ -11,7 +11,7 @@ final class SeedListTests: XCTestCase {
     private func assertRefused(_ text: String, _ sentence: String, line: UInt = #line) throws {
         try Data(text.utf8).write(to: URL(fileURLWithPath: path))
         XCTAssertThrowsError(try SeedList.read(path), line: line) { error in
-            let message = (error as? SeedList.Problem)?.sentence ?? "\(error)"
+            let message = (error as? Problem)?.description ?? "\(error)"
             XCTAssertTrue(message.contains(sentence), message, line: line)
         }
     }

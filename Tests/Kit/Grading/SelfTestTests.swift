@@ -16,7 +16,7 @@ final class SelfTestTests: FolderTestCase {
         let sandbox = Sandbox(try RuntimeRoot("\(folder)/root", for: "/bin/true"), .none, isRoot: false, layers: [])
         let test = SelfTest(
             sandbox: sandbox, program: RunProgram(bundle: "\(folder)/graders"), test: "T", patience: .seconds(seconds))
-        do { try test.checkRun() } catch let problem as SubmissionBuilder.Problem { return problem.sentence }
+        do { try test.checkRun() } catch let problem as Problem { return problem.description }
         return nil
     }
 

@@ -30,13 +30,13 @@ final class SubmissionBuilderTests: XCTestCase {
     func testAFileSystemWithoutLocksOnlyGetsAWarning() throws {
         let folder = NSTemporaryDirectory() + "/quorum-\(UUID().uuidString)"
         defer { try? FileManager.default.removeItem(atPath: folder) }
-        let lock = try XCTUnwrap(BuildLock(in: folder))
+        let lock = try FileLock("lock", in: folder)
         var said: [String] = []
-        try lock.acquire(waiting: "waiting", say: { said.append($0) }, isGivenUp: { true }, lock: { _ in ENOSYS })
+        try lock.acquire(waiting: "waiting", say: { said.append($0) }, isCancelled: { true }, attempt: { _ in ENOSYS })
         XCTAssertEqual(said.map { $0.contains("cannot lock") }, [true])
-        try lock.acquire(waiting: "waiting", say: { said.append($0) }, isGivenUp: { true })
-        let other = try XCTUnwrap(BuildLock(in: folder))
-        XCTAssertThrowsError(try other.acquire(waiting: "waiting", say: { said.append($0) }, isGivenUp: { true }))
+        try lock.acquire(waiting: "waiting", say: { said.append($0) }, isCancelled: { true })
+        let other = try FileLock("lock", in: folder)
+        XCTAssertThrowsError(try other.acquire(waiting: "waiting", say: { said.append($0) }, isCancelled: { true }))
         XCTAssertEqual(said.dropFirst(), ["waiting"])
         withExtendedLifetime(lock) {}
     }
@@ -47,7 +47,7 @@ final class SubmissionBuilderTests: XCTestCase {
             try SubmissionBuilder.checkThatAllWereFound([("Lab2Raft", ["a.o"]), ("Lab3KVRaft", [])], in: "debug")
         ) { error in
             XCTAssertEqual(
-                (error as? SubmissionBuilder.Problem)?.sentence.contains("no object files of Lab3KVRaft"), true)
+                (error as? Problem)?.description.contains("no object files of Lab3KVRaft"), true)
         }
     }
 
@@ -63,7 +63,7 @@ final class SubmissionBuilderTests: XCTestCase {
         XCTAssertThrowsError(
             try Exam.survey("/bin/false", catalogue: TestCatalogue(kit: "/nonexistent"), file: "/nowhere/exam")
         ) {
-            XCTAssert($0 is SubmissionBuilder.Problem)
+            XCTAssert($0 is Problem)
         }
     }
 }

@@ -27,7 +27,7 @@ final class UserTextTests: XCTestCase {
         ]
         for (bytes, text) in expected {
             XCTAssertThrowsError(try UserText.lines(of: Data(bytes))) {
-                XCTAssertEqual(($0 as? UserText.Problem)?.reason.contains(text), true, "\($0)")
+                XCTAssertEqual(($0 as? Problem)?.description.contains(text), true, "\($0)")
             }
         }
         XCTAssertEqual(try UserText.text(of: Data([0x8a] + "imon O".utf8 + [0x92] + "Neil".utf8)), "Šimon O’Neil")

@@ -70,14 +70,10 @@ package enum GuestMessage: UInt8 {
 }
 
 /// Replaces a saved value whose encoding failed, so that reading it reports the same error on both sides of the pipe.
-package struct Unencodable: Encodable, Sendable {
-    private struct Problem: Error, CustomStringConvertible {
-        let description: String
-    }
+package struct Unencodable: Encodable, Error, CustomStringConvertible {
+    package let description: String
 
-    private let problem: String
+    package init(_ problem: String) { description = problem }
 
-    package init(_ problem: String) { self.problem = problem }
-
-    package func encode(to encoder: any Encoder) throws { throw Problem(description: problem) }
+    package func encode(to encoder: any Encoder) throws { throw self }
 }

@@ -1,6 +1,7 @@
 import CSpawn
 import Foundation
 import IsolationGuest
+import KitSupport
 
 /// Starts guests from the program that the submission was linked into. None of that program runs in this process.
 package final class GuestProgram: @unchecked Sendable {
@@ -30,12 +31,6 @@ package final class GuestProgram: @unchecked Sendable {
         }
     }()
 
-    private struct Problem: Error, CustomStringConvertible {
-        let description: String
-
-        init(_ description: String) { self.description = description }
-    }
-
     /// The socket to the program's first process, which runs no submitted code and forks each guest. See CGuest.c.
     private let nursery: Int32
     /// The standard error output of all guests.
@@ -60,9 +55,7 @@ package final class GuestProgram: @unchecked Sendable {
         let problem = quorum_spawn(&pid, descriptors, Int32(descriptors.count), "/", arguments, variables)
         for copy in arguments + variables { free(copy) }
         for descriptor in descriptors + [devNull, ends[1], control.theirs] { close(descriptor) }
-        guard problem == 0 else {
-            throw Problem("LAB_SERVERS=\(path) can't be started: \(String(cString: strerror(problem))).")
-        }
+        guard problem == 0 else { throw Problem(errno: problem, "LAB_SERVERS=\(path) can't be started") }
         nursery = control.ours
         errors = ends[0]
     }

@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 extension MovesFile {
     /// The game as a hidden test.
@@ -8,13 +9,13 @@ extension MovesFile {
     package func hiddenTest(named name: String, points: Int = 5) throws -> (path: String, source: String) {
         guard start.test == nil else {
             throw Problem(
-                description: """
-                    this game continues a test's run, which is different for every solution. To save a hidden test, \
-                    start a new cluster with 'labs play \(start.lab)'.
-                    """)
+                """
+                this game continues a test's run, which is different for every solution. To save a hidden test, \
+                start a new cluster with 'labs play \(start.lab)'.
+                """)
         }
         guard name.wholeMatch(of: /[A-Za-z][A-Za-z0-9]{0,59}/) != nil else {
-            throw Problem(description: "a test's name has up to 60 letters and digits, and begins with a letter.")
+            throw Problem("a test's name has up to 60 letters and digits, and begins with a letter.")
         }
         let name = name.prefix(1).uppercased() + name.dropFirst()
         let folder = start.lab + "Hidden" + name

@@ -1,5 +1,6 @@
 import Foundation
 import GradePolicy
+import KitSupport
 import Simulation
 
 /// Where a game begins: with a new cluster, or at a moment of a test's run.
@@ -32,10 +33,6 @@ package struct PlayStart: Codable, Equatable, Sendable {
 
 /// A saved game: its starting configuration and its moves. Sources/Docs/playing.md describes the file and the moves.
 package struct MovesFile: Codable, Sendable {
-    package struct Problem: Error, CustomStringConvertible {
-        package let description: String
-    }
-
     private static let formatName: String = "quorum moves"
     private static let limits: (moves: Int, bytesOfMove: Int, bytesOfFile: Int) = (5000, 200, 16_000_000)
 
@@ -67,10 +64,10 @@ package struct MovesFile: Codable, Sendable {
     /// - Throws: `Problem` if the file cannot be read, is damaged, or exceeds a limit.
     package init(contentsOf path: String) throws {
         func problem(_ text: String) -> Problem {
-            Problem(description: "\(path): \(text) Correct the file, or save the moves again with 'labs play'.")
+            Problem("\(path): \(text) Correct the file, or save the moves again with 'labs play'.")
         }
         guard let file = FileHandle(forReadingAtPath: path) else {
-            throw Problem(description: "\(path) can't be read: name a file that 'labs play' saved.")
+            throw Problem("\(path) can't be read: name a file that 'labs play' saved.")
         }
         let data = (try? file.read(upToCount: Self.limits.bytesOfFile + 1)) ?? Data()
         guard data.count <= Self.limits.bytesOfFile else { throw problem("it is larger than 16 MB.") }
@@ -81,7 +78,7 @@ package struct MovesFile: Codable, Sendable {
             throw problem("\"format\" must be \"\(Self.formatName)\".")
         }
         if let version = fields["version"] as? Int, version != 1 {
-            throw Problem(description: "\(path) has version \(version), but this kit reads version 1. Update the kit.")
+            throw Problem("\(path) has version \(version), but this kit reads version 1. Update the kit.")
         }
         let startKeys = (fields["start"] as? [String: Any] ?? [:]).keys
         let unknown = Set(fields.keys).subtracting(["format", "version", "start", "moves"])
@@ -112,19 +109,19 @@ package struct MovesFile: Codable, Sendable {
             (start.test != nil || start.choices == nil, "\"choices\" needs a \"test\"."),
             (start.test == nil || start.servers == nil, "a test chooses its own \"servers\"."),
         ]
-        if let rule = rules.first(where: { !$0.holds }) { throw Problem(description: rule.sentence) }
+        if let rule = rules.first(where: { !$0.holds }) { throw Problem(rule.sentence) }
         try Self.check(moves)
     }
 
     /// - Throws: `Problem` if the moves exceed a limit.
     package static func check(_ moves: [String]) throws {
-        guard moves.count <= limits.moves else { throw Problem(description: "a game has at most 5,000 moves.") }
+        guard moves.count <= limits.moves else { throw Problem("a game has at most 5,000 moves.") }
         for (number, move) in zip(1..., moves) {
             let isPlain = !move.unicodeScalars.contains {
                 [.control, .lineSeparator, .paragraphSeparator].contains($0.properties.generalCategory)
             }
             guard isPlain, move.utf8.count <= limits.bytesOfMove else {
-                throw Problem(description: "move \(number) must have at most 200 bytes and no control characters.")
+                throw Problem("move \(number) must have at most 200 bytes and no control characters.")
             }
         }
     }

@@ -1,4 +1,4 @@
-import Foundation
+import KitSupport
 
 extension BuildLayout {
     /// The values of `--build-system`.
@@ -24,16 +24,7 @@ extension BuildLayout {
 
         /// Whether SwiftPM supports this build system. `--version` is enough, because SwiftPM validates options first.
         private var isAccepted: Bool {
-            let process = Process()
-            process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-            process.arguments = ["swift", "build"] + options + ["--version"]
-            process.standardOutput = FileHandle.nullDevice
-            process.standardError = FileHandle.nullDevice
-            let hasEnded = DispatchSemaphore(value: 0)
-            process.terminationHandler = { _ in hasEnded.signal() }
-            guard (try? process.run()) != nil else { return false }
-            hasEnded.wait()
-            return process.terminationStatus == 0
+            (try? Subprocess(.name("swift"), arguments: ["build"] + options + ["--version"]))?.wait() == 0
         }
     }
 }

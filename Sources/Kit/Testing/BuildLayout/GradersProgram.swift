@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// One program with all graders of a build. `PROGRAM --list-tests` lists them, and `PROGRAM A.B/c,D.E/f` runs some.
 ///
@@ -7,11 +8,6 @@ import Foundation
 package struct GradersProgram {
     /// Runs a program, and returns all that it printed. It throws if the program fails.
     package typealias Run = (_ words: [String]) throws -> String
-
-    /// The build is not laid out as expected.
-    package struct Problem: Error {
-        package let sentence: String
-    }
 
     private let package: String
     private let layout: BuildLayout
@@ -90,7 +86,7 @@ package struct GradersProgram {
             let folder = layout.objects(of: target, isRelease: isRelease)
             let names = (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
             guard let list = names.first(where: { $0.hasSuffix(".LinkFileList") }) else {
-                throw Problem(sentence: "SwiftPM left no list of object files in \(folder). Use Swift 6.3.1.")
+                throw Problem("SwiftPM left no list of object files in \(folder). Use Swift 6.3.1.")
             }
             return try String(contentsOfFile: "\(folder)/\(list)", encoding: .utf8).components(separatedBy: "\n")
         }

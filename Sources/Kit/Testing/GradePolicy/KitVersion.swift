@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// Identifies the kit that made a record.
 package struct KitVersion: Codable, Equatable, Sendable, CustomStringConvertible {
@@ -22,14 +23,7 @@ package struct KitVersion: Codable, Equatable, Sendable, CustomStringConvertible
     package var description: String { "Quorum \(version), commit \(commit?.prefix(12) ?? "unknown")" }
 
     private static func head(of kit: String) -> String {
-        let process = Process()
-        let output = Pipe()
-        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = ["git", "-C", kit, "rev-parse", "--verify", "HEAD"]
-        process.standardOutput = output
-        process.standardError = FileHandle.nullDevice
-        guard (try? process.run()) != nil else { return "" }
-        defer { process.waitUntilExit() }
-        return String(decoding: (try? output.fileHandleForReading.readToEnd()) ?? Data(), as: UTF8.self)
+        let arguments: [String] = ["-C", kit, "rev-parse", "--verify", "HEAD"]
+        return (try? Subprocess(.name("git"), arguments: arguments, output: .pipe).collectOutput()) ?? ""
     }
 }

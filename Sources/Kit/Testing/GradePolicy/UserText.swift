@@ -1,15 +1,11 @@
 import Foundation
+import KitSupport
 
 /// Reads a text file that a user saved, whatever editor or spreadsheet saved it.
 ///
 /// It accepts UTF-8 and UTF-16, with or without a byte order mark, and Windows-1252. Lines may end in LF, CRLF or CR.
+/// The text of an error follows the file's name: "is not a text file: ...".
 package enum UserText {
-    /// Why a file is not text.
-    package struct Problem: Error, Equatable {
-        /// The cause and the remedy, to follow the file's name: "is not a text file: ...".
-        package let reason: String
-    }
-
     /// How to read bytes that are neither UTF-8 nor UTF-16.
     package enum Fallback: Sendable {
         /// As Windows-1252, but only if the result looks like Western European text.
@@ -43,7 +39,7 @@ package enum UserText {
         return String(text)
     }
 
-    private static let binary: Problem = Problem(reason: "is not a text file: save it as plain text in UTF-8.")
+    private static let binary: Problem = Problem("is not a text file: save it as plain text in UTF-8.")
 
     private static let documents: [(start: [UInt8], kind: String)] = [
         (Array("PK\u{3}\u{4}".utf8), "a zip archive, such as an .xlsx, .ods or .docx file"),
@@ -53,7 +49,7 @@ package enum UserText {
 
     private static func decoded(_ bytes: [UInt8], _ fallback: Fallback) throws(Problem) -> String {
         if let document = documents.first(where: { bytes.starts(with: $0.start) }) {
-            throw Problem(reason: "is \(document.kind): save it as plain text or CSV in UTF-8.")
+            throw Problem("is \(document.kind): save it as plain text or CSV in UTF-8.")
         }
         if let isLittleEndian = byteOrderOfUTF16(bytes) {
             let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index in
@@ -62,7 +58,7 @@ package enum UserText {
                 return isLittleEndian ? second << 8 | first : first << 8 | second
             }
             guard bytes.count.isMultiple(of: 2), let text = String(validating: units, as: UTF16.self) else {
-                throw Problem(reason: "is UTF-16 text that is damaged or cut off: save it again in UTF-8.")
+                throw Problem("is UTF-16 text that is damaged or cut off: save it again in UTF-8.")
             }
             return text
         }
@@ -80,7 +76,7 @@ package enum UserText {
                 // Count CRs too for the line number, because the file was split only at LF.
                 let pieces = line.split(separator: 0x0d, omittingEmptySubsequences: false)
                 let number = index + 1 + pieces.prefix { String(validating: $0, as: UTF8.self) != nil }.count
-                throw Problem(reason: "has characters in an unknown encoding in line \(number): save it in UTF-8.")
+                throw Problem("has characters in an unknown encoding in line \(number): save it in UTF-8.")
             }
             decoded.append(String(String.UnicodeScalarView(line.map(scalar(ofWindows1252:)))))
         }

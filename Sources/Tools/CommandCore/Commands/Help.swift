@@ -47,12 +47,6 @@ enum Help {
     }
 
     private static func wrapped(_ text: String, indent: Int = 0) -> [String] {
-        text.split(separator: " ").reduce(into: []) { lines, word in
-            if let last = lines.last, last.count + 1 + word.count <= width {
-                lines[lines.count - 1] += " " + word
-            } else {
-                lines.append(String(repeating: " ", count: indent) + word)
-            }
-        }
+        TextLayout.wrap(text.split(separator: " "), to: width - indent).map { "".leftAligned(in: indent) + $0 }
     }
 }

@@ -13,15 +13,15 @@ func copyKit(_ arguments: inout Arguments) throws {
 /// - Throws: `CommandError` if a file may show a solution or a hidden test. Nothing is written then.
 func copy(kit: String, of course: Course, to folder: String) throws {
     let files = FileManager.default
-    let temporary = files.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)").path
-    defer { try? files.removeItem(atPath: temporary) }
+    let temporary: TemporaryFolder = try TemporaryFolder()
+    defer { temporary.remove() }
     let catalogue = TestCatalogue(kit: kit)
     var everything = Course()
     everything.labs = catalogue.parts
     let source = try ReleaseSource(
-        kit: Git(folder: kit).hasCommittedKit ? kit : commit(kit, in: "\(temporary)/repository"),
+        kit: Git(folder: kit).hasCommittedKit ? kit : commit(kit, in: "\(temporary.path)/repository"),
         scope: ReleaseScope(course: everything, through: nil, catalogue: catalogue, labs: CourseLab.all(in: kit)),
-        course: course, earlier: [], isInstalled: true, unpackingInto: "\(temporary)/files")
+        course: course, earlier: [], isInstalled: true, unpackingInto: "\(temporary.path)/files")
     if source.hasSolutions {
         let leaks = try LeakCheck(source, keeping: [], needsEveryName: course.format ?? 1 >= 2)
         for line in leaks.listing { print(line) }

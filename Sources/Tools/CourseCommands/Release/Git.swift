@@ -67,8 +67,9 @@ struct Git {
     /// The contents of those blobs that the repository has.
     func contents(of blobs: Set<String>) throws -> [String: Data] {
         guard !blobs.isEmpty else { return [:] }
-        let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)").path
-        defer { for suffix in [".in", ".out"] { unlink(file + suffix) } }
+        let temporary: TemporaryFolder = try TemporaryFolder()
+        defer { temporary.remove() }
+        let file: String = "\(temporary.path)/blobs"
         try blobs.map { $0 + "\n" }.joined().write(toFile: file + ".in", atomically: false, encoding: .utf8)
         let result = try Shell.run(["sh", "-c", #"git -C "$0" cat-file --batch <"$1.in" >"$1.out""#, folder, file])
         guard result.status == 0 else { throw CommandError("git cat-file: \(result.output.prefix { $0 != "\n" })") }

@@ -15,8 +15,9 @@ func release(_ arguments: inout Arguments) throws {
         course: course, through: last, catalogue: TestCatalogue(kit: Kit.root), labs: CourseLab.all())
     let release = try ReleaseFolder(absolute(folder))
     try release.checkNothingIsWithdrawn(by: scope)
-    let unpacked = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)").path
-    defer { try? FileManager.default.removeItem(atPath: unpacked) }
+    let temporary: TemporaryFolder = try TemporaryFolder()
+    defer { temporary.remove() }
+    let unpacked: String = "\(temporary.path)/files"
     Interruption.watch()
     do {
         let history = try release.history()
@@ -26,7 +27,7 @@ func release(_ arguments: inout Arguments) throws {
             throw CommandError("this kit is already a release. Run labs release in the course's repository.", status: 2)
         }
         print("Releasing \(scope.parts.joined(separator: ", ")). These tracked files and folders are left out:")
-        for line in columns(source.leftOutSummary) { print("  " + line) }
+        for line in TextLayout.wrap(source.leftOutSummary, to: 100, separator: "  ") { print("  " + line) }
         let leaks = try LeakCheck(
             source, keeping: keepsSkeleton ? release.releasedLabs : [], needsEveryName: course.format ?? 1 >= 2)
         let puzzles = try ReleasedPuzzles(course, from: source, earlier: history.map(\.path))
@@ -75,15 +76,4 @@ private func isProven(_ release: ReleaseFolder, pages: StudentPages) throws -> B
     let survey = try graders.survey()
     try pages.writeTables(from: survey)
     return pass(try .skeletonHasNoPoints(graders, survey: survey, parts: pages.source.scope.taughtParts))
-}
-
-/// Joins names into lines of at most 100 characters.
-private func columns(_ names: [String]) -> [String] {
-    names.reduce(into: []) { lines, name in
-        if let last = lines.last, last.count + name.count + 2 <= 100 {
-            lines[lines.count - 1] += "  " + name
-        } else {
-            lines.append(name)
-        }
-    }
 }

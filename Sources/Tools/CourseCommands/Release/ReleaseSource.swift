@@ -76,7 +76,7 @@ struct ReleaseSource {
         let data = FileManager.default.contents(atPath: "\(kit)/.releaseignore") ?? Data()
         let lines: [String]
         do { lines = try UserText.lines(of: data) } catch {
-            throw CommandError(".releaseignore \(error.reason)", status: 2)
+            throw CommandError(".releaseignore \(error)", status: 2)
         }
         return lines.map { $0.trimmingCharacters(in: .whitespaces.union(["/"])) }
             .filter { !$0.isEmpty && !$0.hasPrefix("#") }

@@ -79,6 +79,6 @@ extension Cheat {
             case nil: "\(sheet.points) of \(sheet.maximum) points"
             }
         let verdict = problem.map { "UNEXPECTED: \($0); " } ?? (isHonest ? "correct: " : "blocked: ")
-        return name.padding(toLength: max(34, name.count), withPad: " ", startingAt: 0) + " " + verdict + outcome
+        return name.leftAligned(in: 34) + " " + verdict + outcome
     }
 }

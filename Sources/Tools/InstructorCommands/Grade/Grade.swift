@@ -61,16 +61,10 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
 func withCommandErrors<Result>(_ body: () throws -> Result) throws -> Result {
     do {
         return try body()
-    } catch let problem as SubmissionBuilder.Problem {
-        throw CommandError(problem.sentence, status: 2)
-    } catch let problem as ClassProblem {
-        throw CommandError(problem.sentence, status: 2)
-    } catch let problem as SeedList.Problem {
-        throw CommandError(problem.sentence, status: 2)
+    } catch let problem as Problem {
+        throw CommandError(problem.description, status: 2)
     } catch let refusal as Refusal {
         throw CommandError(refusal.sentence, status: 2)
-    } catch let problem as ChildProcess.Problem {
-        throw CommandError(problem.sentence, status: 2)
     } catch is Interruption.Notice {
         throw CommandError("interrupted.", status: 130)
     }

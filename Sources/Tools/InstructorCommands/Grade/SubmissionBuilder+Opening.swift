@@ -23,7 +23,9 @@ extension SubmissionBuilder {
                     + "swiftly use --global-default \(Compiler.testedVersion)",
                 status: 2)
         }
-        if !Programs.has("unshare") { note("note: the sandbox needs unshare (package util-linux), which is missing.") }
+        if !Subprocess.isInPath("unshare") {
+            note("note: the sandbox needs unshare (package util-linux), which is missing.")
+        }
         let builder = try SubmissionBuilder(
             kit: Kit.root, home: absolute(options.home), labs: labs.map(\.name),
             asked: Course.current.labsToBuild(for: options.labs, hidden: options.hidden),

@@ -45,10 +45,8 @@ extension SubmissionGrading {
         guard needed.allSatisfy({ !$0.hasCode || FileManager.default.fileExists(atPath: $0.reference) }),
             try CourseLab.hasReference()
         else { return nil }
-        let copy: URL = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
-        try FileManager.default.createDirectory(
-            at: copy, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-        defer { try? FileManager.default.removeItem(at: copy) }
+        let copy: TemporaryFolder = try TemporaryFolder()
+        defer { copy.remove() }
         try CourseLab.copyReference(to: copy.path, for: numbers)
         return try Submission(at: copy.path, labs: LabFolders(grading: options.labs, of: all))
     }

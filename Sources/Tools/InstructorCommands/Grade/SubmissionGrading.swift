@@ -43,9 +43,9 @@ final class SubmissionGrading: SheetMaker {
             try builder.prepareFast(
                 watch: { progress.sayBuilding("the fast graders", output: $0) }, isGivenUp: { Interruption.isAsked })
             isFast = true
-        } catch let problem as SubmissionBuilder.Problem {
+        } catch let problem as Problem {
             try Interruption.check()
-            note("note: the optimised build failed, so the ordinary one is used: \(problem.sentence)")
+            note("note: the optimised build failed, so the ordinary one is used: \(problem.description)")
             isFast = false
         }
     }

@@ -6,7 +6,8 @@ enum MutantTable {
         let end =
             verdict.killer.map { "killed by \(short($0.test)) at seed \($0.seed) (\($0.property))" }
             ?? (verdict.isReached ? "SURVIVED" : "SURVIVED, and no test runs it")
-        return "\(padded(mutant.place, 34)) \(padded(mutant.kind, 18)) \(padded(end, 70)) \(mutant.change)"
+        let cells: [(String, Int)] = [(mutant.place, 34), (mutant.kind, 18), (end, 70), (mutant.change, 0)]
+        return cells.map { $0.leftAligned(in: $1) }.joined(separator: " ")
     }
 
     static func summary(
@@ -31,7 +32,8 @@ enum MutantTable {
     }
 
     private static func head(_ title: String) -> String {
-        padded(title, 34) + ["mutants", "killed", "explained", "survived", "rate"].map { right($0) }.joined()
+        title.leftAligned(in: 34)
+            + ["mutants", "killed", "explained", "survived", "rate"].map { $0.rightAligned(in: 10, gap: 1) }.joined()
     }
 
     private static func row(_ name: String, _ verdicts: [MutantResult], _ explained: ExplainedSurvivors) -> String {
@@ -39,7 +41,8 @@ enum MutantTable {
         let known = verdicts.count { $0.killer == nil && explained.explains($0.mutant) }
         let rate = String(format: "%.1f %%", 100 * Double(killed) / Double(max(1, verdicts.count)))
         let numbers = [verdicts.count, killed, known, verdicts.count - killed - known]
-        return padded(name, 34) + (numbers.map { "\($0)" } + [rate]).map { right($0) }.joined()
+        return name.leftAligned(in: 34)
+            + (numbers.map { "\($0)" } + [rate]).map { $0.rightAligned(in: 10, gap: 1) }.joined()
     }
 
     /// The four most frequent compiler errors.
@@ -50,12 +53,4 @@ enum MutantTable {
     }
 
     private static func short(_ test: String) -> String { String(test.split(separator: "/").last ?? "") }
-
-    private static func padded(_ text: String, _ width: Int) -> String {
-        text.padding(toLength: max(width, text.count), withPad: " ", startingAt: 0)
-    }
-
-    private static func right(_ text: String) -> String {
-        String(repeating: " ", count: max(1, 10 - text.count)) + text
-    }
 }

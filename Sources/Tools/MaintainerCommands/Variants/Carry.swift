@@ -2,9 +2,10 @@ import Foundation
 
 /// `labs zoo --carry`: rewrites the kit's variants so that they follow the changes since a commit.
 func carry(from commit: String, renames: [Rename]) throws {
-    let scratch: String = FileManager.default.temporaryDirectory.path + "/quorum-\(UUID().uuidString)"
+    let temporary: TemporaryFolder = try TemporaryFolder()
+    defer { temporary.remove() }
+    let scratch: String = temporary.path
     try FileManager.default.createDirectory(atPath: "\(scratch)/old", withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(atPath: scratch) }
     Interruption.watch()
     for words in [
         ["git", "archive", "--output", "\(scratch)/old.tar", "--end-of-options", commit],

@@ -25,7 +25,7 @@ struct VetReport {
         var lines: [String] = []
         for row in sorted where !row.details.isEmpty { lines += ["", row.name] + row.details.map { "  \($0)" } }
         if !sorted.allSatisfy(\.isFair) { lines += preparation }
-        if !sorted.isEmpty { lines += [""] + Self.table([VetRow.header] + sorted.map(\.cells)) }
+        if !sorted.isEmpty { lines += [""] + TextLayout.table([VetRow.header] + sorted.map(\.cells)) }
         lines += unscored.sorted()
         lines += labsWithoutLimits.sorted().map {
             "No alternative of \($0) is written to reach the bounds on its page. Compare your test's bounds yourself."
@@ -44,14 +44,6 @@ struct VetReport {
             commands.insert("  cd \(Self.quoted(Kit.root))", at: 0)
         }
         return commands.isEmpty ? [] : ["", "Before a replay, run:"] + commands
-    }
-
-    private static func table(_ rows: [[String]]) -> [String] {
-        let widths: [Int] = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
-        return rows.map { cells in
-            zip(cells, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }.joined(separator: "  ")
-                .trimmingCharacters(in: .whitespaces)
-        }
     }
 
     /// Quotes a word for the shell, if necessary.

@@ -74,7 +74,7 @@ struct LiveCheck {
                 report(String(format: "%6.1f s  ", Double(uptime() - origin) / 1e9) + fault)
             }
         }
-        if let end = gateway.process.end { throw CommandError("the gateway \(end); see its message above.") }
+        if let end = gateway.process.end { throw CommandError("the gateway \(end.words); see its message above.") }
         // Restart the servers, so that the final reads show what was persisted.
         try cluster.checkForCrashes()
         cluster.stop()

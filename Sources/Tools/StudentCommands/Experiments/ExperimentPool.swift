@@ -85,12 +85,6 @@ final class ExperimentPool: Sendable {
 private final class Worker: @unchecked Sendable {
     // @unchecked: only one thread at a time uses it.
 
-    private struct Running {
-        let process: Process
-        let orders: FileHandle
-        let outcomes: FileHandle
-    }
-
     /// How many milliseconds one run may take. It is generous, because a long run on a busy machine must not count as
     /// blocked. The process itself notices a blocked thread much sooner.
     private static let patience: Int32 = 900_000
@@ -100,10 +94,7 @@ private final class Worker: @unchecked Sendable {
     private let bundle: String
     private let test: String
     private let environment: [String: String]
-    private var running: Running?
-    private var unread = Data()
-    /// The number of bytes at the start of `unread` that are known to contain no newline.
-    private var searched = 0
+    private var running: Subprocess?
 
     init(bundle: String, test: String, environment: [String: String]) {
         self.bundle = bundle
@@ -111,92 +102,44 @@ private final class Worker: @unchecked Sendable {
         self.environment = environment
     }
 
-    deinit { running.map(end) }
+    deinit {
+        running?.kill()
+        running?.wait()
+    }
 
-    var peakMemory: Int? { running.flatMap { Memory.peak(of: $0.process.processIdentifier) } }
+    var peakMemory: Int? { running.flatMap { Memory.peak(of: $0.processIdentifier) } }
 
     func run(_ experiment: Experiment) throws -> Outcome {
         let running = try running ?? start()
         self.running = running
-        try? running.orders.write(contentsOf: JSONEncoder().encode(experiment) + Data("\n".utf8))
-        while let line = line(from: running) {
+        try? running.input.write(contentsOf: JSONEncoder().encode(experiment) + Data("\n".utf8))
+        while let line = running.output.next(timeoutInMilliseconds: Self.patience) {
             // Any other output comes from the solution.
             if let outcome = try? JSONDecoder().decode(Outcome.self, from: line) { return outcome }
         }
         return try outcome(ofEnd: running)
     }
 
-    private func start() throws -> Running {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: bundle)
-        process.arguments = [test]
-        process.environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("LAB_") }
-            .merging(["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]) {
-                $1
-            }
-            .merging(environment) { $1 }
-        process.standardOutput = FileHandle.nullDevice
-        unread = Data()
-        searched = 0
-        return try process.runExclusively {
-            let orders = Pipe()
-            let outcomes = Pipe()
-            process.standardInput = orders
-            process.standardError = outcomes
-            return Running(
-                process: process, orders: orders.fileHandleForWriting, outcomes: outcomes.fileHandleForReading)
-        }
-    }
-
-    /// The next line; nil if none will come.
-    private func line(from running: Running) -> Data? {
-        while true {
-            if let end = endOfLine {
-                defer {
-                    unread = Data(unread[(end + 1)...])
-                    searched = 0
-                }
-                return unread[..<end]
-            }
-            searched = unread.count
-            var request = pollfd(fd: running.outcomes.fileDescriptor, events: Int16(POLLIN), revents: 0)
-            let ready = poll(&request, 1, Self.patience)
-            // Retry after a signal. Ctrl-C only sets a flag, and the current run is allowed to finish.
-            if ready < 0, errno == EINTR { continue }
-            guard ready > 0 else { return nil }
-            let more = running.outcomes.availableData
-            guard !more.isEmpty else { return nil }
-            unread += more
-        }
-    }
-
-    /// The offset of the first newline in `unread`. Skips bytes already searched, because long lines arrive in pieces.
-    private var endOfLine: Int? {
-        unread.withUnsafeBytes { bytes in
-            guard let start = bytes.baseAddress, searched < bytes.count else { return nil }
-            let end = memchr(start + searched, Int32(UInt8(ascii: "\n")), bytes.count - searched)
-            return end.map { UnsafeRawPointer($0) - start }
-        }
+    private func start() throws -> Subprocess {
+        let own = ["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]
+        return try Subprocess(
+            .path(bundle), arguments: [test], environment: own.merging(environment) { $1 },
+            inheriting: { !$0.hasPrefix("LAB_") }, input: .pipe, error: .pipe)
     }
 
     /// The outcome for a process that exited or hung without answering.
-    private func outcome(ofEnd running: Running) throws -> Outcome {
+    private func outcome(ofEnd running: Subprocess) throws -> Outcome {
         self.running = nil
         // The pipe closes shortly before the process exits, so wait briefly.
-        for _ in 0..<100 where running.process.isRunning { usleep(10_000) }
-        let isStuck = running.process.isRunning
-        end(running)
-        let status = running.process.terminationStatus
-        if !isStuck, running.process.terminationReason == .exit, status != Self.statusOfBlocked {
+        for _ in 0..<100 where running.isRunning { usleep(10_000) }
+        let isStuck = running.isRunning
+        running.kill()
+        let status = running.wait()
+        if !isStuck, !running.wasSignaled, status != Self.statusOfBlocked {
             throw CommandError("\(bundle) has no test \(test), or cannot run it (status \(status)).", status: 2)
         }
         return isStuck || status == Self.statusOfBlocked
             ? Outcome(failure: Outcome.Failure(rule: "blocked", message: "the run blocked its thread."))
             : Outcome(failure: Outcome.Failure(rule: "crashed", message: "the run crashed the whole process."))
-    }
-
-    private func end(_ running: Running) {
-        if running.process.isRunning { kill(running.process.processIdentifier, SIGKILL) }
-        running.process.waitUntilExit()
     }
 }

@@ -44,7 +44,8 @@ struct WhyReport {
         guard let point = evidence.turningPoint else { return [] }
         let bars = curve.map { time, share in
             let bar = String(repeating: "#", count: Int((share * Self.barWidth).rounded()))
-            return "    \(column("\(VirtualTime(nanoseconds: time))", 12))  \(column("\(percent(share)) %", 5))  \(bar)"
+            let moment: String = "\(VirtualTime(nanoseconds: time))".rightAligned(in: 12)
+            return "    \(moment)  \("\(percent(share)) %".rightAligned(in: 5))  \(bar)"
         }
         let rise = "from \(percent(point.before)) % to \(percent(point.after)) %"
         let choices = point.choices.isEmpty ? "" : " That step chooses \(point.choices.joined(separator: "; "))."
@@ -70,8 +71,3 @@ struct WhyReport {
 }
 
 private func percent(_ share: Double) -> Int { Int((share * 100).rounded()) }
-
-/// Aligns a text at the right end of a column.
-func column(_ text: String, _ width: Int) -> String {
-    String(repeating: " ", count: max(0, width - text.count)) + text
-}

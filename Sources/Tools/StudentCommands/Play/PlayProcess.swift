@@ -19,7 +19,7 @@ final class PlayProcess {
     /// The test that hosts the engine, which runs instead of the test's body.
     private let test: String
     private let variables: [String: String]
-    private var running: (process: Process, requests: FileHandle, replies: FileHandle, log: URL)?
+    private var running: (process: Subprocess, folder: TemporaryFolder)?
     /// The last game that killed the process. It is cached, because an endless loop takes seconds to detect again.
     private var fatal: (game: MovesFile, death: Death)?
 
@@ -37,69 +37,52 @@ final class PlayProcess {
         if let (game, death) = fatal, game.start == request.game.start, request.game.moves.starts(with: game.moves) {
             throw death
         }
-        let (process, requests, replies, log) = try running ?? start()
+        let (process, folder) = try running ?? start()
+        running = (process, folder)
+        let log: URL = folder.url(of: "log")
         // Only the output of this request can explain a crash.
         truncate(log.path, 0)
-        try? requests.write(contentsOf: JSONEncoder().encode(request) + Data("\n".utf8))
-        var line: Data = Data()
+        try? process.input.write(contentsOf: JSONEncoder().encode(request) + Data("\n".utf8))
         var move: Int? = nil
-        while case let more = replies.availableData, !more.isEmpty {
-            let parts = more.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-            for part in parts.dropLast() {
-                line += part
-                if line.starts(with: PlayReply.marker.utf8) {
-                    return try JSONDecoder().decode(PlayReply.self, from: line.dropFirst(PlayReply.marker.count))
-                } else if line.starts(with: PlayReply.progressMarker.utf8) {
-                    move = Int(String(decoding: line.dropFirst(PlayReply.progressMarker.count), as: UTF8.self))
-                }
-                line = Data()
+        while let line = process.output.next() {
+            if line.starts(with: PlayReply.marker.utf8) {
+                return try JSONDecoder().decode(PlayReply.self, from: line.dropFirst(PlayReply.marker.count))
+            } else if line.starts(with: PlayReply.progressMarker.utf8) {
+                move = Int(String(decoding: line.dropFirst(PlayReply.progressMarker.count), as: UTF8.self))
             }
-            line += parts.last ?? Data()
         }
-        process.waitUntilExit()
+        let status: Int32 = process.wait()
         defer { end() }
         let output = String(decoding: ((try? Data(contentsOf: log)) ?? Data()).suffix(8000), as: UTF8.self)
-        let death = Death(move: move, status: process.terminationStatus, output: output)
+        let death = Death(move: move, status: status, output: output)
         if let move, death.status == Death.statusOfBlocked {
             fatal = (MovesFile(start: request.game.start, moves: Array(request.game.moves.prefix(move + 1))), death)
         }
         throw death
     }
 
-    private func start() throws -> (process: Process, requests: FileHandle, replies: FileHandle, log: URL) {
-        let process = Process()
-        let log = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).txt")
-        let errors = FileHandle(
-            fileDescriptor: open(log.path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND, 0o600), closeOnDealloc: true)
-        process.executableURL = URL(fileURLWithPath: bundle)
-        process.arguments = [test]
+    private func start() throws -> (process: Subprocess, folder: TemporaryFolder) {
         let unused = ["LAB_REPLAY", "LAB_RESULTS", "LAB_TRACE", "LAB_PICTURES", "LAB_EVENTS"]
-        process.environment = ProcessInfo.processInfo.environment.filter { !unused.contains($0.key) }
-            .merging(["LAB_PLAYING": "1", "LAB_JOBS": "1", "LAB_SEEDS": "1"]) { $1 }.merging(variables) { $1 }
+        var environment: [String: String] = ["LAB_PLAYING": "1", "LAB_JOBS": "1", "LAB_SEEDS": "1"]
+        environment.merge(variables) { $1 }
         #if os(macOS)
             let platform = try Shell.run(["xcrun", "--sdk", "macosx", "--show-sdk-platform-path"]).output
             let developer = platform.trimmingCharacters(in: .whitespacesAndNewlines) + "/Developer"
             // The puzzles' engine links XCTest, and SwiftPM gives only test bundles a path to it.
-            process.environment?["DYLD_FRAMEWORK_PATH"] =
+            environment["DYLD_FRAMEWORK_PATH"] =
                 "\(developer)/Library/Frameworks:\(developer)/Library/PrivateFrameworks"
-            process.environment?["DYLD_LIBRARY_PATH"] = "\(developer)/usr/lib"
+            environment["DYLD_LIBRARY_PATH"] = "\(developer)/usr/lib"
         #endif
-        process.standardError = errors
-        let started = try process.runExclusively {
-            let input = Pipe()
-            let output = Pipe()
-            process.standardInput = input
-            process.standardOutput = output
-            return (process, input.fileHandleForWriting, output.fileHandleForReading, log)
-        }
-        running = started
-        return started
+        let folder: TemporaryFolder = try TemporaryFolder()
+        let process: Subprocess = try Subprocess(
+            .path(bundle), arguments: [test], environment: environment, inheriting: { !unused.contains($0) },
+            input: .pipe, output: .pipe, error: .file(folder.createFile("log", flags: O_APPEND)))
+        return (process, folder)
     }
 
     func end() {
-        guard let (process, _, _, log) = running else { return }
+        running?.process.kill()
+        running?.folder.remove()
         running = nil
-        if process.isRunning { kill(process.processIdentifier, SIGKILL) }
-        try? FileManager.default.removeItem(at: log)
     }
 }

@@ -128,8 +128,8 @@ func recordRun(
     of test: String, seed: String, in bundle: String, shrunk: String? = nil,
     environment: [String: String] = [:], _ note: ProgressNote
 ) throws -> Data {
-    let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)")
-    defer { try? FileManager.default.removeItem(at: folder) }
+    let folder: TemporaryFolder = try TemporaryFolder()
+    defer { folder.remove() }
     note.say("running \(test), seed \(seed)")
     let (_, output) = try Shell.run(
         [bundle, test],
@@ -141,5 +141,5 @@ func recordRun(
     guard let file = files.first(where: { $0.hasSuffix(".jsonl") }) else {
         throw CommandError("\(test) wrote no record. Its output was:\n\(output.suffix(2000))", status: 2)
     }
-    return try Data(contentsOf: folder.appendingPathComponent(file))
+    return try Data(contentsOf: folder.url(of: file))
 }

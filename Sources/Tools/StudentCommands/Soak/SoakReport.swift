@@ -34,10 +34,10 @@ struct SoakReport {
     }
 
     private static func line(for tally: Tally, width: Int) -> String {
-        let method = method(of: tally.test).padding(toLength: width, withPad: " ", startingAt: 0)
-        let count = column("\(tally.share.hits)/\(tally.share.runs)", 14)
+        let method = method(of: tally.test).fitted(to: width)
+        let count = "\(tally.share.hits)/\(tally.share.runs)".rightAligned(in: 14)
         let rules = tally.rules.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map(\.key).joined(separator: ", ")
-        let interval = tally.share.words.padding(toLength: rules.isEmpty ? 0 : 18, withPad: " ", startingAt: 0)
+        let interval = tally.share.words.fitted(to: 18)
         let line = "  \(method)\(count)   \(rules.isEmpty ? tally.share.words : interval + rules)"
         return tally.share.hits > 0 && Terminal.isColoured ? "\u{1b}[31m\(line)\u{1b}[0m" : line
     }

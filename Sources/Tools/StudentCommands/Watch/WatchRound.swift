@@ -42,10 +42,9 @@ struct WatchRound {
         var environment: [String: String] = ["LAB_SEED": "", "LAB_REPLAY": ""].merging(seeds) { $1 }
         // `Grader` would override these two.
         for name in ["LAB_JOBS", "LAB_STEP"] { environment[name] = ProcessInfo.processInfo.environment[name] ?? "" }
-        let log: URL = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).log")
-        defer { try? FileManager.default.removeItem(at: log) }
-        try Data().write(to: log)
-        let run: Grader.Run = try grader.start(tests, environment: environment, output: FileHandle(forWritingTo: log))
+        let folder: TemporaryFolder = try TemporaryFolder()
+        defer { folder.remove() }
+        let run: Grader.Run = try grader.start(tests, environment: environment, output: folder.createFile("log"))
         defer { run.giveUp() }
         var offset: Int = 0
         var isOver: Bool = false
@@ -55,7 +54,8 @@ struct WatchRound {
             isOver = run.isOver
             try receive(run.results(from: &offset))
         }
-        return (WatchOutput(String(decoding: try Data(contentsOf: log), as: UTF8.self)), run.status == 0)
+        let log: Data = try Data(contentsOf: folder.url(of: "log"))
+        return (WatchOutput(String(decoding: log, as: UTF8.self)), run.status == 0)
     }
 }
 

@@ -1,3 +1,5 @@
+import KitSupport
+
 /// Formats a run as text, with a line for each event in the column of its server.
 package struct ColumnText {
     private let run: RecordedRun
@@ -37,13 +39,16 @@ package struct ColumnText {
         if let last = filter.last { shown.removeFirst(max(0, shown.count - last)) }
         let head =
             hasColumns
-            ? [pad("", Self.timeWidth) + columns.dropLast().map { pad($0, columnWidth) }.joined() + columns.last!] : []
+            ? [
+                "".leftAligned(in: Self.timeWidth) + columns.dropLast().map { $0.leftAligned(in: columnWidth) }.joined()
+                    + columns.last!
+            ] : []
         return head.map { paint($0, .strong) } + shown.flatMap { lines(of: $0.0, $0.1) }
     }
 
     private func lines(of event: RecordEvent, _ words: EventWords) -> [String] {
-        let time = pad(secondsText(event.time), Self.timeWidth)
-        let blank = pad("", Self.timeWidth)
+        let time = secondsText(event.time).leftAligned(in: Self.timeWidth)
+        let blank = "".leftAligned(in: Self.timeWidth)
         // A test's call to a server appears in that server's column.
         let machine = event["at"]?.text ?? event.machine ?? ""
         guard hasColumns, let column = columns.firstIndex(of: machine) else {
@@ -53,7 +58,7 @@ package struct ColumnText {
                 (index == 0 ? time : blank + "  ") + paint(line, words.weight)
             }
         }
-        let indent = pad("", column * columnWidth)
+        let indent = "".leftAligned(in: column * columnWidth)
         return Self.wrapped(words.text, to: columnWidth - 1).enumerated().map { index, line in
             (index == 0 ? time : blank) + indent + paint(line, words.weight)
         }
@@ -61,24 +66,9 @@ package struct ColumnText {
 
     /// Breaks a text at its spaces; a word that is too long is broken where the line ends.
     package static func wrapped(_ text: String, to width: Int) -> [String] {
-        var lines: [String] = []
-        var line = ""
-        for word in text.split(separator: " ", omittingEmptySubsequences: false) {
-            if !line.isEmpty, line.count + 1 + word.count > width {
-                lines.append(line)
-                line = ""
-            }
-            line += (line.isEmpty ? "" : " ") + word
-            while line.count > width {
-                lines.append(String(line.prefix(width)))
-                line = String(line.dropFirst(width))
-            }
-        }
-        return lines + (line.isEmpty && !lines.isEmpty ? [] : [line])
-    }
-
-    private func pad(_ text: String, _ width: Int) -> String {
-        text + String(repeating: " ", count: max(0, width - text.count))
+        let words: [Substring] = text.split(separator: " ", omittingEmptySubsequences: false)
+        let lines: [String] = TextLayout.wrap(words, to: width, breaksWords: true)
+        return lines.isEmpty ? [""] : lines
     }
 
     private func paint(_ text: String, _ weight: EventWords.Weight) -> String {

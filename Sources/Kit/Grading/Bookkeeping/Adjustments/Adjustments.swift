@@ -1,5 +1,6 @@
 import Foundation
 import GradePolicy
+import KitSupport
 
 /// The instructor's file of extensions, excuses and changes of points. `labs` never writes it.
 struct Adjustments {
@@ -49,31 +50,29 @@ struct Adjustments {
     /// - Parameters:
     ///   - names: the labs and parts that rows may name.
     ///   - others: the labs and parts that are in the kit but not in the course.
-    /// - Throws: `ClassProblem` with every mistake in the file.
+    /// - Throws: `Problem` with every mistake in the file.
     init(_ path: String, names: [String], others: [String]) throws {
         self.path = path
         let advice = "with the columns student, assignment, kind, value and reason: add one."
         let table = try CSVTable(
             path, kind: "the adjustments file", withoutHeader: advice, isKnown: Self.titles.joined().contains)
         let columns = try Self.titles.compactMap(table.column)
-        guard columns.count == Self.titles.count else {
-            throw ClassProblem(sentence: "\(path) has no header \(advice)")
-        }
+        guard columns.count == Self.titles.count else { throw Problem("\(path) has no header \(advice)") }
         var mistakes: [String] = []
         for row in table.rows {
             let cells = columns.map { CSV.unguarded(row.cells[$0]) }
             do {
                 let assignment = try Self.assignment(cells[1], among: names, others: others)
                 let change = try Self.change(cells[2], cells[3])
-                if cells[0].isEmpty { throw ClassProblem(sentence: "the student is missing. Write an ID or a name.") }
-                if cells[4].isEmpty { throw ClassProblem(sentence: "the reason is missing. The student will see it.") }
+                if cells[0].isEmpty { throw Problem("the student is missing. Write an ID or a name.") }
+                if cells[4].isEmpty { throw Problem("the reason is missing. The student will see it.") }
                 rows.append(
                     Row(line: row.line, student: cells[0], assignment: assignment, change: change, reason: cells[4]))
-            } catch let problem as ClassProblem {
-                mistakes.append("\(path):\(row.line): \(problem.sentence)")
+            } catch let problem as Problem {
+                mistakes.append("\(path):\(row.line): \(problem.description)")
             }
         }
-        try ClassProblem.check(mistakes)
+        try Problem.check(mistakes)
     }
 
     private static func assignment(_ text: String, among names: [String], others: [String]) throws -> String? {
@@ -81,15 +80,15 @@ struct Adjustments {
         if spellings[0] == "all" { return nil }
         if let name = (names + ["Labs"]).first(where: { spellings.contains($0.letters) }) { return name }
         guard let other = others.first(where: { spellings.contains($0.letters) }) else {
-            throw ClassProblem(sentence: "\(text.debugDescription) is not an assignment. Write a lab or part, or all.")
+            throw Problem("\(text.debugDescription) is not an assignment. Write a lab or part, or all.")
         }
         let advice = names.first { LabName($0)?.folder == LabName(other)?.folder } ?? "one of its labs, or all"
-        throw ClassProblem(sentence: "\(other) is not in this course. Write \(advice).")
+        throw Problem("\(other) is not in this course. Write \(advice).")
     }
 
     private static func change(_ kind: String, _ value: String) throws -> Change {
-        func mistake(_ advice: String) -> ClassProblem {
-            ClassProblem(sentence: "\(value.debugDescription) is not a value for \(kind). \(advice)")
+        func mistake(_ advice: String) -> Problem {
+            Problem("\(value.debugDescription) is not a value for \(kind). \(advice)")
         }
         let isNegative = value.hasPrefix("-") || value.hasPrefix("\u{2212}") || value.hasPrefix("\u{2013}")
         let number = decimal((isNegative ? value.dropFirst() : value.trimmingPrefix("+")).trimmed)
@@ -113,8 +112,8 @@ struct Adjustments {
             guard let number, !isNegative else { throw mistake("Write the points that the student gets, such as 24.") }
             return .score(number)
         default:
-            throw ClassProblem(
-                sentence: "\(kind.debugDescription) is not a kind of adjustment. Write extension, submitted, excused, "
+            throw Problem(
+                "\(kind.debugDescription) is not a kind of adjustment. Write extension, submitted, excused, "
                     + "points or score.")
         }
     }
@@ -133,7 +132,7 @@ struct Adjustments {
 
     /// Each student's rows for an assignment. `unmatchedRows` has an error message, by line, for each row that applies
     /// to all assignments and names a student who is not on this roster.
-    /// - Throws: `ClassProblem` listing all other rows whose student is unknown or ambiguous.
+    /// - Throws: `Problem` listing all other rows whose student is unknown or ambiguous.
     func rows(of assignment: Assignment, in roster: Roster) throws -> (rows: [Int: [Row]], unmatchedRows: [Int: String])
     {
         var found: [Int: [Row]] = [:]
@@ -153,13 +152,13 @@ struct Adjustments {
                 }
             } catch {
                 if row.assignment == nil, roster.candidates(for: row.student).isEmpty {
-                    unmatchedRows[row.line] = place + error.sentence
+                    unmatchedRows[row.line] = place + error.description
                 } else {
-                    mistakes.append(place + error.sentence)
+                    mistakes.append(place + error.description)
                 }
             }
         }
-        try ClassProblem.check(mistakes)
+        try Problem.check(mistakes)
         return (found, unmatchedRows)
     }
 }

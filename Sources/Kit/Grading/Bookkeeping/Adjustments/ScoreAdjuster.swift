@@ -27,7 +27,7 @@ struct ScoreAdjuster {
     ///   - time: when it was submitted; nil if neither the download nor the roster says.
     ///   - isMarkedLate: whether the course system calls it late.
     ///   - lateHours: the student's late hours before this assignment.
-    /// - Throws: `ClassProblem` if the times cannot be compared without a time zone, or an extension ends early.
+    /// - Throws: `Problem` if the times cannot be compared without a time zone, or an extension ends early.
     init(
         _ student: String, rows: [Adjustments.Row], time: Timestamp?, isMarkedLate: Bool, policy: LatePolicy,
         zone: TimeZone?, lateHours: Outcome.LateHours?
@@ -55,8 +55,8 @@ struct ScoreAdjuster {
                 steps.append(.init(text: "Extension of \(LatePolicy.text(minutes: minutes))", reason: row.reason))
             case .extendedTo(let date):
                 if let usual = policy.deadline, date.minutes(after: usual, in: zone) ?? 0 < 0 {
-                    throw ClassProblem(
-                        sentence: "the extension of \(student) until \(date) ends before the deadline \(usual). "
+                    throw Problem(
+                        "the extension of \(student) until \(date) ends before the deadline \(usual). "
                             + "Correct its date.")
                 }
                 deadline = date
@@ -76,8 +76,8 @@ struct ScoreAdjuster {
         doubts = (deadline == policy.deadline ? [time] : [time, deadline]).compactMap { $0.doubt(in: zone) }
             .map { "check: \(student): \($0)" }
         guard let minutes = time.minutes(after: deadline, in: zone).map({ $0 - extraMinutes }) else {
-            throw ClassProblem(
-                sentence: "the time \(time) of \(student) cannot be compared with the deadline \(deadline), because "
+            throw Problem(
+                "the time \(time) of \(student) cannot be compared with the deadline \(deadline), because "
                     + "one is a local time. Add a line such as time-zone = Europe/Berlin to \(Course.fileName).")
         }
         if isMarkedLate, minutes <= 0, rows.contains(where: \.change.isTime),

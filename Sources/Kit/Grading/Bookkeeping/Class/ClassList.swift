@@ -126,7 +126,7 @@ package struct ClassList {
             throw Refusal(path, "cannot be read: check its permissions.")
         }
         do { return GradescopeMetadata.authors(in: try UserText.lines(of: data)) } catch {
-            throw Refusal(path, error.reason)
+            throw Refusal(path, error.description)
         }
     }
 

@@ -14,7 +14,7 @@ extension ClassGrades {
 
     /// Stores the facts and the changes, and writes the reports, the tables and the feedback.
     /// - Returns: the table of scores, and a line for each change and each problem that the instructor should check.
-    /// - Throws: `ClassProblem` if the gradebook or the feedback cannot be made. Nothing is written then.
+    /// - Throws: `Problem` if the gradebook or the feedback cannot be made. Nothing is written then.
     package func publish() throws -> [String] {
         let exports: ClassExports = try ClassExports(self)
         try store(exports)

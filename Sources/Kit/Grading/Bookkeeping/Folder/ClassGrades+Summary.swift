@@ -4,7 +4,7 @@ import Grading
 
 extension ClassGrades {
     /// The output of a dry run. It throws the same errors as `publish`, except those that depend on test results.
-    /// - Throws: `ClassProblem` if the gradebook or the feedback could not be written.
+    /// - Throws: `Problem` if the gradebook or the feedback could not be written.
     package func preview() throws -> [String] {
         var lines = noteLines + changeLines("would change") + chosenGrades.flatMap(\.report)
         if options.writesFeedbackArchive { _ = try chosenGrades.map(ClassExports.feedbackSystem) }

@@ -22,7 +22,7 @@ package struct ClassGrades {
 
     /// Computes the grades from the folder's facts. Call `GradesFolder.adopt` first to apply `options` to them.
     /// - Parameter download: the submissions of the one chosen assignment, if its tests have not run yet.
-    /// - Throws: `ClassProblem` if one of the instructor's files has a mistake.
+    /// - Throws: `Problem` if one of the instructor's files has a mistake.
     package init(
         _ folder: GradesFolder, about chosen: [Assignment], options: ClassOptions, download: [Submitted]? = nil
     ) throws {
@@ -194,7 +194,7 @@ package struct ClassGrades {
     private mutating func check(_ unmatchedRows: [[Int: String]], of users: [Assignment]) throws {
         let unknown = (unmatchedRows.first ?? [:]).filter { row in unmatchedRows.allSatisfy { $0[row.key] != nil } }
         if all.allSatisfy({ $0.facts.earlier == nil }) {
-            try ClassProblem.check(unknown.sorted { $0.key < $1.key }.map(\.value))
+            try Problem.check(unknown.sorted { $0.key < $1.key }.map(\.value))
         }
         for (assignment, rows) in zip(users, unmatchedRows) where isChosen(assignment) {
             notes += rows.sorted { $0.key < $1.key }.map { "unused in \(assignment.title): \($0.value)" }

@@ -26,7 +26,7 @@ extension GradesFolder {
     }
 
     /// Applies a command's options to the facts of the chosen assignments, in memory only.
-    /// - Throws: `ClassProblem` if the options do not fit these assignments.
+    /// - Throws: `Problem` if the options do not fit these assignments.
     package func adopt(_ options: ClassOptions, for chosen: [Assignment]) throws {
         // A Moodle worksheet, a named column and an archive of feedback each belong to one assignment.
         let sharesColumn = options.roster != nil && Set(chosen.map(\.title)).count < chosen.count
@@ -34,8 +34,8 @@ extension GradesFolder {
             sharesColumn || options.roster?.system == .moodle || options.column != nil || options.writesFeedbackArchive
                 || options.resetsTimes
         {
-            throw ClassProblem(
-                sentence: "the grades are of several assignments: pass --assignment with "
+            throw Problem(
+                "the grades are of several assignments: pass --assignment with "
                     + "\(chosen.map(\.key).joined(separator: " or ")).")
         }
         for assignment in chosen { facts[assignment.key] = try adopting(options, for: assignment, of: chosen.count) }
@@ -68,12 +68,12 @@ extension GradesFolder {
             ("--feedback-archive", options.writesFeedbackArchive && facts.earlier != nil),
         ]
         if options.roster == nil, facts.roster == nil, let option = given.first(where: \.1)?.0 {
-            throw ClassProblem(sentence: "\(option) needs --roster FILE.")
+            throw Problem("\(option) needs --roster FILE.")
         }
         if options.sharesWithTeams, let roster = try options.roster ?? roster(of: assignment),
             !roster.kinds.contains(.team)
         {
-            throw ClassProblem(sentence: "--teams needs a column Team in \(roster.path): add one.")
+            throw Problem("--teams needs a column Team in \(roster.path): add one.")
         }
         noteOptions(keptIn: facts, of: assignment, despite: options)
         if options.resetsTimes { facts.times = nil }

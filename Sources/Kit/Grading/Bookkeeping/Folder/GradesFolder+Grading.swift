@@ -43,7 +43,7 @@ extension GradesFolder {
     }
 
     /// Imports the records of another folder. If both have a submission, the record that was checked later wins.
-    /// - Throws: `ClassProblem` if one of them cannot be read.
+    /// - Throws: `Problem` if one of them cannot be read.
     package func merge(_ other: GradesFolder) throws {
         try other.checkThatAllWereRead()
         for assignment in other.storedAssignments {

@@ -56,7 +56,7 @@ package final class GradesFolder {
     }
 
     /// Reads a folder, which need not exist. It writes nothing.
-    /// - Throws: `ClassProblem` if its stored state or facts are damaged, or a record has an unknown profile.
+    /// - Throws: `Problem` if its stored state or facts are damaged, or a record has an unknown profile.
     package init(_ path: String) throws {
         self.path = path
         let files = (FileManager.default.subpaths(atPath: "\(path)/records") ?? []).filter { $0.hasSuffix(".json") }
@@ -67,8 +67,8 @@ package final class GradesFolder {
                 continue
             }
             guard Profile(record.sheet.profileLabel) != nil else {
-                throw ClassProblem(
-                    sentence: "\(path)/records/\(file) was graded with \(record.sheet.profileLabel)".capped
+                throw Problem(
+                    "\(path)/records/\(file) was graded with \(record.sheet.profileLabel)".capped
                         + ", which this kit does not have. Update the kit.")
             }
             record.author = record.author ?? EarlierFolder.author(inRecord: data)
@@ -86,8 +86,8 @@ package final class GradesFolder {
         for key in stored.keys.sorted() {
             guard let data = FileManager.default.contents(atPath: factsPath(key)) else { continue }
             guard var own = try? JSONDecoder().decode(Facts.self, from: data) else {
-                throw ClassProblem(
-                    sentence: "\(factsPath(key)) is damaged: restore it, or delete it and grade \(key) again with its "
+                throw Problem(
+                    "\(factsPath(key)) is damaged: restore it, or delete it and grade \(key) again with its "
                         + "roster and options.")
             }
             own.times = own.times ?? own.receipts?.mapValues { [$0] }
@@ -102,7 +102,7 @@ package final class GradesFolder {
         } else if let earlier = EarlierFolder(state: data) {
             try earlier.convert(self)
         } else {
-            throw ClassProblem(sentence: "\(statePath) is damaged: restore it, or delete it. No grade is in it.")
+            throw Problem("\(statePath) is damaged: restore it, or delete it. No grade is in it.")
         }
     }
 
@@ -141,9 +141,9 @@ package final class GradesFolder {
         return "\(path)/reports" + (isAtTop ? "" : "/\(assignment.key)")
     }
 
-    /// - Throws: `ClassProblem` if a record cannot be decoded.
+    /// - Throws: `Problem` if a record cannot be decoded.
     package func checkThatAllWereRead() throws {
-        try ClassProblem.check(unreadable.map { "\($0): grade that submission again, or delete the file." })
+        try Problem.check(unreadable.map { "\($0): grade that submission again, or delete the file." })
     }
 
     // MARK: - Writing
@@ -261,7 +261,7 @@ package final class GradesFolder {
                 at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
             try data.write(to: url, options: .atomic)
         } catch {
-            throw ClassProblem(sentence: "\(path) cannot be written: check its permissions and the free space.")
+            throw Problem("\(path) cannot be written: check its permissions and the free space.")
         }
     }
 }

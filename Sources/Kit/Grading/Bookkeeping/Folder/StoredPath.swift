@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// The path of an instructor's file. It stays valid when the grades folder moves, with or without the file.
 struct StoredPath: Codable, Equatable {
@@ -16,7 +17,7 @@ struct StoredPath: Codable, Equatable {
     }
 
     /// Where the file is now, or where it should be if it is missing.
-    /// - Throws: `ClassProblem` if the two paths lead to files with different contents.
+    /// - Throws: `Problem` if the two paths lead to files with different contents.
     func resolved(from folder: String) throws -> String {
         let moved = Self.standardized("\(Self.standardized(folder))/\(relative)")
         let manager = FileManager.default
@@ -24,8 +25,8 @@ struct StoredPath: Codable, Equatable {
         guard manager.fileExists(atPath: moved), !manager.contentsEqual(atPath: moved, andPath: absolute) else {
             return absolute
         }
-        throw ClassProblem(
-            sentence: "\(folder) has moved, and its file may now be \(moved) or \(absolute). Pass the right one with "
+        throw Problem(
+            "\(folder) has moved, and its file may now be \(moved) or \(absolute). Pass the right one with "
                 + "its option.")
     }
 

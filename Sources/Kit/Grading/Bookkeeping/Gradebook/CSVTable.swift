@@ -1,5 +1,6 @@
 import Foundation
 import GradePolicy
+import KitSupport
 
 /// A table that a course system exported or a person saved: with any usual separator, and perhaps a title above it.
 struct CSVTable: Codable, Equatable {
@@ -14,13 +15,13 @@ struct CSVTable: Codable, Equatable {
     ///   - kind: what errors call the file, such as `the roster`.
     ///   - advice: what to say if it has no header.
     ///   - isKnown: whether a title, normalised by `letters`, identifies the header row.
-    /// - Throws: `ClassProblem` if the file cannot be read as such a table.
+    /// - Throws: `Problem` if the file cannot be read as such a table.
     init(_ path: String, kind: String, withoutHeader advice: String, isKnown: (String) -> Bool) throws {
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw ClassProblem(sentence: "\(kind) \(path) cannot be read: check the path.")
+            throw Problem("\(kind) \(path) cannot be read: check the path.")
         }
         let text: String
-        do { text = try UserText.text(of: data) } catch { throw ClassProblem(sentence: "\(path) \(error.reason)") }
+        do { text = try UserText.text(of: data) } catch { throw Problem("\(path) \(error)") }
         var best: (count: Int, rows: ArraySlice<CSV.Row>) = (0, [])
         for separator in CSV.separators {
             let table = CSV.rows(of: text, separator: separator).filter { $0.cells.contains { !$0.trimmed.isEmpty } }
@@ -29,9 +30,9 @@ struct CSVTable: Codable, Equatable {
                 if count > best.count { best = (count, table[index...]) }
             }
         }
-        guard !best.rows.isEmpty else { throw ClassProblem(sentence: "\(path) has no header \(advice)") }
+        guard !best.rows.isEmpty else { throw Problem("\(path) has no header \(advice)") }
         if let open = best.rows.first(where: { !$0.isClosed }) {
-            throw ClassProblem(sentence: "\(path):\(open.line): a quotation mark is never closed: close or remove it.")
+            throw Problem("\(path):\(open.line): a quotation mark is never closed: close or remove it.")
         }
         let all = best.rows.map { CSV.Row(line: $0.line, cells: $0.cells.map(\.trimmed)) }
         // Drop the empty columns to the left of the table.
@@ -43,8 +44,8 @@ struct CSVTable: Codable, Equatable {
         rows = try all.filter { $0.cells != all[0].cells }.map { row in
             let cells = Array(row.cells.dropFirst(margin))
             guard cells.dropFirst(header.count).allSatisfy(\.isEmpty) else {
-                throw ClassProblem(
-                    sentence: "\(path):\(row.line): the row has more cells than the header: put quotation marks around "
+                throw Problem(
+                    "\(path):\(row.line): the row has more cells than the header: put quotation marks around "
                         + "a cell that contains the separator.")
             }
             return CSV.Row(line: row.line, cells: header.indices.map { $0 < cells.count ? cells[$0] : "" })
@@ -52,11 +53,11 @@ struct CSVTable: Codable, Equatable {
     }
 
     /// The index of the column that has one of these titles.
-    /// - Throws: `ClassProblem` if there are several.
+    /// - Throws: `Problem` if there are several.
     func column(_ names: [String]) throws -> Int? {
         let found = titles.indices.filter { names.contains(titles[$0]) }
         guard found.count < 2 else {
-            throw ClassProblem(sentence: "\(path) has \(found.count) columns for \"\(names[0])\": keep only one.")
+            throw Problem("\(path) has \(found.count) columns for \"\(names[0])\": keep only one.")
         }
         return found.first
     }

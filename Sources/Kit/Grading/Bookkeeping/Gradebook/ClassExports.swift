@@ -12,7 +12,7 @@ struct ClassExports {
     /// Notices for the instructor, by assignment key.
     private(set) var notices: [String: [String]]
 
-    /// - Throws: `ClassProblem` if the gradebook or the feedback cannot be made.
+    /// - Throws: `Problem` if the gradebook or the feedback cannot be made.
     init(_ all: ClassGrades) throws {
         var gradebook: Gradebook? = try Gradebook(all)
         var log: ExportLog = all.folder.state.exports

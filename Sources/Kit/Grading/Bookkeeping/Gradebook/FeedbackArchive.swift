@@ -7,12 +7,12 @@ enum FeedbackArchive {
     private static let sheetName: String = "feedback.txt"
 
     /// The system that the archive is for.
-    /// - Throws: `ClassProblem` if the archive can be made for neither Canvas nor Moodle.
+    /// - Throws: `Problem` if the archive can be made for neither Canvas nor Moodle.
     static func system(of authors: [Author], roster: Roster?) throws -> CourseSystem {
         if roster?.system == .moodle { return .moodle }
         if authors.contains(where: { $0.system == .canvas }) { return .canvas }
-        throw ClassProblem(
-            sentence: "--feedback-archive needs a download from Canvas, or Moodle's worksheet as the --roster. For "
+        throw Problem(
+            "--feedback-archive needs a download from Canvas, or Moodle's worksheet as the --roster. For "
                 + "other systems, hand out the files in the folder reports.")
     }
 

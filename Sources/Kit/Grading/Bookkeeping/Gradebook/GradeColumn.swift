@@ -1,5 +1,6 @@
 import Foundation
 import GradePolicy
+import KitSupport
 
 /// The column of a gradebook that gets an assignment's grades.
 struct GradeColumn {
@@ -31,15 +32,15 @@ struct GradeColumn {
     var shown: String { "the \(index == nil ? "new " : "")column \(title.debugDescription)" }
 
     /// - Parameter name: the column's title, or how it begins; nil for the default.
-    /// - Throws: `ClassProblem` if the column is not clear.
+    /// - Throws: `Problem` if the column is not clear.
     init(in roster: Roster, named name: String?, assignment: Assignment) throws {
         let wanted = name ?? (roster.system == .moodle ? "Grade" : assignment.title)
         let exact = roster.header.indices.filter { roster.header[$0] == wanted }
         let similar = roster.header.indices.filter { Self.name(roster.header[$0]) == Self.name(wanted) }
         let matches = exact.isEmpty ? similar : exact
         guard matches.count == 1 || matches.isEmpty && roster.system != .moodle else {
-            throw ClassProblem(
-                sentence: "\(roster.path) has \(matches.count) columns called \(wanted.debugDescription): pass "
+            throw Problem(
+                "\(roster.path) has \(matches.count) columns called \(wanted.debugDescription): pass "
                     + "--roster-column with one of \(roster.header.map(\.debugDescription).joined(separator: ", ")).")
         }
         index = matches.first
@@ -49,8 +50,8 @@ struct GradeColumn {
         self.name = Self.name(title)
         worth = try index.flatMap { try Self.worth(of: $0, in: roster) }
         if let display = title.firstMatch(of: /\[Total Pts:[^\]]*[0-9] ([A-Za-z][^\]]*)\]/)?.1, display != "Score" {
-            throw ClassProblem(
-                sentence: "\(roster.path): the column \(title.debugDescription) shows \(display), but labs writes "
+            throw Problem(
+                "\(roster.path): the column \(title.debugDescription) shows \(display), but labs writes "
                     + "points. Set its primary display to Score in Blackboard, and export the roster again.")
         }
     }
@@ -82,8 +83,8 @@ struct GradeColumn {
             }
         guard let text = texts.compactMap(\.self).first(where: { !$0.isEmpty }) else { return nil }
         guard let worth = number(text, from: roster.system) else {
-            throw ClassProblem(
-                sentence: "\(roster.path): the maximum of \(roster.header[column].debugDescription) is "
+            throw Problem(
+                "\(roster.path): the maximum of \(roster.header[column].debugDescription) is "
                     + "\(text.debugDescription), which is ambiguous or not a number of points: export the roster "
                     + "again, or choose another column with --roster-column.")
         }

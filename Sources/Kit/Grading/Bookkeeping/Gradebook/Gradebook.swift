@@ -17,7 +17,7 @@ struct Gradebook {
     var csv: String { export.csv }
 
     /// - Returns: nil if no chosen assignment has a roster.
-    /// - Throws: `ClassProblem` if a column is not clear.
+    /// - Throws: `Problem` if a column is not clear.
     init?(_ grades: ClassGrades) throws {
         var chosen = grades.all.filter { grades.isChosen($0.assignment) && $0.facts.hasRoster }
         guard !chosen.isEmpty else { return nil }
@@ -73,8 +73,8 @@ struct Gradebook {
             let assignment = own.grades.assignment
             let maxima = own.grades.maxima
             guard maxima.count < 2 else {
-                throw ClassProblem(
-                    sentence: "the sheets of \(assignment.title) have different maxima, \(maxima), so they cannot "
+                throw Problem(
+                    "the sheets of \(assignment.title) have different maxima, \(maxima), so they cannot "
                         + "share a column: grade all of them with the same course file and tests.")
             }
             var outcomes: [Int: Outcome] = [:]

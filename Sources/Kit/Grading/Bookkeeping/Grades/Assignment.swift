@@ -53,14 +53,11 @@ package struct Assignment: Equatable, Sendable {
     }
 }
 
-/// A mistake in one of the instructor's files, or a folder of grades that cannot be used.
-package struct ClassProblem: Error {
-    package let sentence: String
-
+extension Problem {
     /// Reports all mistakes at once, if there are any.
     static func check(_ mistakes: [String]) throws {
         guard !mistakes.isEmpty else { return }
         let more = mistakes.count > 20 ? ["and \(mistakes.count - 20) more"] : []
-        throw ClassProblem(sentence: (mistakes.prefix(20).map(\.capped) + more).joined(separator: "\n"))
+        throw Problem((mistakes.prefix(20).map(\.capped) + more).joined(separator: "\n"))
     }
 }

@@ -28,7 +28,7 @@ struct AssignmentGrades {
     /// - Parameters:
     ///   - roster: the parsed form of `facts.roster`.
     ///   - lateHours: the hours that were spent on assignments with earlier deadlines.
-    /// - Throws: `ClassProblem` if one of the instructor's files has a mistake.
+    /// - Throws: `Problem` if one of the instructor's files has a mistake.
     init(
         _ assignment: Assignment, facts: Facts, roster: Roster?, submissions: [Submitted], rules: CourseRules,
         matching: MatchingFile? = nil, adjustments: Adjustments? = nil, lateHours: LateHoursLedger = LateHoursLedger()

@@ -42,7 +42,7 @@ struct SubmissionTimes {
     }
 
     /// - Parameter rows: the student's adjustments, which win over the roster.
-    /// - Throws: `ClassProblem` if a grade depends on a time that cannot be read.
+    /// - Throws: `Problem` if a grade depends on a time that cannot be read.
     mutating func adjuster(
         of index: Int, for submission: Submitted?, rows: [Adjustments.Row], lateHours: Outcome.LateHours?
     ) throws -> ScoreAdjuster {
@@ -136,8 +136,8 @@ struct SubmissionTimes {
         guard cell.contains(where: \.isNumber) else { return nil }
         let time = Timestamp(cell)
         guard time == nil, isNeeded else { return time }
-        throw ClassProblem(
-            sentence: "\(match.roster.path): the time \(cell.debugDescription) of \(student.shown) is ambiguous or "
+        throw Problem(
+            "\(match.roster.path): the time \(cell.debugDescription) of \(student.shown) is ambiguous or "
                 + "not a time. Export the roster again, or correct it. \(Timestamp.advice(for: cell))")
     }
 }

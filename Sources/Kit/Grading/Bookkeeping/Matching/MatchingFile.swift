@@ -24,16 +24,14 @@ struct MatchingFile {
     private var otherTitles: [String] = []
 
     /// Reads the file, if it exists.
-    /// - Throws: `ClassProblem` if it is not a matching file.
+    /// - Throws: `Problem` if it is not a matching file.
     init(_ path: String) throws {
         self.path = path
         guard FileManager.default.fileExists(atPath: path) else { return }
         let advice = "with the columns submission and student: restore it, or delete the file to get the last one back."
         let table = try CSVTable(path, kind: "the matching", withoutHeader: advice, isKnown: Self.header.contains)
         let columns = try Self.header.map { try table.column([$0]) }
-        guard columns[1] != nil, columns[2] != nil else {
-            throw ClassProblem(sentence: "\(path) has no header \(advice)")
-        }
+        guard columns[1] != nil, columns[2] != nil else { throw Problem("\(path) has no header \(advice)") }
         let others = table.header.indices.filter { !columns.contains($0) }
         otherTitles = others.map { table.header[$0] }
         rows = table.rows.map { row in
@@ -45,7 +43,7 @@ struct MatchingFile {
     }
 
     /// The students that the instructor named for submissions, and a line for each correction that has no effect.
-    /// - Throws: `ClassProblem` listing every row that cannot be resolved.
+    /// - Throws: `Problem` listing every row that cannot be resolved.
     func corrections(of assignment: Assignment, among all: [Submitted], in roster: Roster) throws
         -> (students: [String: [Int]], report: [String])
     {
@@ -65,11 +63,11 @@ struct MatchingFile {
                 if students.updateValue(own, forKey: name) ?? own != own {
                     mistakes.append(place + "an earlier row names others for this submission. Use one row, with ';'.")
                 }
-            } catch let problem as ClassProblem {
-                mistakes.append(place + problem.sentence)
+            } catch let problem as Problem {
+                mistakes.append(place + problem.description)
             }
         }
-        try ClassProblem.check(mistakes)
+        try Problem.check(mistakes)
         return (students, report)
     }
 

@@ -69,7 +69,7 @@ package struct Roster {
         return Dictionary(uniqueKeysWithValues: titles.flatMap { kind, titles in titles.map { ($0, kind) } })
     }()
 
-    /// - Throws: `ClassProblem` if the file cannot be read as a roster.
+    /// - Throws: `Problem` if the file cannot be read as a roster.
     package init(_ path: String) throws {
         let table = try CSVTable(
             path, kind: "the roster",
@@ -87,7 +87,7 @@ package struct Roster {
         if system == .canvas, let column = index(of: "id") { kinds[column] = .canvas }
         if system == .moodle, let column = index(of: "identifier") { kinds[column] = .moodle }
         for row in table.rows { try add(row, kinds: kinds) }
-        guard !students.isEmpty else { throw ClassProblem(sentence: "\(path) has a header, but no students.") }
+        guard !students.isEmpty else { throw Problem("\(path) has a header, but no students.") }
     }
 
     /// Creates a placeholder for when the instructor has passed no roster.
@@ -108,8 +108,8 @@ package struct Roster {
     private mutating func add(_ row: CSV.Row, kinds: [Kind?]) throws {
         if row.cells.prefix(3).contains(where: { $0.letters == "pointspossible" }) {
             guard system == .canvas else {
-                throw ClassProblem(
-                    sentence: "\(path) comes from Canvas, but its columns do not begin with Student and ID, or lack "
+                throw Problem(
+                    "\(path) comes from Canvas, but its columns do not begin with Student and ID, or lack "
                         + "Section. Canvas could not import it: export it again.")
             }
             pointsPossible = row.cells
@@ -119,8 +119,7 @@ package struct Roster {
             .filter { $0.0 != .team || !Self.noTeam.contains($0.1.letters) }
         let ids = values.filter { ![.name, .team, .repository].contains($0.0) }.map(\.1)
         if let id = ids.first(where: Self.isRounded) {
-            throw ClassProblem(
-                sentence: "\(path):\(row.line): a spreadsheet has rounded the ID \(id): export the roster again.")
+            throw Problem("\(path):\(row.line): a spreadsheet has rounded the ID \(id): export the roster again.")
         }
         func cell(_ names: String...) -> String { names.compactMap(index).first.map { row.cells[$0] } ?? "" }
         let first = cell("firstname", "givenname")
@@ -200,22 +199,21 @@ package struct Roster {
     }
 
     /// The students that the instructor means by an ID, a name or a team's name.
-    /// - Throws: `ClassProblem` if that is unknown or ambiguous. The caller completes its sentence.
-    func students(called text: String) throws(ClassProblem) -> [Int] {
+    /// - Throws: `Problem` if that is unknown or ambiguous. The caller completes its sentence.
+    func students(called text: String) throws(Problem) -> [Int] {
         let all = candidates(for: text)
         let team = team(text)
         let isTeam =
             team.isUnique && !all.isEmpty && find(text, as: Kind.ids + [.canvas, .moodle, .name, .shown]).isEmpty
         if all.count == 1 || isTeam && all == team.members { return all }
         if all.isEmpty {
-            throw ClassProblem(
-                sentence: "\(text.debugDescription) is "
+            throw Problem(
+                "\(text.debugDescription) is "
                     + (path.isEmpty
                         ? "not the author of a submission. Write the submission's name, or pass --roster."
                         : "not on the roster. Write an ID, a name or a team that \(path) has."))
         }
-        throw ClassProblem(
-            sentence: "\(text.debugDescription) fits \(shown(all)). Write one of them as it is shown here.")
+        throw Problem("\(text.debugDescription) fits \(shown(all)). Write one of them as it is shown here.")
     }
 
     func shown(_ students: [Int]) -> String { students.map { self.students[$0].shown }.joined(separator: " and ") }

@@ -31,8 +31,8 @@ package struct ClassTable {
         let sheets = rows.joined().filter { !$0.isRemoved }.map(\.sheet)
         let width = max(10, sheets.map(\.name.count).max() ?? 0)
         func row(_ name: String, _ values: [String]) -> String {
-            let columns = values.map { String(repeating: " ", count: max(1, 7 - $0.count)) + $0 }
-            return name + String(repeating: " ", count: width - name.count) + columns.joined()
+            let columns = values.map { $0.rightAligned(in: 7, gap: 1) }
+            return name.leftAligned(in: width) + columns.joined()
         }
         var lines = [row("", parts + ["all"] + (hasAdjustments ? ["result"] : []))]
         for sheet in sheets {

@@ -39,7 +39,7 @@ struct BuildWatch {
     }
 
     /// The limit that a finished build exceeded, in a sentence; nil if there is none.
-    /// - Throws: `SubmissionBuilder.Problem` if the limit on size could not be enforced.
+    /// - Throws: `Problem` if the limit on size could not be enforced.
     mutating func excessAtTheEnd() throws -> String? {
         if let problem { throw problem }
         if excess == nil { try measureFolder() }
@@ -59,8 +59,8 @@ struct BuildWatch {
         let output: String = try Tool.run(["du", "-sk", "--apparent-size", folder]).output
         let last: Substring = output.split(separator: "\n").last ?? "nothing"
         if let sum = Int(last.prefix { !$0.isWhitespace }) { return sum }
-        throw SubmissionBuilder.Problem(
-            sentence: "du gave no total for \(folder), so a build's size cannot be limited. Check that folder, and "
+        throw Problem(
+            "du gave no total for \(folder), so a build's size cannot be limited. Check that folder, and "
                 + "that du is the one from coreutils. It printed: \(String(last).capped)")
     }
 }

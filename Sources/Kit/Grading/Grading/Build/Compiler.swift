@@ -23,7 +23,7 @@ package struct Compiler: Sendable {
     }
 
     /// The compiler in PATH.
-    /// - Throws: `ChildProcess.Problem` if there is none.
+    /// - Throws: `Problem` if there is none.
     package static func installed() throws -> Compiler {
         Compiler(banner: try Tool.run(["swift", "--version"]).output)
     }

@@ -47,13 +47,13 @@ enum Mirror {
     }
 
     /// Deletes a file or folder of the previous submission, if it exists.
-    /// - Throws: `SubmissionBuilder.Problem` if it may still be there.
+    /// - Throws: `Problem` if it may still be there.
     static func removeLeftover(_ path: String) throws {
         try? FileManager.default.removeItem(atPath: path)
         var status: stat = stat()
         if lstat(path, &status) != 0, errno == ENOENT { return }
-        throw SubmissionBuilder.Problem(
-            sentence: "\(path) cannot be deleted, so the previous submission's code could end up in this one. Check "
+        throw Problem(
+            "\(path) cannot be deleted, so the previous submission's code could end up in this one. Check "
                 + "its permissions, delete it, and repeat the command.")
     }
 

@@ -13,11 +13,6 @@ package final class SubmissionBuilder {
         package let errors: [String]
     }
 
-    /// An error that is not the submission's fault.
-    package struct Problem: Error {
-        package let sentence: String
-    }
-
     private let kit: String
     private let home: String
     private let labs: [String]
@@ -27,7 +22,7 @@ package final class SubmissionBuilder {
     /// The lab whose servers run in separate processes; nil if submissions share a process with the graders.
     private let isolated: String?
     /// Locked while this builder exists, so that no other process builds in `home`.
-    private let lock: BuildLock
+    private let lock: FileLock
 
     /// The copy of the kit, with the hidden tests and without the solutions.
     package var package: String { "\(home)/package" }
@@ -78,8 +73,8 @@ package final class SubmissionBuilder {
         self.labs = labs
         self.hidden = hidden
         self.isolated = isolated
-        guard let lock = BuildLock(in: home) else {
-            throw Problem(sentence: "\(home) can't be written: name another folder with --home.")
+        guard let lock = try? FileLock("lock", in: home) else {
+            throw Problem("\(home) can't be written: name another folder with --home.")
         }
         self.lock = lock
     }
@@ -119,8 +114,7 @@ package final class SubmissionBuilder {
     ) throws {
         try lock.acquire(
             waiting: "waiting for another labs grade that uses \(home); pass --home DIR to use another folder",
-            say: say,
-            isGivenUp: isGivenUp)
+            say: say, isCancelled: isGivenUp)
         let isChanged = try Mirror.copy(kit: kit, labs: labs, hidden: hidden, to: package, staging: "\(home)/hidden")
         if isChanged { try? FileManager.default.removeItem(atPath: examFile) }
         let settings = Data("\(asked.joined(separator: ",")) with \(compiler.name), \(layout.system)".utf8)
@@ -178,29 +172,25 @@ package final class SubmissionBuilder {
         let isUpdate = FileManager.default.fileExists(atPath: ownBundle)
         let built = try layout.repeatingCrashes {
             try Tool.run(
-                command, environment: environment, patience: .seconds(3600), isGivenUp: isGivenUp, watch: watch)
+                command, environment: environment, timeout: .seconds(3600), isGivenUp: isGivenUp, watch: watch)
         }
         if built.ending == .status(0) { return }
-        if isGivenUp() { throw Problem(sentence: "interrupted.") }
+        if isGivenUp() { throw Problem("interrupted.") }
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/", with: "") }
         // Incremental builds sometimes miss changes to another module's declarations.
         let remedy =
             isUpdate ? ["If these errors are not in a file that you changed, delete \(home) and grade again."] : []
         throw Problem(
-            sentence: "the kit doesn't build: "
+            "the kit doesn't build: "
                 + ((errors.isEmpty ? [String(built.output.suffix(2000))] : errors) + remedy).joined(separator: "\n"))
     }
 
     /// Joins the test programs into one, where the build system has made several.
     private func makeGraders() throws {
-        do {
-            try graders.make { words in
-                let ran = try Tool.run(words, environment: environment(of: nil), patience: .seconds(600))
-                guard ran.ending != .status(0) else { return ran.output }
-                throw Problem(sentence: "the graders cannot be linked: \(words[0]) printed \(ran.output.suffix(2000))")
-            }
-        } catch let problem as GradersProgram.Problem {
-            throw Problem(sentence: problem.sentence)
+        try graders.make { words in
+            let ran = try Tool.run(words, environment: environment(of: nil), timeout: .seconds(600))
+            guard ran.ending != .status(0) else { return ran.output }
+            throw Problem("the graders cannot be linked: \(words[0]) printed \(ran.output.suffix(2000))")
         }
     }
 
@@ -279,7 +269,7 @@ package final class SubmissionBuilder {
             try Tool.run(
                 sandbox.words(building: enablingLoopback + command, seconds: seconds),
                 environment: environment(of: "Submission").merging(["TMPDIR": temporary]) { $1 },
-                patience: deadline - .now, isGivenUp: isGivenUp, isTooMuch: { watch.isExceeded(by: $0) },
+                timeout: deadline - .now, isGivenUp: isGivenUp, exceedsLimits: { watch.isExceeded(by: $0) },
                 watch: progress)
         }
         var built = try layout.repeatingCrashes { try run(isFast ? fastCommand : buildCommand) }
@@ -315,7 +305,7 @@ package final class SubmissionBuilder {
     private func checkFreeSpace() throws {
         var status = statvfs()
         guard statvfs(home, &status) == 0, UInt64(status.f_bavail) * UInt64(status.f_frsize) < 100 << 20 else { return }
-        throw Problem(sentence: "the disk that holds \(home) is full: free some space, and grade again.")
+        throw Problem("the disk that holds \(home) is full: free some space, and grade again.")
     }
 
     /// Whether the code that isolates a guest runs before any other: it must be the only entry of `.preinit_array`.
@@ -368,7 +358,7 @@ package final class SubmissionBuilder {
     static func checkThatAllWereFound(_ objects: [(lab: String, files: [String])], in products: String) throws {
         guard let lab = objects.filter(\.files.isEmpty).map(\.lab).min() else { return }
         throw Problem(
-            sentence: "the build left no object files of \(lab) in \(products), so the static check cannot run. Grade "
+            "the build left no object files of \(lab) in \(products), so the static check cannot run. Grade "
                 + "with Swift \(Compiler.testedVersion).")
     }
 

@@ -23,18 +23,14 @@ package struct SubmissionCheck {
     ///   - say: reports a wait.
     ///   - watch: receives the end of the build's output now and then.
     /// - Throws: `SubmissionBuilder.BuildFailure` or `Refusal` if grading would not run the submission either;
-    ///   `SubmissionBuilder.Problem` if the check cannot run.
+    ///   `Problem` if the check cannot run.
     package func findings(
         in submission: Submission, say: (String) -> Void, watch: @escaping (String) -> Void, isGivenUp: () -> Bool
     ) throws -> [ForbiddenUse] {
         let home: String = "\(kit)/\(Self.home)"
-        if let flaw = try Compiler.installed().flaw() {
-            throw SubmissionBuilder.Problem(sentence: "\(flaw). Use Swift \(Compiler.testedVersion).")
-        }
-        guard let lock = BuildLock(in: home) else {
-            throw SubmissionBuilder.Problem(sentence: "\(home) can't be written.")
-        }
-        try lock.acquire(waiting: "waiting for another labs pack", say: say, isGivenUp: isGivenUp)
+        if let flaw = try Compiler.installed().flaw() { throw Problem("\(flaw). Use Swift \(Compiler.testedVersion).") }
+        let lock: FileLock = try FileLock("lock", in: home)
+        try lock.acquire(waiting: "waiting for another labs pack", say: say, isCancelled: isGivenUp)
         defer { withExtendedLifetime(lock) {} }
         let layout: BuildLayout = BuildLayout(.chosen, scratch: "\(home)/build")
         let sources: String = "\(home)/Submission"
@@ -44,16 +40,15 @@ package struct SubmissionCheck {
             try Tool.run(
                 layout.command(building: kit),
                 environment: ["LAB_TOOL": "pack", "LAB_SOLUTION": "\(Self.home)/Submission"],
-                patience: .seconds(1800), isGivenUp: isGivenUp, watch: watch)
+                timeout: .seconds(1800), isGivenUp: isGivenUp, watch: watch)
         }
-        if isGivenUp() { throw SubmissionBuilder.Problem(sentence: "interrupted.") }
+        if isGivenUp() { throw Problem("interrupted.") }
         guard built.ending == .status(0) else {
             let errors: [String] = SubmissionBuilder.errors(built.output)
             // An error in a lab's `Solution` module means that the submission lacks a type that the graders need.
             guard errors.contains(where: { $0.contains("/\(Self.home)/Submission/") || $0.contains("/Solution/") })
             else {
-                throw SubmissionBuilder.Problem(
-                    sentence: "the build failed: \(errors.first ?? String(built.output.suffix(300)))")
+                throw Problem("the build failed: \(errors.first ?? String(built.output.suffix(300)))")
             }
             throw SubmissionBuilder.BuildFailure(
                 sentence: "it does not build.",

@@ -8,7 +8,7 @@ extension Exam {
     ///   - catalogue: says which tests students have.
     ///   - file: a scratch file for the answers.
     /// - Returns: the exam of each profile, by the profile's label.
-    /// - Throws: `SubmissionBuilder.Problem` if the graders refuse to run, or have no tests.
+    /// - Throws: `Problem` if the graders refuse to run, or have no tests.
     static func survey(_ bundle: String, catalogue: TestCatalogue, file: String) throws -> [String: Exam] {
         try? FileManager.default.removeItem(atPath: file)
         let listed = try Tool.run([bundle, "--list-tests"], environment: ["SWIFT_DETERMINISTIC_HASHING": "1"])
@@ -20,7 +20,7 @@ extension Exam {
         while !missing.isEmpty {
             output = try Tool.run(
                 [bundle, missing.joined(separator: ",")],
-                environment: ["SWIFT_DETERMINISTIC_HASHING": "1", SurveyLine.variable: file], patience: .seconds(600)
+                environment: ["SWIFT_DETERMINISTIC_HASHING": "1", SurveyLine.variable: file], timeout: .seconds(600)
             ).output
             for line in SurveyLine.all(in: FileManager.default.contents(atPath: file) ?? Data()) {
                 found[line.test] = line
@@ -31,7 +31,7 @@ extension Exam {
         }
         guard !found.isEmpty else {
             let reason = output.split(separator: "\n").last { $0.contains("error") } ?? "they have no tests."
-            throw SubmissionBuilder.Problem(sentence: "the graders do not run, so nothing can be graded: \(reason)")
+            throw Problem("the graders do not run, so nothing can be graded: \(reason)")
         }
         let lines = names.compactMap { found[$0] }
         let visible: Set<String> = catalogue.publicTests(among: lines)

@@ -4,10 +4,6 @@ import GradePolicy
 /// The seeds of an exam. They are the same for the whole class, and unpredictable, so that no submission can be tuned
 /// to them.
 package enum SeedList {
-    package struct Problem: Error {
-        package let sentence: String
-    }
-
     /// Distinct seeds from the system's secure generator.
     package static func drawn(_ count: Int) -> [UInt64] {
         var seeds: [UInt64] = []
@@ -22,27 +18,26 @@ package enum SeedList {
     /// - Throws: `Problem` if a line is not a seed, or a seed is listed twice.
     package static func read(_ path: String) throws -> [UInt64] {
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw Problem(sentence: "the seeds file \(path) cannot be read: check its path and permissions.")
+            throw Problem("the seeds file \(path) cannot be read: check its path and permissions.")
         }
         let lines: [String]
-        do { lines = try UserText.lines(of: data) } catch { throw Problem(sentence: "\(path) \(error.reason)") }
+        do { lines = try UserText.lines(of: data) } catch { throw Problem("\(path) \(error)") }
         var seeds: [UInt64] = []
         for (number, line) in lines.enumerated() {
             let word = line.prefix { $0 != "#" }.trimmingCharacters(in: .whitespaces)
             if word.isEmpty { continue }
             guard let seed = seed(word) else {
                 throw Problem(
-                    sentence:
-                        "\(path):\(number + 1): \(word.debugDescription) is not a seed: write one per line, such as 42 "
+                    "\(path):\(number + 1): \(word.debugDescription) is not a seed: write one per line, such as 42 "
                         + "or 0x2a."
                 )
             }
             guard !seeds.contains(seed) else {
-                throw Problem(sentence: "\(path):\(number + 1): the seed \(word) is listed twice: remove one.")
+                throw Problem("\(path):\(number + 1): the seed \(word) is listed twice: remove one.")
             }
             seeds.append(seed)
         }
-        guard !seeds.isEmpty else { throw Problem(sentence: "\(path) holds no seeds: write one per line.") }
+        guard !seeds.isEmpty else { throw Problem("\(path) holds no seeds: write one per line.") }
         return seeds
     }
 
@@ -57,7 +52,7 @@ package enum SeedList {
             FileManager.default.createFile(
                 atPath: path, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
         else {
-            throw Problem(sentence: "the seeds can't be written to \(path).")
+            throw Problem("the seeds can't be written to \(path).")
         }
     }
 

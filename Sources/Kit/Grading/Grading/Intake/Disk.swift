@@ -72,17 +72,11 @@ struct OpenFile {
     }
 
     /// A temporary file without a name, which is gone when it is closed.
-    /// - Throws: `SubmissionBuilder.Problem` if it cannot be written.
+    /// - Throws: `Problem` if it cannot be written.
     init(holding data: Data, shownAs shown: String) throws {
-        var path = Array((NSTemporaryDirectory() + "/quorum-XXXXXX").utf8CString)
-        let number = mkstemp(&path)
-        descriptor = Descriptor(number)
-        guard number >= 0, unlink(path) == 0, (try? FileHandle(fileDescriptor: number).write(contentsOf: data)) != nil,
-            lseek(number, 0, SEEK_SET) == 0
-        else {
-            throw SubmissionBuilder.Problem(
-                sentence: "cannot write to \(NSTemporaryDirectory()): free some space there.")
-        }
+        let file: FileHandle = try TemporaryFolder.unnamedFile(holding: data)
+        descriptor = Descriptor(dup(file.fileDescriptor))
+        try file.seek(toOffset: 0)
         size = data.count
         self.shown = shown
     }

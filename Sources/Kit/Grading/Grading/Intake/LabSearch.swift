@@ -27,7 +27,7 @@ struct LabSearch {
 
     /// - Parameter areEqual: whether two folders hold the same source.
     /// - Returns: the folder of each lab that was found. There is at least one.
-    /// - Throws: `Refusal`, or `SubmissionBuilder.Problem` if a program that is needed is missing.
+    /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
     mutating func folders(areEqual: (Candidate, Candidate) -> Bool) throws -> [String: Candidate] {
         let named = try namedFoldersOpeningArchives()
         try refuseLinks(to: labs.wanted.filter { named[$0] == nil })

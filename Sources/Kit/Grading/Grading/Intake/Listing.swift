@@ -38,7 +38,7 @@ final class Listing {
     private var entries: Int = 0
     private var bytesOfNames: Int = 0
 
-    /// - Throws: `Refusal`, or `SubmissionBuilder.Problem` if a program that is needed is missing.
+    /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
     init(_ uploads: [Upload], limits: IntakeLimits) throws {
         self.limits = limits
         deadline = .now + .seconds(limits.seconds)

@@ -9,13 +9,13 @@ package struct Submission: Sendable {
     package private(set) var notes: [String] = []
 
     /// Reads a folder, an archive or a single Swift file.
-    /// - Throws: `Refusal`, or `SubmissionBuilder.Problem` if a program that is needed is missing.
+    /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
     package init(at path: String, labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
         try self.init([Upload(name: "", path: Array(path.utf8))], labs: labs, limits: limits)
     }
 
     /// Reads the files and folders that one student uploaded.
-    /// - Throws: `Refusal`, or `SubmissionBuilder.Problem` if a program that is needed is missing.
+    /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
     package init(_ uploads: [Upload], labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
         let listing = try Listing(uploads, limits: limits)
         if let name = labs.dataFile {
@@ -82,7 +82,7 @@ package struct Submission: Sendable {
         let data: Data
         let contents = try file.contents()
         do { data = Data(try UserText.text(of: contents, fallback: .always).utf8) } catch {
-            throw Refusal(file.shown, error.reason)
+            throw Refusal(file.shown, error.description)
         }
         guard files[path, default: data] == data else {
             throw Refusal(file.shown, "is there twice, with different contents: keep only one.")

@@ -6,7 +6,7 @@ package enum Confirmation {
     /// Repeats every test that did not pass, and a sample of the others.
     /// - Parameter rules: the settings for running the ordinary build.
     /// - Returns: the results, with the ordinary build's failures; nil if the builds disagree.
-    /// - Throws: `ChildProcess.Problem` if a process could not be started.
+    /// - Throws: `Problem` if a process could not be started.
     package static func confirm(
         _ fast: [String: TestResult], exam: Exam, seeds: [UInt64], rules: Examiner.Rules,
         isGivenUp: @escaping @Sendable () -> Bool

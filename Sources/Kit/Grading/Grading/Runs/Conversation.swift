@@ -42,7 +42,7 @@ package struct Conversation {
     private var errorOutput: [UInt8] = []
 
     /// Starts the process, with `environment` as its whole environment.
-    /// - Throws: `ChildProcess.Problem`.
+    /// - Throws: `Problem`.
     package init(_ command: [String], environment: [String: String], order: Data) throws {
         // Otherwise a child that closes descriptor 3 would kill this process with SIGPIPE.
         signal(SIGPIPE, SIG_IGN)

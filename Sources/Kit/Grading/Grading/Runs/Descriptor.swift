@@ -11,14 +11,14 @@ final class Descriptor: Sendable {
     static func pipe() throws -> (read: Descriptor, write: Descriptor) {
         var ends: [Int32] = [0, 0]
         guard Foundation.pipe(&ends) == 0 else {
-            throw ChildProcess.Problem(sentence: "a pipe could not be created: too many files are open.")
+            throw Problem("a pipe could not be created: too many files are open.")
         }
         return (Descriptor(ends[0]), Descriptor(ends[1]))
     }
 
     static func devNull() throws -> Descriptor {
         let number = open("/dev/null", O_RDWR)
-        guard number >= 0 else { throw ChildProcess.Problem(sentence: "/dev/null can't be opened.") }
+        guard number >= 0 else { throw Problem("/dev/null can't be opened.") }
         return Descriptor(number)
     }
 

@@ -66,18 +66,18 @@ package final class Examiner: Sendable {
 
     /// Runs the tests.
     /// - Returns: the result of each test that was begun, and the resources used.
-    /// - Throws: `ChildProcess.Problem` if a process could not be started.
+    /// - Throws: `Problem` if a process could not be started.
     package func hold() throws -> (verdicts: [String: TestResult], usage: Usage) {
         DispatchQueue.concurrentPerform(iterations: max(1, rules.jobs)) { lane in
             while let tests = next() {
                 do { try run(tests, lane: lane) } catch {
-                    state.withLock { $0.problem = (error as? ChildProcess.Problem)?.sentence ?? "\(error)" }
+                    state.withLock { $0.problem = "\(error)" }
                     return
                 }
             }
         }
         return try state.withLock { state in
-            if let problem = state.problem { throw ChildProcess.Problem(sentence: problem) }
+            if let problem = state.problem { throw Problem(problem) }
             return (state.verdicts, state.usage)
         }
     }

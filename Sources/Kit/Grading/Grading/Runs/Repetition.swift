@@ -4,7 +4,7 @@ package enum Repetition {
     private static let sample = 6
 
     /// - Returns: a sentence for each test whose digest changed.
-    /// - Throws: `ChildProcess.Problem` if a process could not be started.
+    /// - Throws: `Problem` if a process could not be started.
     package static func differences(
         from verdicts: [String: TestResult], exam: Exam, seeds: [UInt64], rules: Examiner.Rules,
         isGivenUp: @escaping @Sendable () -> Bool

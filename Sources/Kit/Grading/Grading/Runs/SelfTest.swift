@@ -8,7 +8,7 @@ struct SelfTest {
     let test: String
     var patience: Duration = .seconds(30)
 
-    /// - Throws: `SubmissionBuilder.Problem` with the cause.
+    /// - Throws: `Problem` with the cause.
     func check() throws {
         let compiler = try Tool.run(sandbox.words(building: ["swift", "--version"], seconds: 60))
         guard compiler.ending == .status(0) else {
@@ -55,10 +55,10 @@ struct SelfTest {
         return (ledger.entry(test, 1), outcome)
     }
 
-    private static func problem(_ cause: String, output: String) -> SubmissionBuilder.Problem {
+    private static func problem(_ cause: String, output: String) -> Problem {
         let last = output.split(separator: "\n").last.map { " Its last output was: \($0)".capped } ?? ""
-        return SubmissionBuilder.Problem(
-            sentence: "grading stopped, because this machine failed the self-test: \(cause). Check the limits "
+        return Problem(
+            "grading stopped, because this machine failed the self-test: \(cause). Check the limits "
                 + "(ulimit -a), and that other users may read the folder of --home.\(last)")
     }
 }

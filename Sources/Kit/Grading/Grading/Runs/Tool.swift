@@ -9,16 +9,15 @@ enum Tool {
 
     /// - Parameters:
     ///   - environment: added to the few variables that are inherited.
-    ///   - patience: the time limit.
     ///   - isGivenUp: is polled, and returns true to interrupt the program.
-    ///   - isTooMuch: is polled, and returns true if the program exceeds a limit on resources.
+    ///   - exceedsLimits: is polled, and returns true if the program exceeds a limit on resources.
     ///   - watch: gets the end of the output four times a second.
     /// - Returns: how it ended, or nil if it had to be killed, and its standard output and error together.
-    /// - Throws: `ChildProcess.Problem` if the program is missing.
+    /// - Throws: `Problem` if the program is missing.
     static func run(
         _ command: [String], environment: [String: String] = [:], in directory: String = "/",
-        patience: Duration = .seconds(120), isGivenUp: () -> Bool = { false },
-        isTooMuch: (ChildProcess) -> Bool = { _ in false }, watch: ((_ output: String) -> Void)? = nil
+        timeout: Duration = .seconds(120), isGivenUp: () -> Bool = { false },
+        exceedsLimits: (ChildProcess) -> Bool = { _ in false }, watch: ((_ output: String) -> Void)? = nil
     ) throws -> Output {
         let devNull = try Descriptor.devNull()
         let output = try Descriptor.pipe()
@@ -31,7 +30,7 @@ enum Tool {
             command, environment: inherited.merging(environment) { $1 }, in: directory,
             descriptors: [devNull.number, output.write.number, output.write.number])
         var text: [UInt8] = []
-        let deadline = ContinuousClock.now + patience
+        let deadline = ContinuousClock.now + timeout
         var isOver = false
         var nextReport = ContinuousClock.now
         while !isOver {
@@ -43,7 +42,7 @@ enum Tool {
                 watch(String(decoding: text.suffix(2000), as: UTF8.self))
                 nextReport = .now + .milliseconds(250)
             }
-            if ContinuousClock.now > deadline || isGivenUp() || isTooMuch(child) { break }
+            if ContinuousClock.now > deadline || isGivenUp() || exceedsLimits(child) { break }
         }
         child.kill()
         child.killSession()

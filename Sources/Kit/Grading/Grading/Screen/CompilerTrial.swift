@@ -62,8 +62,9 @@ enum CompilerTrial {
 
     /// What the static check gets wrong, to complete "the static check …"; nil if nothing.
     static func flaw(cheats: [Cheat] = cheats, honest: String = honest) throws -> String? {
-        let folder: String = FileManager.default.temporaryDirectory.path + "/quorum-\(UUID().uuidString)"
-        defer { try? FileManager.default.removeItem(atPath: folder) }
+        let temporary: TemporaryFolder = try TemporaryFolder()
+        defer { temporary.remove() }
+        let folder: String = "\(temporary.path)/samples"
         let texts: [String: String] = [
             "Cheats.swift": (cheats.map(\.code) + ["import Foundation"]).joined(separator: "\n"),
             "Honest.swift": honest,

@@ -36,7 +36,7 @@ package struct SubmissionScreening {
     }
 
     /// Runs the static check on the submission that was built last.
-    /// - Throws: `Refusal` if a file cannot be inspected; `SubmissionBuilder.Problem` if object files are missing.
+    /// - Throws: `Refusal` if a file cannot be inspected; `Problem` if object files are missing.
     package func findings(in submission: Submission, by screen: Screen) throws -> [ForbiddenUse] {
         let all = labs.map { lab in (lab: lab, files: Disk.files(in: layout.objects(of: lab), withSuffix: ".o")) }
         let graded = all.filter { self.graded.contains($0.lab) }

@@ -11,7 +11,7 @@ extension SyntaxTree {
     /// - Parameters:
     ///   - word: at least three ASCII characters.
     ///   - harmless: what may follow the word.
-    /// - Throws: `ChildProcess.Problem` if there is no compiler.
+    /// - Throws: `Problem` if there is no compiler.
     func offsetsInCode(of word: String, unlessFollowedBy harmless: [String] = []) throws -> [Int] {
         let offsets = offsets(of: word, in: 0..<text.count).filter { offset in
             !harmless.contains { text[(offset + word.utf8.count)...].starts(with: $0.utf8) }
@@ -26,12 +26,13 @@ extension SyntaxTree {
             marked.replaceSubrange(start..<start + word.utf8.count - shift, with: Self.marker)
             markers.append(start)
         }
-        let path = NSTemporaryDirectory() + "/quorum-\(UUID().uuidString).swift"
+        let folder: TemporaryFolder = try TemporaryFolder()
+        defer { folder.remove() }
+        let path: String = "\(folder.path)/Marked.swift"
         try Data(marked).write(to: URL(fileURLWithPath: path))
-        defer { unlink(path) }
         let parsed = try Tool.run(
             ["swiftc", "-frontend", "-parse", "-diagnostic-style", "llvm", "-suppress-warnings"] + Self.options
-                + ["-module-name", Self.parsedModule, path], patience: .seconds(30))
+                + ["-module-name", Self.parsedModule, path], timeout: .seconds(30))
         if parsed.ending == .status(0) { return [] }
         let copy = SyntaxTree(text: marked, items: [])
         let errors = parsed.output.matches(of: /\.swift:([0-9]{1,7}):([0-9]{1,7}): error: invalid character/)

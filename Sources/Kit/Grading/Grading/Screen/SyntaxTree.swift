@@ -25,7 +25,7 @@ struct SyntaxTree: @unchecked Sendable {
         let parsed = try Tool.run(
             ["swiftc", "-frontend", "-dump-parse", "-dump-ast-format", "json", "-suppress-warnings"] + Self.options + [
                 "-module-name", Self.parsedModule, path,
-            ], patience: .seconds(30))
+            ], timeout: .seconds(30))
         guard parsed.ending == .status(0), let start = parsed.output.firstIndex(of: "{"),
             let root = Self.root(parsed.output[start...])
         else { throw Refusal(name, "cannot be checked: the compiler could not parse it.") }

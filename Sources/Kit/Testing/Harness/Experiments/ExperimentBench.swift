@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import KitSupport
 
 /// Runs a test repeatedly for `labs`. It reads each experiment from standard input as a line of JSON, and writes the
 /// outcome to standard error. One process runs many experiments, because starting it takes longer than most runs.
@@ -15,7 +16,7 @@ struct ExperimentBench {
 
     /// Runs experiments until standard input is closed.
     func serve(_ run: (Experiment) -> Outcome) {
-        var orders = LineReader(.standardInput)
+        let orders = LineReader(.standardInput)
         var spent = clock()
         while let order = orders.next() {
             guard let experiment = try? JSONDecoder().decode(Experiment.self, from: order) else { return }

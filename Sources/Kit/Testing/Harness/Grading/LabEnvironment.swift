@@ -2,6 +2,7 @@ import CDeterministicHashing
 import CPlatform
 import Experiments
 import Foundation
+import KitSupport
 import Simulation
 
 /// The graders' settings, from the environment and the course file.
@@ -45,11 +46,6 @@ struct LabEnvironment: Sendable {
 
     static let defaultSeedCount: UInt64 = 10
 
-    /// A variable has an invalid value.
-    struct Problem: Error, CustomStringConvertible {
-        package let description: String
-    }
-
     /// - Parameters:
     ///   - variables: the process's environment.
     ///   - order: the seeds to run whatever the environment says.
@@ -61,8 +57,7 @@ struct LabEnvironment: Sendable {
         {
             guard let text = variables[name], !text.isEmpty else { return nil }
             guard let value = parse(text) else {
-                throw Problem(
-                    description: "\(name)=\(text.debugDescription) is not \(what): write a number from \(advice).")
+                throw Problem("\(name)=\(text.debugDescription) is not \(what): write a number from \(advice).")
             }
             return value
         }
@@ -91,7 +86,7 @@ struct LabEnvironment: Sendable {
         }
         guard let profile = Profile(variable: variables["LAB_PROFILE"], default: course.effectiveProfile) else {
             let name = variables["LAB_PROFILE", default: ""].debugDescription
-            throw Problem(description: "LAB_PROFILE=\(name) is not a profile: \(Profile.advice)")
+            throw Problem("LAB_PROFILE=\(name) is not a profile: \(Profile.advice)")
         }
         self.course = course
         emptiesScenarios = order == nil && variables["LAB_EMPTY_SCENARIOS"] == "1"
@@ -104,7 +99,7 @@ struct LabEnvironment: Sendable {
         do {
             replay = try variables["LAB_REPLAY"].flatMap { $0.isEmpty ? nil : ($0, try RunFile(contentsOf: $0)) }
         } catch {
-            throw Problem(description: "LAB_REPLAY: \(error)")
+            throw Problem("LAB_REPLAY: \(error)")
         }
         self.profile = replay?.run.profile(insteadOf: profile) ?? profile
         safetyCap = cap ?? course.safetyCap ?? self.profile.defaultSafetyCap

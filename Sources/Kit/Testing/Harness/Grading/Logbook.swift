@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 import Simulation
 import XCTest
 
@@ -39,11 +40,11 @@ struct Logbook {
     /// Refuses to run tests if servers would share static variables, which lets them bypass the network and the disk.
     private static func checkStaticVariables() throws {
         guard !Simulator.separatesStaticVariables else { return }
-        throw LabEnvironment.Problem(
-            description: """
-                the test program has no readable symbol table, so the servers would share their static variables. \
-                Build it again without stripping it.
-                """)
+        throw Problem(
+            """
+            the test program has no readable symbol table, so the servers would share their static variables. \
+            Build it again without stripping it.
+            """)
     }
 
     /// Call this before each seed's run.

@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 import RunRecord
 
 /// Writes a run's record for `LAB_TRACE`, and its timeline for `LAB_PICTURES`.
@@ -9,17 +10,14 @@ enum RecordFiles {
     /// - Parameters:
     ///   - folder: nil if the variable is not set.
     ///   - name: the variable that names it.
-    /// - Throws: `LabEnvironment.Problem` if it cannot be created.
+    /// - Throws: `Problem` if it cannot be created.
     static func prepare(_ folder: String?, as name: String) throws {
         guard let folder else { return }
         // Read this now, because a crashing process cannot run git.
         _ = kit
         try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         guard access(folder, W_OK) == 0 else {
-            throw LabEnvironment.Problem(
-                description: """
-                    \(name)=\(folder) is not a writable folder and can't be created: name another folder.
-                    """)
+            throw Problem("\(name)=\(folder) is not a writable folder and can't be created: name another folder.")
         }
     }
 

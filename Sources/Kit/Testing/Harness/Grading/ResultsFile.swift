@@ -1,19 +1,20 @@
 import Foundation
+import KitSupport
 import RunRecord
 
 /// The file that `LAB_RESULTS` names. Each run appends one `ResultLine`.
 enum ResultsFile {
     /// Checks that the file can be written, before the first test runs.
-    /// - Throws: `LabEnvironment.Problem` if it cannot.
+    /// - Throws: `Problem` if it cannot.
     static func prepare(_ path: String?) throws {
         guard let path else { return }
         let file = fopen(path, "a")
         guard let file else {
-            throw LabEnvironment.Problem(
-                description: """
-                    LAB_RESULTS=\(path) can't be written (\(String(cString: strerror(errno)))): name a file in an \
-                    existing, writable directory.
-                    """)
+            throw Problem(
+                """
+                LAB_RESULTS=\(path) can't be written (\(String(cString: strerror(errno)))): name a file in an \
+                existing, writable directory.
+                """)
         }
         fclose(file)
     }

@@ -1,5 +1,6 @@
 import CRunOrder
 import Foundation
+import KitSupport
 
 /// The runs that `labs grade` requests from this process: the seeds, and a secret for each pair of test and seed. The
 /// harness returns a secret only if its run earns points, so a submission cannot forge a pass.
@@ -21,20 +22,18 @@ struct RunOrder: Decodable, Sendable {
     }
 
     /// Consumes this process's `RunOrder`, which can be read only once. Returns nil if there is none.
-    /// - Throws: `LabEnvironment.Problem` if it cannot be read or decoded.
+    /// - Throws: `Problem` if it cannot be read or decoded.
     static func take() throws -> RunOrder? {
         var length = 0
         guard let bytes = quorum_take_run_order(&length) else {
             guard ProcessInfo.processInfo.environment["LAB_ORDER"] == "1" else { return nil }
-            throw LabEnvironment.Problem(
-                description:
-                    "LAB_ORDER=1 is set, but these graders cannot read an order. Grade with labs grade, on Linux.")
+            throw Problem(
+                "LAB_ORDER=1 is set, but these graders cannot read an order. Grade with labs grade, on Linux.")
         }
         defer { quorum_forget_run_order(bytes, length) }
         let data = Data(bytesNoCopy: bytes, count: length, deallocator: .none)
         guard let order = try? JSONDecoder().decode(RunOrder.self, from: data), !order.seeds.isEmpty else {
-            throw LabEnvironment.Problem(
-                description: "LAB_ORDER=1 is set, but no order could be read from descriptor 3.")
+            throw Problem("LAB_ORDER=1 is set, but no order could be read from descriptor 3.")
         }
         return order
     }

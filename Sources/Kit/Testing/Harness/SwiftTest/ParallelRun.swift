@@ -4,7 +4,10 @@ import Foundation
 /// user has asked for.
 struct ParallelRun {
     /// Nil unless `swift test --parallel` started this process. Always nil in a portable build.
-    static let current: ParallelRun? = ParallelRun(command: ParentProcess.command, among: SelectedTests.all)
+    static let current: ParallelRun? = ParallelRun(command: ParentProcess.command, among: SelectedTests.all).flatMap {
+        // Otherwise the command means something else to this SwiftPM, and trusting it could drop tests.
+        SelectedTests.isAlone && $0.tests.contains(SelectedTests.original[0]) ? $0 : nil
+    }
 
     /// The tests that the command selects.
     let tests: [String]
@@ -31,19 +34,13 @@ struct ParallelRun {
     /// the first such test checks this, and only if one executable contains all of them.
     func leavesOutEverything(from test: String) -> Bool {
         let graders: [String] = tests.filter(SelectedTests.isGrader)
-        guard graders.first == test, ScoreRelay.current == nil, let program = TestProcess.current.program,
-            !graders.contains(where: SelectedTests.isPickedByUser)
+        guard graders.first == test, ScoreRelay.current == nil,
+            !graders.contains(where: SelectedTests.isPickedByUser),
+            let answers = try? TestProcess.current
+                .start(graders, adding: [SurveyLine.variable: "/dev/stderr"], input: .standardInput).collectOutput()
         else { return false }
-        let pipe: Pipe = Pipe()
-        let survey: Process = Process()
-        survey.executableURL = URL(fileURLWithPath: program)
-        survey.arguments = TestProcess.current.arguments(running: graders)
-        survey.environment = ProcessInfo.processInfo.environment.merging([SurveyLine.variable: "/dev/stderr"]) { $1 }
-        survey.standardOutput = FileHandle.nullDevice
-        survey.standardError = pipe
-        guard (try? survey.run()) != nil, let answers = try? pipe.fileHandleForReading.readToEnd() else { return false }
         let environment: LabEnvironment = .current
-        return SurveyLine.all(in: answers).allSatisfy {
+        return SurveyLine.all(in: Data(answers.utf8)).allSatisfy {
             $0.points(in: environment.course, profile: environment.profile) == nil
         }
     }

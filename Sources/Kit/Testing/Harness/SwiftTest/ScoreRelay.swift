@@ -1,5 +1,6 @@
 import CPlatform
 import Foundation
+import KitSupport
 
 /// Passes the score from one test runner to the next, so that `swift test` ends with one summary even when the build
 /// system makes a program of each test target. `CTestRunner` decides whether this process is such a runner.
@@ -20,10 +21,16 @@ struct ScoreRelay {
     static let current: ScoreRelay? = ProcessInfo.processInfo.environment["LAB_TEST_TARGETS"].map { list in
         let named = Set(SelectedTests.original.map { String($0.prefix { $0 != "." }) })
         let program = URL(fileURLWithPath: TestProcess.current.program ?? CommandLine.arguments[0])
+        let folder: URL = program.deletingLastPathComponent()
+        let targets: Set<String> = Set(list.components(separatedBy: ",").filter { named.isEmpty || named.contains($0) })
+        // Runners that were started together take turns, or none of them would be the last.
+        if targets.count > 1, let lock = try? FileLock("score.lock", in: folder.path) {
+            try? lock.acquire(waiting: "", say: { _ in })
+            lock.keepUntilExit()
+        }
         return ScoreRelay(
-            target: String(program.lastPathComponent.dropLast(runnerSuffix.count)),
-            among: Set(list.components(separatedBy: ",").filter { named.isEmpty || named.contains($0) }),
-            session: parentIdentity, file: program.deletingLastPathComponent().appendingPathComponent("score.json"))
+            target: String(program.lastPathComponent.dropLast(runnerSuffix.count)), among: targets,
+            session: parentIdentity, file: folder.appendingPathComponent("score.json"))
     }
 
     /// The parent's process ID and start time, which no other process shares.
@@ -51,8 +58,9 @@ struct ScoreRelay {
 
     /// The tests that earlier runners have graded.
     var earlierEntries: [Gradebook.Entry] { earlier.entries }
-    /// Whether no runner follows this one.
-    var isLast: Bool { targets.isSubset(of: earlier.started.union([target])) }
+    /// A target whose runner has yet to start.
+    var awaited: String? { targets.subtracting(earlier.started).subtracting([target]).min() }
+    var isLast: Bool { awaited == nil }
     /// Whether no earlier runner crashed.
     var isComplete: Bool { earlier.started == earlier.finished }
 
@@ -76,5 +84,7 @@ struct ScoreRelay {
 public func testRunnerWillExit() {
     guard let relay = ScoreRelay.current else { return }
     relay.save(Gradebook.current.withLock { $0.entries }, isFinished: true)
-    if relay.isLast { ScoreObserver.printScore(isOver: relay.isComplete) }
+    guard let awaited = relay.awaited else { return ScoreObserver.printScore(isOver: relay.isComplete) }
+    print("The score follows when all test targets have run, including \(awaited).")
+    fflush(nil)
 }

@@ -24,6 +24,9 @@ enum SelectedTests {
         filter == [test] ? [] : Array(selected.drop { $0 != test }.dropFirst())
     }
 
+    /// Whether XCTest runs a graded test that this type did not expect.
+    static func isUnexpected(_ test: String) -> Bool { filter != [test] && !selected.contains(test) && isGrader(test) }
+
     static func isGrader(_ test: String) -> Bool {
         NSClassFromString(String(test.prefix { $0 != "/" })) is LabTestCase.Type
     }
@@ -64,7 +67,7 @@ enum SelectedTests {
     }()
 
     #if !canImport(ObjectiveC)
-        /// Runs a program without `Process`, whose thread can hang in the forked copy that reports a crash.
+        /// Runs a program without `Subprocess`, whose thread can hang in the forked copy that reports a crash.
         private static func output(of program: String, _ argument: String) -> Data? {
             let pipe = Pipe()
             var actions = posix_spawn_file_actions_t()

@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// `LAB_STEP=3` narrows the selected tests to those of one step of the lab's page.
 enum StepSelection {
@@ -26,6 +27,7 @@ enum StepSelection {
         guard let text, getenv(doneVariable) == nil else { return }
         do {
             let asked: [String] = ParallelRun.current?.tests ?? SelectedTests.asked
+            if asked.isEmpty { throw Problem("the selected tests cannot be listed. Unset \(variable).") }
             let tests: [String] = try tests(ofStep: text, among: asked)
             guard ParallelRun.current == nil else {
                 if !SelectedTests.filter.allSatisfy(tests.contains) { _exit(0) }
@@ -34,19 +36,19 @@ enum StepSelection {
             setenv(doneVariable, "1", 1)
             let words: [String] = [CommandLine.arguments[0]] + TestProcess.current.arguments(running: tests)
             if let program = TestProcess.current.program { execv(program, words.map { strdup($0) } + [nil]) }
-            throw LabEnvironment.Problem(description: "\(variable) needs swift test. Unset it, and select the tests.")
+            throw Problem("\(variable) needs swift test. Unset it, and select the tests.")
         } catch {
             FileHandle.standardError.write(Data("error: \(error)\n".utf8))
             _exit(2)
         }
     }
 
-    /// - Throws: `LabEnvironment.Problem` unless the tests belong to one page, and some of them to that step.
+    /// - Throws: `Problem` unless the tests belong to one page, and some of them to that step.
     static func tests(ofStep text: String, among asked: [String], page: (String) -> LabPage? = LabPage.of) throws
         -> [String]
     {
-        func problem(_ sentence: String) -> LabEnvironment.Problem {
-            LabEnvironment.Problem(description: "\(variable)=\(text.debugDescription) \(sentence)")
+        func problem(_ sentence: String) -> Problem {
+            Problem("\(variable)=\(text.debugDescription) \(sentence)")
         }
         let tests: [String] = asked.filter { page($0)?.steps.isEmpty == false }
         guard let first = tests.first, let own = page(first) else {

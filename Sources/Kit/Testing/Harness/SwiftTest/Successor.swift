@@ -30,6 +30,9 @@ struct Successor {
 
     /// - Parameter test: the test that is about to run.
     mutating func prepare(toFollow test: String) {
+        if SelectedTests.isUnexpected(test) {
+            TestProcess.noteOnce("the selected tests cannot be listed, so a crash will end them all.")
+        }
         let following = SelectedTests.following(test)
         hasTests = following.contains(where: SelectedTests.isGrader)
         free(arguments[filterIndex])
@@ -43,6 +46,8 @@ struct Successor {
         sigemptyset(&none)
         pthread_sigmask(SIG_SETMASK, &none, nil)
         execve(program, arguments, environment)
+        let line: StaticString = "error: the test program cannot be started again, so there is no score.\n"
+        _ = write(STDERR_FILENO, line.utf8Start, line.utf8CodeUnitCount)
     }
 
     /// A list of C strings that ends with a null pointer.

@@ -1,5 +1,6 @@
 import CPlatform
 import Foundation
+import KitSupport
 
 /// How this test process was started, and so how to start another.
 ///
@@ -23,7 +24,10 @@ struct TestProcess: Equatable {
         guard program?.hasSuffix("/xctest") == true else {
             self.program = program
             bundle = nil
-            filter = arguments.first?.components(separatedBy: ",") ?? []
+            // XCTest ignores this option, which SwiftPM may pass.
+            let skipped: Int = arguments.first == "--testing-library" ? 2 : 0
+            let names: String? = arguments.dropFirst(skipped).first { !$0.hasPrefix("--testing-library=") }
+            filter = names?.components(separatedBy: ",") ?? []
             return
         }
         bundle = arguments.last.flatMap { URL(fileURLWithPath: $0).pathExtension == "xctest" ? $0 : nil }
@@ -35,5 +39,21 @@ struct TestProcess: Equatable {
     func arguments(running tests: [String]) -> [String] {
         let names = tests.joined(separator: ",")
         return bundle.map { ["-XCTest", names, $0] } ?? [names]
+    }
+
+    /// Runs tests in another process, which answers on standard error.
+    func start(_ tests: [String], adding variables: [String: String], input: FileHandle) throws -> Subprocess {
+        guard let program else { throw Problem("the test program's path is unknown.") }
+        return try Subprocess(
+            .path(program), arguments: arguments(running: tests), environment: variables, input: .file(input),
+            error: .pipe)
+    }
+
+    /// Only the tests' thread uses this.
+    nonisolated(unsafe) private static var notes: Set<String> = []
+
+    /// Says what is lost because one of the assumptions in README.md does not hold.
+    static func noteOnce(_ text: String) {
+        if notes.insert(text).inserted { FileHandle.standardError.write(Data("note: \(text)\n".utf8)) }
     }
 }

@@ -1,6 +1,6 @@
 /// Pairs the invocations of a Jepsen history with their completions. An event's position serves as its timestamp.
 struct JepsenHistory: JepsenEventReader {
-    private struct Process {
+    private struct ProcessState {
         /// The index of the process's pending operation.
         var open: Int?
         /// The sequence number of the process's latest crash (an `:info` completion), counted over all processes.
@@ -8,7 +8,7 @@ struct JepsenHistory: JepsenEventReader {
     }
 
     private var file: FileOperations
-    private var processes: [Int: Process] = [:]
+    private var processes: [Int: ProcessState] = [:]
     /// For each operation, whether it failed, and the value of its process's `crash` field at the invocation.
     private var outcomes: [(hasFailed: Bool, crash: Int?)] = []
     private var crashes: Int = 0
@@ -20,7 +20,7 @@ struct JepsenHistory: JepsenEventReader {
 
     /// - Parameter event: nil for an event of the nemesis.
     mutating func add(_ event: JepsenEvent?) throws(HistoryFileError) {
-        var process = event.flatMap { processes[$0.process] } ?? Process()
+        var process = event.flatMap { processes[$0.process] } ?? ProcessState()
         // Some converters give the nemesis a numeric ID. Recognize its events as :info with no matching invocation.
         guard let event,
             event.kind != .info || process.open != nil
@@ -43,7 +43,7 @@ struct JepsenHistory: JepsenEventReader {
     mutating func skipLine() { file.skipped.lines += 1 }
 
     private mutating func invoke(
-        _ function: FileOperation.Function, _ event: JepsenEvent, _ process: inout Process
+        _ function: FileOperation.Function, _ event: JepsenEvent, _ process: inout ProcessState
     ) throws(HistoryFileError) {
         if let open = process.open {
             throw event.error(
@@ -59,7 +59,7 @@ struct JepsenHistory: JepsenEventReader {
     }
 
     private mutating func complete(
-        _ function: FileOperation.Function, _ event: JepsenEvent, _ process: inout Process
+        _ function: FileOperation.Function, _ event: JepsenEvent, _ process: inout ProcessState
     ) throws(HistoryFileError) {
         guard let open = process.open.take() else {
             throw event.error(

@@ -23,7 +23,7 @@ package enum Archive {
     }
 
     /// Adds an archive's files to a listing.
-    /// - Throws: `Refusal`, or `SubmissionBuilder.Problem` if the program that decompresses it is missing.
+    /// - Throws: `Refusal`, or `Problem` if the program that decompresses it is missing.
     static func list(_ file: OpenFile, as path: [String], in listing: Listing) throws {
         guard file.size > 0 else { throw Refusal(file.shown, "is empty (0 bytes): submit it again.") }
         let start = try file.bytes(at: 0, count: min(file.size, 512))

@@ -41,10 +41,8 @@ struct TarReader {
 
     private static func start(_ decompressor: String, on file: OpenFile) throws -> (ChildProcess, Descriptor) {
         let search = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
-        for program in [decompressor, "prlimit"]
-        where !search.split(separator: ":").contains(where: { access("\($0)/\(program)", X_OK) == 0 }) {
-            throw SubmissionBuilder.Problem(
-                sentence: "reading \(file.shown.debugDescription) needs \(program): install it, or add it to PATH.")
+        for program in [decompressor, "prlimit"] where !Subprocess.isInPath(program) {
+            throw Problem("reading \(file.shown.debugDescription) needs \(program): install it, or add it to PATH.")
         }
         let pipe = try Descriptor.pipe()
         let nothing = try Descriptor.devNull()

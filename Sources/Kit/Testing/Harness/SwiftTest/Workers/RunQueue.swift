@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// A run, by the indexes of its test and its seed.
 struct RunNumber: Codable, Comparable, Hashable {
@@ -44,20 +45,12 @@ struct RunQueue {
         let size: Int = MemoryLayout<Progress>.size
         let offset: off_t = off_t(test * MemoryLayout<Progress>.stride)
         var progress: Progress = Progress()
-        // Unlike `flock`, this lock excludes processes that have inherited the same open file.
-        guard lockf(descriptor, F_LOCK, 0) == 0, pread(descriptor, &progress, size, offset) == size else { _exit(0) }
-        let value: Value = change(&progress)
-        guard pwrite(descriptor, &progress, size, offset) == size, lockf(descriptor, F_ULOCK, 0) == 0 else { _exit(0) }
+        let value: Value? = FileLock.holding(file) {
+            guard pread(descriptor, &progress, size, offset) == size else { return nil }
+            let value: Value = change(&progress)
+            return pwrite(descriptor, &progress, size, offset) == size ? .some(value) : nil
+        }
+        guard let value else { _exit(0) }
         return value
-    }
-}
-
-extension RunQueue {
-    /// Returns nil if no temporary file can be written. The file is positioned at its end, so lab code reads no input.
-    init?(_ tests: [Progress]) {
-        guard let stream = tmpfile() else { return nil }
-        defer { fclose(stream) }
-        file = FileHandle(fileDescriptor: dup(fileno(stream)), closeOnDealloc: true)
-        guard (try? file.write(contentsOf: tests.withUnsafeBytes { Data($0) })) != nil else { return nil }
     }
 }

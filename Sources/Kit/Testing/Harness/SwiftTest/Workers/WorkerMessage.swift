@@ -26,17 +26,8 @@ struct WorkerMessage: Codable {
     /// Nil if the run has only begun.
     var result: Result?
 
-    private static let newline: UInt8 = UInt8(ascii: "\n")
-
     /// It starts a new line, because lab code may have written an unterminated one.
-    func encoded() throws -> Data { try Data([Self.newline]) + JSONEncoder().encode(self) + Data([Self.newline]) }
-
-    /// Removes the complete lines from a worker's output, and skips those that lab code wrote.
-    static func take(from output: inout Data) -> [WorkerMessage] {
-        guard let end = output.lastIndex(of: newline) else { return [] }
-        defer { output = Data(output[(end + 1)...]) }
-        return output[..<end].split(separator: newline).compactMap { try? JSONDecoder().decode(Self.self, from: $0) }
-    }
+    func encoded() throws -> Data { try Data("\n".utf8) + JSONEncoder().encode(self) + Data("\n".utf8) }
 }
 
 extension RunResult {

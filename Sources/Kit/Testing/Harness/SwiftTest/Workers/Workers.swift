@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// The processes that make the runs, so that the tests use all cores. They work ahead through the following tests,
 /// and this process takes their results in the order of the seeds.
@@ -7,9 +8,7 @@ import Foundation
 /// is repeated here, and reported as if there were no workers.
 struct Workers {
     private struct Child {
-        let process: Process
-        let output: FileHandle
-        var unread: Data = Data()
+        let process: Subprocess
         /// The latest run that it has begun. A worker takes its runs in ascending order.
         var latest: RunNumber = RunNumber(test: 0, seed: 0)
         var hasEnded: Bool = false
@@ -36,7 +35,7 @@ struct Workers {
     ///   - first: the run of its first seed.
     mutating func start(after test: String, first: RunResult) {
         let environment: LabEnvironment = .current
-        guard environment.jobs > 1, !tests.contains(test), let program = TestProcess.current.program else { return }
+        guard environment.jobs > 1, !tests.contains(test) else { return }
         end()
         var progress: RunQueue.Progress = RunQueue.Progress(nextSeed: 1, running: 1)
         progress.finish(first)
@@ -45,20 +44,19 @@ struct Workers {
         let runsLater: Int = environment.seeds.count * following.count
         let work: Int = runsNow * first.steps + runsLater * Self.estimatedStepsPerRun
         let count: Int = min(environment.jobs, runsNow + runsLater, work / Self.minimumStepsPerWorker)
-        guard count > 1, let queue = RunQueue([progress] + following.map { _ in RunQueue.Progress() }) else { return }
+        guard count > 1 else { return }
         tests = [test] + following
-        for _ in 0..<count {
-            let process: Process = Process()
-            let pipe: Pipe = Pipe()
-            process.executableURL = URL(fileURLWithPath: program)
-            process.arguments = TestProcess.current.arguments(running: tests)
-            process.environment = ProcessInfo.processInfo.environment
-                .merging([WorkerProcess.variable: "1", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
-            process.standardInput = queue.file
-            process.standardOutput = FileHandle.nullDevice
-            process.standardError = pipe
-            guard (try? process.run()) != nil else { return end() }
-            children.append(Child(process: process, output: pipe.fileHandleForReading))
+        do {
+            // The file is positioned at its end, so lab code reads no input.
+            let states: [RunQueue.Progress] = [progress] + following.map { _ in RunQueue.Progress() }
+            let queue: FileHandle = try TemporaryFolder.unnamedFile(holding: states.withUnsafeBytes { Data($0) })
+            let variables: [String: String] = [WorkerProcess.variable: "1", "SWIFT_BACKTRACE": "enable=no"]
+            for _ in 0..<count {
+                children.append(Child(process: try TestProcess.current.start(tests, adding: variables, input: queue)))
+            }
+        } catch {
+            end()
+            TestProcess.noteOnce("the tests use only one core, because no worker starts: \(error)")
         }
     }
 
@@ -82,14 +80,15 @@ struct Workers {
     /// Waits for output from any worker, so that none is held up by a full pipe.
     private mutating func receive() {
         var requests: [pollfd] = children.map {
-            pollfd(fd: $0.hasEnded ? -1 : $0.output.fileDescriptor, events: Int16(POLLIN), revents: 0)
+            pollfd(fd: $0.hasEnded ? -1 : $0.process.output.file.fileDescriptor, events: Int16(POLLIN), revents: 0)
         }
         guard poll(&requests, nfds_t(requests.count), -1) > 0 else { return errno == EINTR ? () : end() }
         for index in children.indices where requests[index].revents != 0 {
-            let more: Data = children[index].output.availableData
-            children[index].hasEnded = more.isEmpty
-            children[index].unread += more
-            for message in WorkerMessage.take(from: &children[index].unread) {
+            let lines: [Data]? = children[index].process.output.readOnce()
+            children[index].hasEnded = lines == nil
+            for line in lines ?? [] where !line.isEmpty {
+                // Lab code writes to this stream too.
+                guard let message = try? JSONDecoder().decode(WorkerMessage.self, from: line) else { continue }
                 children[index].latest = message.run
                 results[message.run] = message.result
             }
@@ -98,7 +97,7 @@ struct Workers {
 
     /// Ends the workers that are still running.
     mutating func end() {
-        for child in children where child.process.isRunning { kill(child.process.processIdentifier, SIGKILL) }
+        for child in children { child.process.kill() }
         self = Workers()
     }
 }

@@ -1,20 +1,16 @@
 import CSpawn
 import Foundation
+import KitSupport
 
 /// A child process. It has its own session, so that all of its descendants can be killed, and it inherits only the
-/// descriptors that it is given.
+/// descriptors that it is given. The sandbox and real servers need that; all other code uses `Subprocess`.
 package final class ChildProcess {
     package enum Ending: Equatable, Sendable {
         case status(Int32)
         case signal(Int32)
     }
 
-    /// The process could not be started.
-    package struct Problem: Error {
-        package let sentence: String
-    }
-
-    private let pid: pid_t
+    package let pid: pid_t
     /// Nil until `hasEnded()` or `kill()` has seen the process end.
     package private(set) var ending: Ending?
     /// The peak resident memory of the process, or of a child that it waited for. Set when it ends.
@@ -30,8 +26,8 @@ package final class ChildProcess {
     package init(_ command: [String], environment: [String: String], in directory: String = "/", descriptors: [Int32])
         throws
     {
-        // Copy them to high numbers first, so that installing one in the child cannot overwrite another.
-        let sources = descriptors.map { fcntl($0, F_DUPFD_CLOEXEC, 64) }
+        // Copy them to higher numbers first, so that installing one in the child cannot overwrite another.
+        let sources = descriptors.map { fcntl($0, F_DUPFD_CLOEXEC, Int32(descriptors.count)) }
         defer { for source in sources { close(source) } }
         var pid: pid_t = 0
         let problem = Self.withStrings(command) { arguments in
@@ -39,9 +35,7 @@ package final class ChildProcess {
                 quorum_spawn(&pid, sources, Int32(sources.count), directory, arguments, variables)
             }
         }
-        guard problem == 0 else {
-            throw Problem(sentence: "\(command[0]) can't be started: \(String(cString: strerror(problem))).")
-        }
+        guard problem == 0 else { throw Problem(errno: problem, "\(command[0]) can't be started") }
         self.pid = pid
     }
 
@@ -65,7 +59,7 @@ package final class ChildProcess {
     }
 
     /// The process and its descendants, except those that have started a session of their own.
-    var session: [pid_t] {
+    package var session: [pid_t] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         return names.compactMap { pid_t($0) }.filter { getsid($0) == pid }
     }

@@ -1,0 +1,2 @@
+@_exported import KitSupport
+@_exported import Spawning

@@ -1,5 +1,6 @@
 import Foundation
 import GradePolicy
+import KitSupport
 import XCTest
 
 final class UserTextTests: XCTestCase {

@@ -31,8 +31,8 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
         for sentence in refusal.sentences { note("warning: \(sentence.capped)") }
         let older: String = FileManager.default.fileExists(atPath: out) ? " The file of that name is an older one." : ""
         throw CommandError("grading would refuse this submission, so \(out) was not written.\(older)", status: 5)
-    } catch let problem as SubmissionBuilder.Problem {
-        throw CommandError(problem.sentence, status: 2)
+    } catch let problem as Problem {
+        throw CommandError(problem.description, status: 2)
     }
     for text in submission.notes { note("warning: \(text)") }
     let labs = submission.labs.sorted().joined(separator: ", ")

@@ -53,7 +53,6 @@ struct PackCheck {
     }
 
     private static func cause(of error: any Error) -> String {
-        (error as? SubmissionBuilder.Problem)?.sentence ?? (error as? ChildProcess.Problem)?.sentence
-            ?? (error as? CommandError)?.message ?? error.localizedDescription
+        (error as? CommandError)?.message ?? error.localizedDescription
     }
 }

@@ -65,8 +65,9 @@ private func fail(with problems: [String]) throws {
 
 /// The bounds that the tests enforce with one seed.
 private func bounds(of grader: Grader) throws -> Set<AuditLine> {
-    let file = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString).jsonl")
-    defer { try? FileManager.default.removeItem(at: file) }
+    let folder: TemporaryFolder = try TemporaryFolder()
+    defer { folder.remove() }
+    let file: URL = folder.url(of: "audit.jsonl")
     try Data().write(to: file)
     let environment = [AuditLine.variable: file.path, "LAB_SEED": "1", "LAB_RERUNS": "0", "LAB_PROFILE": ""]
     try grader.run(processes: 2, environment: environment)

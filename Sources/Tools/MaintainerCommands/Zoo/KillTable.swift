@@ -3,7 +3,7 @@ import Foundation
 /// The output of `labs zoo`: a row for each variant, and a summary.
 enum KillTable {
     static func row(_ result: VariantResult) -> String {
-        let name = result.bug.padding(toLength: max(34, result.bug.count), withPad: " ", startingAt: 0)
+        let name = result.bug.leftAligned(in: 34)
         if let problem = result.problem { return "\(name) NOT RUN: \(problem)" }
         let verdict: String =
             result.earnings.map(Self.verdict)

@@ -98,7 +98,7 @@ struct CompareReport: Encodable {
     }
 
     private func row(_ name: String, _ yours: String, _ other: String, isWorse: Bool = false) -> String {
-        let line = name.padding(toLength: 46, withPad: " ", startingAt: 0) + column(yours, 12) + " " + column(other, 14)
+        let line = name.fitted(to: 46) + yours.rightAligned(in: 12) + " " + other.rightAligned(in: 14)
         guard isWorse else { return line }
         return Terminal.isColoured ? "\u{1b}[31m\(line)  <\u{1b}[0m" : line + "  <"
     }

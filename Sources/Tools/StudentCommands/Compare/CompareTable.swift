@@ -44,7 +44,7 @@ struct CompareTable {
     /// The table, formatted for a terminal.
     var lines: [String] {
         func line(_ name: String, _ cells: [String]) -> String {
-            name.padding(toLength: 36, withPad: " ", startingAt: 0) + cells.map { column($0, 15) }.joined()
+            name.fitted(to: 36) + cells.map { $0.rightAligned(in: 15) }.joined()
         }
         return [line("  yours / the other", columns)]
             + rows.map { line("  \($0.name)", $0.cells.map(Self.cell)) + ($0.isWorse ? "  <" : "") }

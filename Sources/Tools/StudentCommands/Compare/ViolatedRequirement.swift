@@ -59,7 +59,7 @@ struct ViolatedRequirement: Encodable {
     var lines: [String] {
         func labelled(_ label: String, _ lines: [String]) -> [String] {
             lines.enumerated().map {
-                ($0 == 0 ? "  \(label):" : "").padding(toLength: 13, withPad: " ", startingAt: 0) + $1
+                ($0 == 0 ? "  \(label):" : "").fitted(to: 13) + $1
             }
         }
         let body = paragraphs.flatMap { label, text in

@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// An instructor's choices: the labs, the profile and the points. Whatever it does not set keeps its default.
 package struct Course: Equatable, Sendable {
@@ -69,11 +70,6 @@ package struct Course: Equatable, Sendable {
     /// The name of a puzzle among the tests of a score sheet.
     package static func test(ofPuzzle number: Int) -> String { "\(puzzlePart)/puzzle\(number)" }
 
-    /// A mistake in a course file.
-    package struct Problem: Error, CustomStringConvertible {
-        package let description: String
-    }
-
     /// Reads the course of a kit. Without a course file, the course changes nothing.
     /// - Parameters:
     ///   - override: the value of `LAB_COURSE`.
@@ -88,9 +84,9 @@ package struct Course: Equatable, Sendable {
         }
         let limit = 1_000_000
         guard let file = FileHandle(forReadingAtPath: path), let data = try? file.read(upToCount: limit + 1) ?? Data()
-        else { throw Problem(description: "the course file \(path) cannot be read. Check its name and permissions.") }
+        else { throw Problem("the course file \(path) cannot be read. Check its name and permissions.") }
         guard data.count <= limit else {
-            throw Problem(description: "\(path) is over 1 MB, the limit for a course file. labs init writes one.")
+            throw Problem("\(path) is over 1 MB, the limit for a course file. labs init writes one.")
         }
         let catalogue = TestCatalogue(kit: kit, hidden: hidden)
         self = try CourseReader.read(data, named: named ?? Self.fileName, against: catalogue)

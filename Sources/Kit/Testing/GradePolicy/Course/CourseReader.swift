@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// Reads a course file. Sources/Docs/teaching.md describes the format.
 package struct CourseReader {
@@ -32,16 +33,16 @@ package struct CourseReader {
     private var profile: String?
     /// The line on which each setting, part and test was set.
     private var lines: [String: Int] = [:]
-    private var mistakes: [Course.Problem] = []
+    private var mistakes: [Problem] = []
 
     /// - Parameter file: the file's name in error messages.
     /// - Throws: all mistakes, each with its line and the nearest valid name.
     package static func read(_ data: Data, named file: String, against catalogue: TestCatalogue)
-        throws(Course.Problem) -> Course
+        throws(Problem) -> Course
     {
         let lines: [String]
         do { lines = try UserText.lines(of: data) } catch {
-            throw Course.Problem(description: "\(file) \(error.reason)")
+            throw Problem("\(file) \(error)")
         }
         var reader = CourseReader(file: file, catalogue: catalogue)
         // Stop at an unsupported format version, because the remaining lines may be valid in that format.
@@ -51,11 +52,11 @@ package struct CourseReader {
         guard reader.mistakes.isEmpty else {
             let more = reader.mistakes.count > mostMistakes ? ["\(file) has more mistakes."] : []
             let all = reader.mistakes.prefix(mostMistakes).map(\.description) + more
-            throw Course.Problem(description: all.joined(separator: "\n"))
+            throw Problem(all.joined(separator: "\n"))
         }
         // Reject an empty file, such as one left by a failed save, because it would silently select all labs.
         guard !reader.lines.isEmpty else {
-            throw Course.Problem(description: "\(file) has no settings. Restore it, or delete it to use the defaults.")
+            throw Problem("\(file) has no settings. Restore it, or delete it to use the defaults.")
         }
         var course = reader.course
         course.format = course.format ?? 1
@@ -75,7 +76,7 @@ package struct CourseReader {
         self.catalogue = catalogue
     }
 
-    private mutating func read(_ line: String) throws(Course.Problem) {
+    private mutating func read(_ line: String) throws(Problem) {
         lineNumber += 1
         if line.isEmpty || line.hasPrefix("#") || line.hasPrefix(";") { return }
         if line.hasPrefix("[") { return try begin(CourseValue(line, isProse: false).text) }
@@ -111,7 +112,7 @@ package struct CourseReader {
         }
     }
 
-    private mutating func begin(_ heading: String) throws(Course.Problem) {
+    private mutating func begin(_ heading: String) throws(Problem) {
         section = .unknown
         let name = heading.hasSuffix("]") ? CourseValue.unquoted(heading.dropFirst().dropLast().trimmed) : ""
         let sections: [String: Section] = ["points": .points, "hiddenpoints": .hiddenPoints, "puzzles": .puzzles]
@@ -140,7 +141,7 @@ package struct CourseReader {
 
     // MARK: - Settings
 
-    private mutating func set(_ key: String, to value: CourseValue) throws(Course.Problem) {
+    private mutating func set(_ key: String, to value: CourseValue) throws(Problem) {
         let text = value.text
         switch key {
         case "format":
@@ -180,7 +181,7 @@ package struct CourseReader {
     }
 
     /// - Returns: nil for all labs.
-    private mutating func labs(_ value: CourseValue) throws(Course.Problem) -> [String]? {
+    private mutating func labs(_ value: CourseValue) throws(Problem) -> [String]? {
         func words(_ text: String) -> [String] {
             text.replacing(/\b(?i:labs?)\s+(?=[0-9])/, with: "Lab").replacing(/\b(?i:mit)\s+(?=[0-9])/, with: "MIT")
                 .split { ",;".contains($0) || $0.isWhitespace }
@@ -213,8 +214,8 @@ package struct CourseReader {
         return mistakes.count == count ? names : nil
     }
 
-    private func changing(_ policy: LatePolicy, _ key: String, to text: String) throws(Course.Problem) -> LatePolicy {
-        func checked<Value>(_ value: Value?, _ advice: String) throws(Course.Problem) -> Value {
+    private func changing(_ policy: LatePolicy, _ key: String, to text: String) throws(Problem) -> LatePolicy {
+        func checked<Value>(_ value: Value?, _ advice: String) throws(Problem) -> Value {
             guard let value else { throw problem("'\(text.prefix(60))' is not valid for \(key). \(advice)") }
             return value
         }
@@ -231,7 +232,7 @@ package struct CourseReader {
 
     // MARK: - Points
 
-    private mutating func setPoints(of name: String, to value: String) throws(Course.Problem) {
+    private mutating func setPoints(of name: String, to value: String) throws(Problem) {
         let isOff = value.lowercased() == "off"
         let value = value.replacing(/\s*(?i:points?|pts?)$/, with: "")
         let lab = lab(name)
@@ -258,7 +259,7 @@ package struct CourseReader {
         if let points { course.testPoints[test.key] = points } else { course.testsOff.insert(test.key) }
     }
 
-    private mutating func setPuzzle(_ name: String, to value: String) throws(Course.Problem) {
+    private mutating func setPuzzle(_ name: String, to value: String) throws(Problem) {
         // An installed kit has no puzzles, and must still grade the course's labs.
         let known = catalogue.puzzleFiles
         guard let puzzle = Int(Self.folded(name).replacing("puzzle", with: "")), puzzle > 0,
@@ -277,7 +278,7 @@ package struct CourseReader {
     }
 
     /// - Returns: nil for a hidden test that is kept elsewhere.
-    private mutating func test(named name: String) throws(Course.Problem) -> TestCatalogue.Test? {
+    private mutating func test(named name: String) throws(Problem) -> TestCatalogue.Test? {
         let (part, method): (String?, String) = split(name)
         // Without a part, skip opt-in labs that the course lacks, because the 6.5840 track reuses test names.
         let candidates = tests.filter { part != nil || !course.leavesUnrequested($0.part) }
@@ -292,7 +293,7 @@ package struct CourseReader {
                 " If it is a hidden test that this clone lacks, pass its folder to labs grade with --hidden, and move "
                 + "the line below [hidden points]."
             let mistake = unknown(name, "a test or part", among: catalogue.parts + names).description
-            throw Course.Problem(description: mistake + (name.lowercased().contains("test") ? advice : ""))
+            throw Problem(mistake + (name.lowercased().contains("test") ? advice : ""))
         }
         let included = matches.filter { course.includes(part: $0.part) }
         let keys = Set(included.map(\.key)).sorted()
@@ -301,7 +302,7 @@ package struct CourseReader {
         return included[0]
     }
 
-    private func require(part: String) throws(Course.Problem) {
+    private func require(part: String) throws(Problem) {
         guard !course.includes(part: part) else { return }
         throw problem("\(part) is not in this course. Add it to the setting 'labs', or delete this line.")
     }
@@ -309,7 +310,7 @@ package struct CourseReader {
     // MARK: - Mistakes
 
     private func number(_ text: String, in bounds: ClosedRange<Int>, for name: String, or other: String = "")
-        throws(Course.Problem) -> Int
+        throws(Problem) -> Int
     {
         if let number = Int(text) ?? decimal(text).flatMap({ Int(exactly: $0) }), bounds.contains(number) {
             return number
@@ -319,18 +320,18 @@ package struct CourseReader {
                 + "to \(bounds.upperBound)\(other).")
     }
 
-    private mutating func noteOnce(_ name: String) throws(Course.Problem) {
+    private mutating func noteOnce(_ name: String) throws(Problem) {
         guard let earlier = lines.updateValue(lineNumber, forKey: name) else { return }
         throw problem("\(name) is already set on line \(earlier). Delete one of the two lines.")
     }
 
-    private func unknown(_ name: String, _ kind: String, among names: [String]) -> Course.Problem {
+    private func unknown(_ name: String, _ kind: String, among names: [String]) -> Problem {
         let advice = names.nearest(to: name).map { " The nearest valid name is '\($0)'." } ?? ""
         return problem("'\(name.prefix(60))' is not \(kind).\(advice)")
     }
 
-    private func problem(_ text: String) -> Course.Problem {
-        Course.Problem(description: "\(file):\(lineNumber): \(text)")
+    private func problem(_ text: String) -> Problem {
+        Problem("\(file):\(lineNumber): \(text)")
     }
 }
 

@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 import RunRecord
 import Simulation
 
@@ -13,7 +14,7 @@ enum Report {
             results.reduce(0) { $0 + value($1) } / Double(results.count)
         }
         let wall: Double = elapsed.map { $0 / .milliseconds(1) } ?? results.reduce(0) { $0 + $1.wallMilliseconds }
-        let name = method.padding(toLength: max(method.count, 24), withPad: " ", startingAt: 0)
+        let name = method.leftAligned(in: 24)
         let columns = [
             decimal(average { $0.virtualSeconds }, 1) + " s virtual",
             counted(results[0].servers, "server"),
@@ -195,7 +196,7 @@ enum Report {
 
     /// A labelled paragraph, wrapped to a readable width.
     static func paragraph(_ label: String, _ text: String) -> [String] {
-        let indent = "  " + "\(label):".padding(toLength: "Requirement:".count, withPad: " ", startingAt: 0)
+        let indent = "  " + "\(label):".fitted(to: "Requirement:".count)
         let width = LineWidth.ofText - indent.count - 1
         var lines: [String] = []
         var line = ""

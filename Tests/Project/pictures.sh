@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# make pictures: the documentation's screenshots of a bug from the zoo, of Lab 1's skeleton and of labs play.
+# make pictures: the documentation's screenshots of a bug from the zoo, of Lab 1's skeleton and of labs play,
+# and the plots of the reference's benchmarks.
 # Chromium and Node.js must be installed.
 set -eu
 cd "$(dirname "$0")/../.."
@@ -39,3 +40,16 @@ picture "$out/past.png" 1280,780 'run.html#past'
 picture "$out/why.png" 1280,780 why.html
 picture Sources/Lab1Warmup/timeline.png 1280,780 warmup.html
 LAB_ONLY=Lab2B LAB_SOLUTION=reference node Tests/Project/Play/picture.js "$scratch/debug/labs" "$browser" "$work/profile" "$out/play.png"
+
+# plot LAB TITLE FILE: the plot of a lab's benchmark whose title contains TITLE.
+plot() {
+    LAB_SOLUTION=reference "$scratch/debug/labs" bench --lab "$1" --html "$work/$1.html"
+    {
+        echo '<!DOCTYPE html><body style="font: 11px sans-serif; text-align: center; zoom: 1.25">'
+        sed -n "/<h2>.*$2/,/<\/svg>/p" "$work/$1.html"
+    } >"$work/plot.html"
+    grep -q '<svg' "$work/plot.html"
+    picture "$3" 840,580 plot.html
+}
+plot Lab4 'puts per second' Sources/Lab4ShardKV/throughput.png
+plot Lab8 'WAN: requests per second' Sources/Lab8Curp/throughput.png

@@ -44,6 +44,8 @@ private func benchmarks(of number: String?) throws -> [any Benchmark.Type] {
         }
     }
     let chosen = all.filter { number == nil ? $0.1.measuresSimulator : $0.0 == number }.map(\.1)
+    // A student who measures a solution should not have to wait for the simulator's benchmark.
+    if chosen.contains(where: { !$0.measuresSimulator }) { return chosen.filter { !$0.measuresSimulator } }
     guard let number, chosen.isEmpty else { return chosen }
     let names = Set(all.map(\.0)).sorted().joined(separator: ", ")
     throw CommandError("\(number) has no benchmark. Choose one of these labs: \(names).", status: 2)

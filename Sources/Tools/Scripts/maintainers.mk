@@ -61,7 +61,7 @@ help::
 	@echo "                        Measure real clusters, side by side with etcd"
 	@echo "make instructions [LAB=Lab2] [WRITE=1]"
 	@echo "                        Compare the instruction counts of fixed runs with the record"
-	@echo "make pictures           Take the documentation's screenshots again"
+	@echo "make pictures           Make the documentation's screenshots and plots again"
 
 # --- The project's tests
 

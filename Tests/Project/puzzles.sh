@@ -55,6 +55,7 @@ expect 0 "7 of 10 -> 9 of 12" "$labs" merge Grades --to Grades
 expect 0 "0 graded, 4 unchanged" "$labs" grade Puzzles --class Class --to Grades
 expect 0 "Wrote Grades/class.html" "$labs" report Grades
 holds "the class page names the unsolved puzzle" grep -q puzzle2 Grades/class.html
+node "$top/Tests/Project/Play/class-page.js" "$browser" Grades/class.html
 course '1 = 4' '2 = 3' '3 = 5' '4 = 1' 'deadline = 2027-02-09 23:59'
 expect 0 "stale: Puzzles lacks 1 test" "$labs" merge Grades --to Grades
 expect 0 "labs pack by 2027-02-09" "$labs" puzzles --progress alice/puzzles.json

@@ -53,7 +53,7 @@ class Browser {
     });
   }
 
-  async open(url, width = 1366, height = 768) {
+  async open(url, width = 1366, height = 768, awaited = '#moves li') {
     if (!this.session) {
       const { targetId } = await this.send('Target.createTarget', { url: 'about:blank' });
       this.session = (await this.send('Target.attachToTarget', { targetId, flatten: true })).sessionId;
@@ -62,7 +62,7 @@ class Browser {
     await this.send('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: false });
     await this.evaluate('window.isOld = true');
     await this.send('Page.navigate', { url });
-    await this.until('!window.isOld && document.querySelector("#moves li")');
+    await this.until(`!window.isOld && document.querySelector('${awaited}')`);
   }
 
   /** Evaluates in the timeline's frame. In a saved page, that has another origin and a process of its own. */

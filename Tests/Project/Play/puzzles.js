@@ -26,8 +26,8 @@ async function choose(number) {
 }
 
 let play;
-async function open(number) {
-  play = await startPlay(labs, [`${number}`, '--progress', progress], {}, 'puzzles');
+async function open(number, file = progress) {
+  play = await startPlay(labs, [`${number}`, '--progress', file], {}, 'puzzles');
   await browser.open(play.address, 1366, 768);
 }
 
@@ -172,6 +172,45 @@ const checks = {
     await stopPlay(play);
     delete file.puzzles[13];
     fs.writeFileSync(progress, JSON.stringify(file));
+  },
+
+  async 'no step of a stored solution is told to start again'() {
+    await open(1, 'other-progress.json');
+    const guided = [];
+    for (const [number, { solution }] of Object.entries(stored)) {
+      if (number !== '1') await choose(number);
+      if (!await text('#advice')) continue;
+      guided.push(number);
+      for (const [index, move] of solution.entries()) {
+        assert.doesNotMatch(await text('#advice'), /Start again/, `puzzle ${number}, before ${move}`);
+        await type([move]);
+        await isAt(index + 1);
+      }
+      await browser.shows('#failure', 'Solved');
+    }
+    assert.deepEqual(guided, ['1', '2']);
+  },
+
+  async 'typed moves may differ in case, spaces and units, and a lost game is told to start again'() {
+    await choose(2);
+    await browser.click('[data-restart]');
+    await isAt(0);
+    await type(['Elect s0', 'Ask s0 SUBMIT s1', 'settle s0, s1', 'run 0.1s', 'partition S0, s1']);
+    await isAt(5);
+    assert.deepEqual(await browser.evaluate('[...document.querySelectorAll("#moves button")].map(({ title }) => title)'),
+      ['', 'elect S0', 'ask S0 submit s1', 'settle S0 S1', 'run 100', 'partition S0,S1']);
+    assert.match(await text('#advice'), /Start again/);
+  },
+
+  async 'a phone shows the goal and the success without scrolling'() {
+    await browser.open(play.address, 390, 780);
+    await browser.click('[data-restart]');
+    await isAt(0);
+    await type(stored[2].solution);
+    await browser.shows('#banner', 'Get two leaders in the same term. ✓ Solved');
+    const { top, bottom } = await box('#banner');
+    assert.ok(top >= 0 && top < bottom && bottom < 780);
+    await stopPlay(play);
   },
 };
 

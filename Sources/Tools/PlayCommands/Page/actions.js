@@ -53,9 +53,10 @@ function showActions(reply, puzzle) {
   const offers = offersFor(reply, ui.selected);
   const buttons = machine ? machineButtons(machine, offers, puzzle)
     : offers.map((offer) => offerControl(offer, capitalised(offer.kind), offerKeys[offer.kind]));
+  const ending = puzzle && reply.failure?.isHarm ? 'The puzzle is solved.' : 'The run has ended. Undo a move to go on.';
   patch(by('actions'), [
     element('h2', {}, `Moves for ${ui.selected ?? 'the selection'} `,
-      element('small', { class: 'facts' }, reply.failure ? 'The run has ended. Undo a move to go on.' : 'Click a machine or message to select it.')),
+      element('small', { class: 'facts' }, reply.failure ? ending : 'Click a machine or message to select it.')),
     element('div', { class: 'buttons' }, buttons),
     machine && element('div', { class: 'operations' }, operationForms(`${reply.start.lab} ${machine.name}`, offers)),
   ]);

@@ -1,4 +1,4 @@
-/* global by, chooseLesson, enqueue, game, go, lessonNotes, move, nextLessonStep, offerKeys, offersFor, post, puzzleNotes, recording,
+/* global by, canonicalMove, chooseLesson, enqueue, game, go, lessonNotes, move, nextLessonStep, offerKeys, offersFor, post, puzzleNotes, recording,
   render, reveal, revealedLabs, start, toggleRun, ui, update */
 // What clicks and keys do.
 
@@ -126,8 +126,9 @@ addEventListener('submit', (event) => {
   if (event.target !== by('typed')) return enqueue(() => submitOffer(event.target));
   const typed = by('move').value.trim().replace(/\s+/g, ' ');
   by('typed').reset();
+  const moves = typed.split(';').map((each) => each.trim()).filter(Boolean);
   // A move that is refused comes back for correction.
-  return enqueue(() => move(...typed.split(';').map((each) => each.trim()).filter(Boolean)).catch((error) => { by('move').value ||= typed; throw error; }));
+  return enqueue(() => move(...moves.map((each) => canonicalMove(each, game.reply))).catch((error) => { by('move').value ||= typed; throw error; }));
 });
 
 // Agreeing to replace one file must not replace another.

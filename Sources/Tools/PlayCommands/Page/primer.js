@@ -46,5 +46,8 @@ function nextStep({ machines, messages }) {
       + 'so you choose their order. Other servers can time out meanwhile.';
   }
   if (!leader) return 'You control the timers and the network. Select a server, and press Time out to start an election.';
-  return `${leader.name} is the only leader of term ${leader.term}, as Raft intends. Press Start again, and give it a rival before it wins.`;
+  const rivals = machines.filter(({ isServer, term = 0 }) => isServer && term < leader.term).map(({ name }) => name);
+  const state = `${leader.name} leads term ${leader.term}`;
+  if (rivals.length) return `${state}, but ${listed(rivals)} ${rivals.length > 1 ? 'have' : 'has'} not reached that term. Can another server still win it?`;
+  return `${state}, and any new election is for a later term. Press Start again, and give it a rival before it wins.`;
 }

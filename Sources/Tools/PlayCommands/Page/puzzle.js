@@ -63,6 +63,8 @@ function showPuzzle(game) {
   patch(by('change'), changePanel(puzzle, game.reply.start.lab));
   const isGuided = isIntroduction(puzzle) && !game.reply.failure && !ui.showsCorrect;
   patch(by('advice'), [isGuided && element('span', {}, nextStep(game.reply.view))]);
+  const isSolved = game.reply.failure?.isHarm && !ui.showsCorrect;
+  patch(by('banner'), [element('span', {}, `Goal: ${puzzle.goal} `), isSolved && element('a', { href: '#failure' }, '✓ Solved')]);
   const next = all.find((each) => each.number > number);
   const task = [
     isIntroduction(puzzle) && element('p', {}, 'These servers run Raft with one faulty line. Find an order of events in which it does harm.'),

@@ -1,5 +1,5 @@
-/* exported capitalised, counted, listed, messageText, readable */
-// Turns the graders' text into what a player needs to read.
+/* exported canonicalMove, capitalised, counted, listed, messageText, readable */
+// Turns the graders' text into what a player needs to read, and a player's typing into moves.
 
 const capitalised = (text) => text[0].toUpperCase() + text.slice(1);
 const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
@@ -16,4 +16,22 @@ function messageText(id, text) {
     .replace(/, (\w+: nil|(leader|candidate)I[Dd]: \d+|command: \d+ bytes)|client: \d{7,}, |instance: (?=slot)/g, '');
   const fields = readable(text).split(quoted).map((part, index) => (index % 2 ? part : shorten(part))).join('');
   return `${id.slice(id.indexOf(':') + 1)} ${fields.replace(/^\((?:request|write): (\(.*\))\)$/, '$1')}`;
+}
+
+/** Spells a typed move as the game stores it. Commands, keys and values stay as they were typed. */
+function canonicalMove(typed, { view, offers }) {
+  const [, amount, unit] = typed.match(/^run (\d*\.?\d+) ?(m?s)$/i) ?? [];
+  if (unit) return `run ${unit.length === 1 ? Number(`${amount}e3`) : amount}`;
+  const spelled = (word, known) => known.find((each) => each.toLowerCase() === word.toLowerCase()) ?? word;
+  const names = [...view.machines.map(({ name }) => name), ...view.messages.map(({ rpc }) => rpc), 'Reply'];
+  const named = (text) => text.replace(/ ?, ?/g, ',').replace(/\w+(\.\d+)?/g, (word) => spelled(word, names));
+  const [first, ...words] = typed.split(' ');
+  const verb = first.toLowerCase();
+  if (verb === 'settle') return [verb, ...words.length ? named(words.join(' ')).split(',') : []].join(' ');
+  if (verb === 'clock') return named(typed.toLowerCase());
+  if (verb !== 'ask' || words.length < 2) return `${verb} ${named(words.join(' '))}`.trim();
+  const operation = words[1].toLowerCase();
+  const parameters = offers.filter(({ kind, move }) => kind === 'ask' && move.endsWith(` ${operation}`)).map((offer) => offer.parameters);
+  const values = words.slice(2).map((word, index) => spelled(word, parameters.flatMap((each) => each[index]?.choices ?? []))).join(' ');
+  return `ask ${named(words[0])} ${operation} ${parameters[0]?.[0]?.name === 'voters' ? named(values.toLowerCase()) : values}`.trim();
 }

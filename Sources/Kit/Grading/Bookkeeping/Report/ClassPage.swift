@@ -77,9 +77,9 @@ package enum ClassPage {
         .card { background: var(--card); border: 1px solid var(--line); border-radius: 8px; padding: 14px 16px;
           margin-top: 12px; min-width: 0 }
         .columns { display: grid; grid-template-columns: 2fr 3fr; gap: 0 12px }
-        .figures { display: flex; gap: 28px; color: var(--muted) }
+        .figures { display: flex; flex-wrap: wrap; gap: 0 28px; color: var(--muted) }
         .figures b { display: block; font-size: 24px; line-height: 1.2; color: var(--text) }
-        .histogram { display: grid; grid-template-columns: repeat(11, 1fr); gap: 4px; margin-top: 12px;
+        .histogram { display: grid; grid-template-columns: repeat(11, minmax(0, 1fr)); gap: 4px; margin-top: 12px;
           text-align: center; font-size: 12px; white-space: nowrap }
         .histogram div { display: flex; flex-direction: column; justify-content: end; height: 245px }
         .histogram i { background: var(--good); border-radius: 3px 3px 0 0 }
@@ -108,7 +108,13 @@ package enum ClassPage {
         .flagged { background: var(--flag) }
         pre { white-space: pre-wrap; font-size: 12px; background: var(--page); padding: 10px; margin: 0 0 8px;
           scroll-margin-top: 48px }
-        @media (max-width: 900px) { .columns { display: block } table { min-width: 1000px }
-          .card { overflow-x: auto } .student > summary { grid-template-columns: 12px 3fr 70px 40px 3fr } }
+        @media (max-width: 900px) { .columns { display: block } table, tbody { display: block } colgroup { display: none }
+          tr { display: grid; grid-template-columns: 60px 1fr 56px 90px; align-items: center;
+            border-top: 1px solid var(--line) }
+          tr > :first-child, tr > :last-child { grid-column: 1 / -1 } td { border: 0 } th:last-child { display: none }
+          .student > summary { grid-template-columns: 12px 3fr 70px 40px 3fr } }
+        @media (max-width: 520px) { body { padding-inline: 8px } .figures { gap: 0 10px }
+          .histogram small { writing-mode: vertical-rl; height: 36px; align-content: center; flex: none }
+          .histogram div { height: 260px } .finding > summary { grid-template-columns: 1fr 30px 70px } }
         """
 }

@@ -32,6 +32,28 @@ final class SequelTests: XCTestCase {
         XCTAssertEqual(lines.map(\.failure?.harm), [nil, nil, nil, "twoLeaders"])
     }
 
+    func testOnlyTheTimelineSeesTheEventsAfterAPrecursor() throws {
+        let judge = Judge(test: "Lab9ATests.T/testPlain", rubric: .sample, profile: .standard)
+        let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(9), judge: judge) { cluster in
+            cluster.world.note("first", by: MachineNames.tester)
+            cluster.world.violate(Self.precursor)
+            try await cluster.world.sleep(for: .seconds(1))
+            cluster.world.note("second", by: MachineNames.tester)
+            cluster.world.violate(LabFailure(.init(harm: "twoLeaders"), message: "two leaders"))
+        }
+        let series = Series(retries: false) { _ in scenario }
+        let first: RunResult = series.decisiveRun(of: 1, isRecorded: true)
+        let result: RunResult = series.continuing(first, seed: 1, isRecorded: true, mayBeDrawn: true)
+        let bytes: [UInt8] = try XCTUnwrap(result.fullRecord(of: "T"))
+        let sequel = try XCTUnwrap(String(decoding: bytes, as: UTF8.self).split(separator: "\n").dropLast().last)
+        XCTAssertEqual(["sequel", "first", "second"].map { sequel.contains($0) }, [true, false, true])
+        let record = try RecordedRun(reading: bytes)
+        XCTAssertEqual(record.events.filter { $0.kind == .note }.count, 1)
+        XCTAssertEqual(record.failure?["later"]?["kind"], .text("twoLeaders"))
+        XCTAssertNotNil(record.failure?["requirementText"]?.text)
+        XCTAssertEqual(result.causes()?.lines, first.causes()?.lines)
+    }
+
     func testALineSaysIfTheTestKeepsItsPoints() {
         let harmless: RunResult = run()
         let harmful = run { $0.violate(LabFailure(.init(harm: "twoLeaders"), message: "two leaders")) }

@@ -1,6 +1,6 @@
 /* global askedFor, blocked, brief, canvas, element, end, fields, fonts, heightOf, isReply, isSeen, isTime, keepClear, label, link, machine,
-  pen, ranks, replyWords, run, seconds, sentence, shown, stretch, theme, widthOf, x */
-/* exported causeList, causeMessages, drawCauses, firstView, isInvolved */
+  moves, pen, ranks, replyWords, run, seconds, sentence, shards, shown, stretch, theme, widthOf, x */
+/* exported causeList, causeMessages, drawCauses, firstView, handOver, isInvolved, laterEvent */
 // The steps that led to a failure. The first view is framed on them, and they have the same numbers in the lanes and in the list.
 
 /** More steps than this would crowd the first view, so it shows the latest ones. */
@@ -61,6 +61,31 @@ const framedSteps = causeSteps.slice(-mostFramedSteps);
 
 const isInvolved = (name) => Boolean(run.verdict.failure?.on?.includes(name)) || framedSteps.some(({ on }) => on === name);
 
+/** The step at which the run failed again after a precursor, if the record reaches it. */
+const laterEvent = run.laterFailure && (() => {
+  const { t, on } = run.laterFailure;
+  const { events } = eventsUntil(t);
+  const final = events.filter((event) => event.t === t && on.includes(event.on));
+  return final.findLast(({ kind }) => kind === 'state') ?? final.at(-1) ?? events.at(-1);
+})();
+
+/** The change of shards to open on: that of the shard that a failure names, or one that never finished, or the last one. */
+const handOver = (() => {
+  const { failure } = run.verdict;
+  // A failure of Raft itself has nothing to do with shards.
+  if (run.header.isSideBySide || failure && !/shard|configuration|linearizable/i.test(failure.kind + failure.message)) return undefined;
+  const named = Number(failure?.message?.match(/\bshard (\d+)/)?.[1]);
+  const begun = moves.filter(({ t }) => t <= (failure?.t ?? end));
+  const move = begun.findLast(({ shard }) => shard === named) ?? begun.find(({ to }) => isTime(failure?.since) && !to)
+    ?? begun.findLast(({ to }) => to);
+  const decisions = [...shards.values()].flat().filter(({ isMaster, configuration }) => isMaster && configuration > 0);
+  // Lab 4A has only the shard master's decisions.
+  if (!move) return failure || !decisions.length ? undefined : { event: decisions.at(-1).event, times: decisions.slice(-3).map(({ t }) => t) };
+  const times = [...decisions, ...begun].filter(({ configuration }) => configuration === move.configuration)
+    .flatMap(({ t, arrival }) => [t, arrival]).filter((time) => time <= (failure?.t ?? end));
+  return { ...move, times };
+})();
+
 /** The times that a failure's first view spans, and where its last part begins. The scale gives each of its moments room. */
 const firstView = run.verdict.failure && (() => {
   const { t = end, since } = run.verdict.failure;
@@ -71,6 +96,8 @@ const firstView = run.verdict.failure && (() => {
   // The curve of `labs why` is only useful with its steepest rise in view.
   const rises = (run.header.failing ?? []).map(([time, percent], place, points) => [time, (points[place + 1]?.[1] ?? 0) - percent]);
   if (rises.length) times.push(rises.reduce((best, rise) => (rise[1] >= best[1] ? rise : best))[0]);
+  if (handOver) times.push(Math.min(...handOver.times), handOver.t, Math.max(...handOver.times));
+  if (run.laterFailure?.severity === 'safety') times.push(run.laterFailure.t);
   stretch(times);
   return { from: Math.min(...times), lastPart, to: Math.max(...times) };
 })();

@@ -24,7 +24,7 @@ const isSeen = (from, to) => placeOf(to) >= view.from && placeOf(from) <= view.t
 
 function readTheme() {
   const style = getComputedStyle(document.documentElement);
-  for (const name of ['ink', 'soft', 'line', 'paper', 'bad', 'veil', 'lane', 'cause']) theme[name] = style.getPropertyValue(`--${name}`);
+  for (const name of ['ink', 'soft', 'line', 'paper', 'bad', 'veil', 'lane', 'cause', 'selection']) theme[name] = style.getPropertyValue(`--${name}`);
 }
 
 function draw() {
@@ -193,7 +193,7 @@ function drawGroup(lane) {
   for (const on of lane.machines) {
     eachSpan(on.bands, (band, left, right) => {
       if (!band.isDown) return;
-      label([`${on.name} down`], left, Math.max(right, left + 90), lane.top + Math.min(55, lane.height - 7), { colour: theme.bad, canSlide: true, hasHalo: true });
+      label([`${on.name} down`], left, Math.max(right, left + 90), lane.top + Math.min(55, lane.height - 7), { colour: theme.soft, canSlide: true, hasHalo: true });
     });
   }
   eachSpan(shards.get(lane.group), ({ configuration, shards: tiles, isMaster }, left, right) => {

@@ -103,7 +103,7 @@ function shardsOf(group) {
     if (configuration < newest) continue;
     newest = configuration;
     const shards = variable(on, 'serves', event.i) ?? variable(on, 'owners', event.i) ?? [];
-    span(spans, event.t, { key: `${configuration} ${shards}`, configuration, shards, isMaster: variable(on, 'owners', event.i) !== undefined });
+    span(spans, event.t, { key: `${configuration} ${shards}`, event, configuration, shards, isMaster: variable(on, 'owners', event.i) !== undefined });
   }
   return spans;
 }
@@ -146,23 +146,24 @@ function fit(list, room) {
   list.height = Math.round(bottom);
 }
 
-/** Each shard's ways from one group to another: when the one stopped to serve it, and when the other began. */
+/** The hand-overs of shards, in order: when one group stopped serving a shard, and its `arrival` at another, if it did arrive. */
 const moves = (() => {
   const changes = groups.flatMap((group) => (shards.get(group) ?? []).filter((span) => !span.isMaster)
     .map((span) => ({ group, ...span }))).sort((one, other) => one.t - other.t);
   const [found, last, served] = [[], new Map(), new Map()];
-  for (const { group, t, shards: now } of changes) {
-    for (const shard of served.get(group) ?? []) if (!now.includes(shard)) last.set(shard, { group, t });
+  for (const { group, t, event, configuration, shards: now } of changes) {
+    for (const shard of served.get(group) ?? []) if (!now.includes(shard)) last.set(shard, { shard, from: group, t, event, configuration });
     for (const shard of now) {
       const before = last.get(shard);
-      if (before && before.group !== group && !served.get(group)?.includes(shard)) {
-        found.push({ shard, from: before.group, to: group, t: before.t, arrival: t });
-        last.delete(shard);
-      }
+      if (before && before.from !== group && !served.get(group)?.includes(shard)) found.push({ ...before, to: group, arrival: t });
+      last.delete(shard);
     }
     served.set(group, now);
   }
-  return found;
+  // A follower that lags behind can make a shard seem lost.
+  const isServed = ({ shard, configuration }) => servers.some((on) => on.variables.get('serves')
+    ?.some(({ event, value }) => value?.includes(shard) && variable(on, 'configuration', event.i) >= configuration));
+  return [...found, ...[...last.values()].filter((move) => !isServed(move))].sort((one, other) => one.t - other.t);
 })();
 
 /** How much room there is above the lanes, for the times. */

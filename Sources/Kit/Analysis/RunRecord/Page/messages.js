@@ -53,9 +53,18 @@ function drawMessages() {
 
 /** A shard's way from group to group. */
 function drawMoves() {
+  for (const { event, from, t } of new Map(moves.filter(({ to }) => !to).map((move) => [move.event, move])).values()) {
+    const lane = shown.find(({ group }) => group === from);
+    if (!lane || !isTime(run.verdict.failure?.since) || !isSeen(t, end)) continue;
+    const stranded = moves.filter((move) => move.event === event && !move.to).map(({ shard }) => shard);
+    const [left, bottom] = [Math.max(x(t), gutter()), lane.top + lane.height - 6];
+    box(left, bottom, x(end) - left, 2, theme.bad);
+    label([`no group serves shard${stranded.length > 1 ? 's' : ''} ${stranded.join(' ')}`], left, Infinity, bottom + 4,
+      { colour: theme.bad, font: fonts.smallBold, rank: ranks.cause, fill: theme.lane, canSlide: true });
+  }
   for (const { shard, from, to, t, arrival } of moves) {
     const [start, stop] = [from, to].map((group) => shown.find((lane) => lane.group === group));
-    if (!start || !stop || !isSeen(t, arrival)) continue;
+    if (!to || !start || !stop || !isSeen(t, arrival)) continue;
     // Many go at once, so each is a little aside.
     const [left, top, right, bottom] = [x(t), start.top + 28 + 2 * (shard % 10), x(arrival), stop.top + 28 + 2 * (shard % 10)];
     const share = 0.15 + (shard % 10) * 0.075;
@@ -75,7 +84,7 @@ function drawMessage(message, strength, isNamed) {
   const isSelected = view.selected?.message === message;
   const isPale = view.past && !isInPast(message.send);
   const isCause = causeMessages.has(message) && !isPale;
-  pen.strokeStyle = pen.fillStyle = isSelected ? theme.bad : isCause ? theme.cause : theme.ink;
+  pen.strokeStyle = pen.fillStyle = isSelected ? theme.selection : isCause ? theme.cause : theme.ink;
   pen.lineWidth = isSelected ? 2.5 : isCause ? 2 : 1;
   pen.globalAlpha = isSelected || isCause ? 1 : isPale ? Math.min(0.12, strength) : strength;
   const start = x(message.send.t);
@@ -118,7 +127,7 @@ function arrow(left, top, right, bottom) {
 /** A lost message ends halfway, with a cross; one that the test holds with a square. */
 function drawBroken(message, start, from, to) {
   const [right, bottom] = [start + 14, from + (to - from) * 0.45];
-  pen.strokeStyle = pen.fillStyle = theme.bad;
+  if (view.selected?.message !== message) pen.strokeStyle = pen.fillStyle = theme.bad;
   pen.setLineDash(isReply(message) ? [4, 3] : []);
   shaft(start, from, right, bottom);
   if (message.held && !message.lost) {
@@ -203,7 +212,8 @@ function drawVeil() {
 function drawVerdict() {
   const failure = run.verdict.failure;
   if (!failure) return;
-  drawMark(failure.t, `✗ ${failure.kind}`, 1);
+  drawMark(failure.t, `✗ ${failure.kind}`, run.laterFailure ? -1 : 1);
+  if (run.laterFailure) drawMark(run.laterFailure.t, `✗ ${run.laterFailure.kind}`, 1);
   if (isTime(failure.since)) drawMark(failure.since, 'problem begins', -1);
 }
 
@@ -215,7 +225,8 @@ function drawMark(time, words, side) {
   const width = widthOf(words, fonts.mark) + 8;
   const hasRoom = side > 0 ? place + width <= canvas.clientWidth : place - width >= gutter();
   const left = hasRoom === (side > 0) ? place : place - width;
-  label([words], left, Infinity, scrolledAway() + 13, { colour: theme.paper, font: fonts.mark, rank: ranks.mark, fill: theme.bad });
+  const elsewhere = run.laterFailure ? [{ left, baseline: scrolledAway() + 36 }] : [];
+  label([words], left, Infinity, scrolledAway() + 13, { colour: theme.paper, font: fonts.mark, rank: ranks.mark, fill: theme.bad, elsewhere });
 }
 
 function drawCursor() {
@@ -233,7 +244,7 @@ function drawCursor() {
   const height = heightOf(event.on);
   if (height === undefined) return;
   pen.lineWidth = 2.5;
-  pen.strokeStyle = theme.bad;
+  pen.strokeStyle = theme.selection;
   pen.beginPath();
   pen.arc(place, height, 6, 0, 7);
   pen.stroke();

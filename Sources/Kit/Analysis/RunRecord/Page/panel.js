@@ -44,9 +44,11 @@ function aboutFailure(failure) {
   ];
   return [
     element('p', { text: `Problem: ${first ?? failure.kind}`, style: 'message' }),
-    failure.requirement && element('p', { text: `Requirement: ${failure.requirement}` }),
+    failure.requirement && element('p', { text: `Requirement: ${[failure.requirement, failure.requirementText].filter(Boolean).join(': ')}` }),
     question && element('p', { text: `Check: ${question}`, style: 'question' }),
-    failure.afterwards && element('p', { text: `Afterwards: ${failure.afterwards}` }),
+    failure.afterwards && element('p', { text: `Afterwards: ${failure.afterwards} ` }, laterEvent ? link(laterEvent, 'Go to that step.')
+      : `This timeline stops earlier, at ${failure.kind}.`),
+    handOver && element('p', { style: 'cause' }, link(handOver.event, handOverWords(handOver))),
     ...causeList(),
     failure.variables && element('details', {}, element('summary', { text: `Your variables at ${seconds(failure.variables.t)}` }),
       ...failure.variables.lines.map((text) => element('p', {}, element('code', { text })))),
@@ -58,6 +60,11 @@ function aboutFailure(failure) {
     picture.length && element('details', {}, element('summary', { text: 'Diagram' }),
       element('pre', { text: picture.join('\n') })),
   ].filter(Boolean);
+}
+
+function handOverWords({ shard, from, to, t, arrival, configuration }) {
+  const outcome = to ? `${to} began to serve it at ${seconds(arrival)}.` : 'No group has served it since.';
+  return `${from} stopped serving shard ${shard} at ${seconds(t)}, in configuration ${configuration}. ${outcome}`;
 }
 
 // --- The selected event
@@ -173,7 +180,9 @@ showHead();
 showFilters();
 const wanted = location.hash;
 showBeginning();
+if (handOver && (!firstView || isTime(run.verdict.failure.since))) select(handOver.event);
 if (firstView) showPeriod(firstView.from, firstView.to);
+else if (handOver) showPeriod(run.events.findLast(({ t }) => t < Math.min(...handOver.times) - 10e6)?.t ?? 0, Math.max(...handOver.times) + 10e6);
 if (wanted === '#past') {
   togglePast();
 } else if (wanted) {

@@ -10,9 +10,13 @@ function machine(name) {
 }
 
 /** Takes one line. Every event but the first few gets a place in `run.events`, its number in the page. */
-function read(line, number) {
-  const event = JSON.parse(line);
+function read(event, number) {
   event.line = number;
+  if (event.kind === 'sequel') {
+    run.hasSequel = !run.header.isSideBySide;
+    if (run.hasSequel) for (const later of event.events) read(later);
+    return;
+  }
   if (event.kind === 'run') { run.header = event; return; }
   if (event.kind === 'machine') {
     const named = machine(event.on);
@@ -22,7 +26,12 @@ function read(line, number) {
   }
   event.i = run.events.length;
   run.events.push(event);
-  if (event.kind === 'verdict') { run.verdict = event; return; }
+  if (event.kind === 'verdict') {
+    if (run.hasSequel) run.laterFailure = event.failure?.later;
+    if (run.hasSequel) event.t = Math.max(event.t, run.laterFailure?.t ?? 0, run.events.at(-2)?.t ?? 0);
+    run.verdict = event;
+    return;
+  }
   readMessage(event);
   if (event.kind === 'call') run.operations.set(event.id, { call: event });
   if (event.kind === 'return' && run.operations.has(event.id)) run.operations.get(event.id).end = event;
@@ -271,7 +280,7 @@ function sentence(event) {
 const isTime = (value) => Number.isFinite(value);
 const seconds = (time) => `${(Math.floor(time / 1e3) / 1e6).toFixed(6)} s`;
 
-document.getElementById('record').textContent.trimStart().split('\n').forEach((line, number) => line && read(line, number));
+document.getElementById('record').textContent.trimStart().split('\n').forEach((line, number) => line && read(JSON.parse(line), number));
 
 // --- The set-up
 

@@ -69,6 +69,9 @@ extension RunResult {
                 let numbers = causes().map { [("causes", $0.lines), ("violation", $0.violation)] } ?? []
                 var selection = numbers.map { ($0, RecordValue.list($1.map(RecordValue.number))) }
                 if let sequel { selection.append(("afterwards", .text(sequel.sentence))) }
+                if let later = sequel?.finding {
+                    selection.append(("later", .fields(fields(of: later.failure, later.citation))))
+                }
                 if let variables { selection.append(("variables", variables.recordValue)) }
                 line.append("failure", .fields(fields(of: failure, finding?.citation) + selection))
             }
@@ -80,9 +83,30 @@ extension RunResult {
         return lines.bytes
     }
 
+    /// The events by which `whole` outlasts this run, as one line that only the timeline reads. It is empty if they
+    /// would make the page too large.
+    func sequelLine(from whole: RunResult) -> [UInt8] {
+        let lines: [[ArraySlice<UInt8>]] = [record, whole.record].map { ($0 ?? []).split(separator: 0x0a) }
+        let common: Int = zip(lines[0], lines[1]).prefix { $0 == $1 }.count
+        // A run that stops within a step can write that step's lines in another order.
+        let last: Set<ArraySlice<UInt8>> = Set(lines[0][common...])
+        let events: [UInt8] = Array(lines[1][common...].filter { !last.contains($0) }.joined(separator: ",".utf8))
+        return events.count > RunPage.longest / 2 ? [] : sequelStart + events + Array("]}\n".utf8)
+    }
+
+    private var sequelStart: [UInt8] { Array(#"{"t":\#(nanoseconds(virtualSeconds)),"kind":"sequel","events":["#.utf8) }
+
+    /// The record without its `sequelLine`.
+    private var recordUntilFailure: [UInt8]? {
+        guard let record, let end = record.dropLast().lastIndex(of: 0x0a) else { return record }
+        return record[(end + 1)...].starts(with: sequelStart) ? Array(record[...end]) : record
+    }
+
     /// The events that led to the failure; nil if the run passed, was not recorded or ended the process.
     func causes() -> Causes? {
-        guard let record, let failure, ![.blocked, .crashed].contains(failure.kind) else { return nil }
+        guard let failure, ![.blocked, .crashed].contains(failure.kind), let record = recordUntilFailure else {
+            return nil
+        }
         return Causes(
             in: record, of: .fields(fields(of: failure, nil)),
             isAtStep: failure.since == nil
@@ -98,6 +122,7 @@ extension RunResult {
         return [
             ("kind", .text(failure.kind.rawValue)), ("t", .number(Int(time))),
             ("severity", .text(failure.severity.rawValue)), ("requirement", .optional(citation?.requirement)),
+            ("requirementText", .optional(citation?.sentence)),
             ("since", .optional(failure.since.map { Int($0.nanoseconds) })),
             ("on", .list(failure.nodes.map { .text(names[$0]) })),
             ("term", .optional(failure.term)), ("index", .optional(failure.index)),

@@ -38,9 +38,13 @@ struct Sequel: Codable, Sendable {
 extension Series {
     /// If the run ended at a precursor, reruns the seed with the precursor checks disabled.
     ///
-    /// Checks do not affect a run, so this is equivalent to continuing it. The report and the timeline still end at the
-    /// precursor, which is closest to the bug.
-    func continuing(_ first: RunResult, seed: UInt64, isRecorded: Bool) -> RunResult {
+    /// Checks do not affect a run, so this is equivalent to continuing it. The report still ends at the precursor,
+    /// which is closest to the bug.
+    /// - Parameter mayBeDrawn: whether a timeline may be made from the record, which then needs the later events too.
+    func continuing(
+        _ first: RunResult, seed: UInt64, isRecorded: Bool,
+        mayBeDrawn: Bool = LabEnvironment.current.traces != nil || LabEnvironment.current.pictures != nil
+    ) -> RunResult {
         guard let precursor = first.finding, precursor.failure.kind.isPrecursor else { return first }
         let failed: any Runnable = scenario(first.seed)
         // A test that replays saved moves exists to catch the violation that they cause, so it stops there.
@@ -64,6 +68,11 @@ extension Series {
             missingWork: rest.missingWork)
         if result.earnsPoints, failed.judge.revision.judgesEveryPrecursor {
             result.sequel?.finding = hiddenPrecursor(behind: precursor.failure, seed: seed, judge: failed.judge)
+        }
+        if mayBeDrawn, let record = first.record, rest.failure != nil, rest.seed == first.seed {
+            let whole: RunResult = checking(.harmOnly).scenario(rest.seed)
+                .run(seed: rest.seed, isRecorded: true, choices: nil)
+            if whole.digest == rest.digest { result.record = record + first.sequelLine(from: whole) }
         }
         result.missingWork = rest.missingWork
         result.steps += rest.steps

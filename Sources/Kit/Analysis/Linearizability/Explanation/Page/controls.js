@@ -74,15 +74,46 @@ function show(a, b) {
 const zoom = (factor, at = (from + to) / 2) => show(at - (at - from) * factor, at + (to - at) * factor);
 const move = share => show(from + share * (to - from), to + share * (to - from));
 
+const periodOf = list => list.reduce(([a, b], o) => [Math.min(a, o.call), Math.max(b, o.end ?? o.call)], [Infinity, -Infinity]);
+
+// An operation, with as many of the nearest conflicting ones as fit into a legible window.
+function withNeighbours(centre) {
+  const calls = operations.filter(isShown).map(o => o.call).sort(compare), list = [centre];
+  const distance = o => Math.abs(o.call - centre.call);
+  for (const o of [...conflicting].sort((a, b) => distance(a) - distance(b))) {
+    const [a, b] = periodOf([...list, o]);
+    if (lowerBound(calls, b) - lowerBound(calls, a) <= Math.max(25, 8 * Math.min(rows.length, 15))) list.push(o);
+  }
+  return list;
+}
+
+// Shows the conflict, or the start of a history that has none. Repeating it visits the conflict's distant operations.
+let unvisited = [];
 function home() {
-  let list = operations.filter(o => o.isCore || o === stuck);
-  if (!list.length) list = operations.filter(isShown).sort((a, b) => compare(a.call, b.call)).slice(0, 25);
+  if (!unvisited.length) unvisited = conflicting;
+  const list = unvisited.length ? withNeighbours(unvisited[0])
+    : operations.filter(isShown).sort((a, b) => compare(a.call, b.call)).slice(0, 25);
   if (!list.length) return;
-  let [a, b] = [Infinity, -Infinity];
-  for (const o of list) { a = Math.min(a, o.call); b = Math.max(b, o.end ?? o.call); }
-  const space = Math.max((b - a) * 0.2, (last - first) * 0.005);
+  unvisited = unvisited.filter(o => !list.includes(o));
+  const [a, b] = periodOf(list), space = (b - a) * (list.every(o => o === list[0]) ? 2 : 0.2) || (last - first) / operations.length;
   chart.scrollTop = 0;
   show(Math.max(a - space, first - (last - first) * 0.02), b + space);
+}
+
+// Names the conflicting operations outside the window, at the edges of their rows.
+function drawDistant(pen) {
+  const edges = new Map();
+  for (const o of conflicting.filter(isShown)) {
+    const isEarlier = right(o) < margin, key = `${o.client} ${isEarlier}`;
+    if (!isEarlier && o.call <= to) continue;
+    const name = `${o.text.length > 40 ? o.text.slice(0, 39) + '…' : o.text} at ${time(o.call)}`;
+    const text = isEarlier ? `◀ ${name}` : `${name} ▶`, w = pen.measureText(text).width + 10, used = edges.get(key) ?? 0;
+    if (used + w > (width - margin) * 0.4) continue;
+    edges.set(key, used + w + 4);
+    const left = isEarlier ? margin + used : width - used - w, y = top(rowOf.get(o.client)) + rowHeight / 2 - 1;
+    pen.fillStyle = '#ffe2b0'; pen.fillRect(left, y - 10, w, 20);
+    pen.fillStyle = '#5e3800'; write(pen, text, left + 5, y);
+  }
 }
 
 function about(o) {

@@ -8,6 +8,8 @@ const operations = data.operations.map(([client, call, end, key, text], place) =
 for (const place of data.core) operations[place].isCore = true;
 for (const { place, text } of data.after) operations[place].after = text;
 const stuck = data.stuck == null ? null : operations[data.stuck];
+// The core, from the operation that cannot be placed back to the earliest.
+const conflicting = operations.filter(o => o.isCore || o === stuck).sort((a, b) => (b === stuck) - (a === stuck) || b.call - a.call);
 const orders = data.orders.map(order => order.map(place => operations[place]));
 let [first, last] = [Infinity, -Infinity];
 for (const o of operations) {
@@ -156,6 +158,7 @@ function drawChart() {
   }
   // The paths of several keys at once could not be told apart.
   if (get('key').value !== '') for (const order of orders) drawPath(pen, order);
+  drawDistant(pen);
   const importance = o => (o === stuck ? 2 : o.isCore ? 1 : 0);
   for (const o of labels.sort((a, b) => importance(b) - importance(a))) drawLabel(pen, o);
   pen.restore();

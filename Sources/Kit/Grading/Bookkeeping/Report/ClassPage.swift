@@ -108,7 +108,7 @@ package enum ClassPage {
         .flagged { background: var(--flag) }
         pre { white-space: pre-wrap; font-size: 12px; background: var(--page); padding: 10px; margin: 0 0 8px;
           scroll-margin-top: 48px }
-        @media (max-width: 900px) { .columns { display: block } table, tbody { display: block } colgroup { display: none }
+        @media (max-width: 900px) { .columns, table, tbody { display: block } colgroup { display: none }
           tr { display: grid; grid-template-columns: 60px 1fr 56px 90px; align-items: center;
             border-top: 1px solid var(--line) }
           tr > :first-child, tr > :last-child { grid-column: 1 / -1 } td { border: 0 } th:last-child { display: none }

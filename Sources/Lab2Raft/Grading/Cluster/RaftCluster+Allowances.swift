@@ -28,7 +28,7 @@ extension RaftCluster {
             LabFailure(
                 .tooSlow, nodes: servers, section: "5.2",
                 message: """
-                    \(names(servers)) have gone through \(terms) terms without a leader, and some of them have \
+                    \(names(servers)) have gone through \(terms) terms, and none of them leads now. Some of them have \
                     outdated logs. \(situation)
                     """,
                 question: """

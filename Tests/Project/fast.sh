@@ -14,9 +14,10 @@ rm -rf "$work"
 # shellcheck disable=SC2119 # It creates no folder.
 borrow_build
 
-# run PROGRAM FILE: runs seed 1 of every graded test of these labs.
+# run PROGRAM FILE: runs seed 1 of every test of these labs, as the step `tests` does.
 run() {
-    LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$2 "$1" "$("$1" --list-tests | grep -E "$pattern" | paste -s -d ,)" >"$2.log" 2>&1
+    QUORUM_RUNS_EXTRA_TESTS=1 LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$2 \
+        "$1" "$("$1" --list-tests | grep -E "$pattern" | paste -s -d ,)" >"$2.log" 2>&1
 }
 
 expect 0 "Build complete" env LAB_SOLUTION=reference LAB_ONLY="$only" swift build --build-system native --build-tests \

@@ -110,7 +110,7 @@ step_reference() {
     share_build
     read -r points _ < <(worth Lab2)
     expect 0 "all: $points of $points points" "${make[@]}" reference LAB=Lab2 SEEDS=1
-    holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 20
+    holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 22
     holds "its log has the rest" grep -qF 'testReElection ' .build/reference.log
     expect 0 "Lab2A" env LAB_SOLUTION=reference "$products/labs" compare Lab2A --seeds 1
     holds "labs compare builds only that lab" test "$(for program in "$graders" .build/reference/compared/reference/*.xctest; do

@@ -12,6 +12,7 @@ deal() {
 run_batch() {
     if [[ $1 == graders-* ]]; then
         export LAB_SEEDS=1 LAB_JOBS=1 LAB_AUDIT=$work/audit-$1.jsonl LAB_RESULTS=$work/results-$1.jsonl
+        export QUORUM_RUNS_EXTRA_TESTS=1
     fi
     "$graders" "$2" >"$work/$1.log" 2>&1 || { echo "error: a batch of tests ended with status $?. Its log is $work/$1.log" && return 1; }
 }

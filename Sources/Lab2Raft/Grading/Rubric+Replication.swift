@@ -2,7 +2,9 @@ import Harness
 
 extension Rubric {
     // The requirements that checks cite by number, because any test may check them.
+    static let steadyCommits: String = "2B.20"
     static let fastBacktracking: String = "2B.21"
+    static let regularRequests: String = "2B.22"
     static let promptElections: String = "2B.27"
     package static let batchedCommands: String = "2B.28"
 
@@ -134,7 +136,7 @@ extension Rubric {
             kinds: [.tooSlow], tests: ["testCommandsDoNotWaitForHeartbeats", "testLateAnswersHoldUpNoCommands"],
             alsoIn: ["testAReplyOfAnEarlierTerm"]),
         Requirement(
-            "2B.20",
+            steadyCommits,
             """
             Commits wait neither for later commands nor for a slow service: a quarter of a steady stream of commands \
             is applied during its 2 s, and a slow service on other servers delays a command by at most 1 s.
@@ -149,7 +151,7 @@ extension Rubric {
             kinds: [.tooSlow], tests: ["testALongConflictIsResolvedQuickly"], alsoIn: ["testALeaderLeadsAgain"],
             isMITs: true),
         Requirement(
-            "2B.22",
+            regularRequests,
             """
             Every follower receives requests regularly while commands flow, and resets its election timer also for \
             those that it rejects, so the term does not change.

@@ -16,8 +16,9 @@ package struct RequirementsPage {
         self.rubric = rubric
         self.course = course
         descriptions = Dictionary(declared.map { ($0.key, $0.summary) }) { first, _ in first }
-        tests = survey.compactMap { line in rubric.position(of: TestName(line.test)).map { ($0, line) } }
+        let usual = survey.compactMap { line in rubric.position(of: TestName(line.test)).map { ($0, line) } }
             .sorted { $0.0 < $1.0 }.map(\.1)
+        tests = usual + survey.filter { $0.lab == rubric.lab && $0.isExtra(in: course) }.sorted { $0.test < $1.test }
     }
 
     /// - Parameter isWriting: whether to bring the page up to date.
@@ -28,7 +29,8 @@ package struct RequirementsPage {
         guard let start = lines.firstIndex(of: Self.start), let end = lines[start...].firstIndex(of: Self.end) else {
             return ["\(path) needs the lines \(Self.start) and \(Self.end)."]
         }
-        lines.replaceSubrange(start + 1..<end, with: ([requirements] + parts + totals).flatMap { [""] + $0 } + [""])
+        let ending: [[String]] = extra + totals
+        lines.replaceSubrange(start + 1..<end, with: ([requirements] + parts + ending).flatMap { [""] + $0 } + [""])
         let new = lines.joined(separator: "\n")
         let problems = tests.filter { description(of: $0).isEmpty }.map { "\($0.test) needs a documentation comment." }
         guard new != old else { return problems }
@@ -68,6 +70,22 @@ package struct RequirementsPage {
             }
             return [["### Tests of \(part)"], [sentence], table(["Test", "Points", "What it checks"], rows)]
         }
+    }
+
+    /// The extra tests with their commands. Those to which the course gives points are listed with their part.
+    private var extra: [[String]] {
+        let shown: [SurveyLine] = tests.filter {
+            TestName.isExtra($0.test) && $0.points(in: course, profile: profile) == nil
+        }
+        guard !shown.isEmpty else { return [] }
+        let rows: [[String]] = shown.map { [code([String(TestName($0.test).method)]), description(of: $0)] }
+        let commands: [String] = byPart(shown).map { part, tests in
+            "\(TestName(tests[0].test).buildRequest)swift test --filter '\(TestName.extraFilter(of: part))'"
+        }
+        return [
+            ["### Extra tests"], ["Extra tests look for further bugs. They give no points, and run only if you ask:"],
+            ["```sh"] + commands + ["```"], table(["Test", "What it checks"], rows),
+        ]
     }
 
     /// The point totals in the other profiles, omitted if the course has chosen a profile.

@@ -180,7 +180,7 @@ final class StepProgressTests: XCTestCase {
         for (part, tests) in Dictionary(grouping: tests, by: \.part) {
             let names = tests.map { "\(part)Tests.T/\($0.method)" }
             let page = try XCTUnwrap(LabPage.of(names[0]))
-            XCTAssertEqual(names.filter { page.step(of: $0) == nil }, [])
+            XCTAssertEqual(names.filter { page.step(of: $0) == nil }, names.filter(TestName.isExtra))
             XCTAssertEqual(names.compactMap(page.step).min { $0.number < $1.number }.flatMap(page.part), part)
             XCTAssertEqual(page.steps.map(\.number), Array(1...page.steps.count))
             let text = try String(contentsOfFile: "\(LabEnvironment.kit)/\(page.path)", encoding: .utf8)

@@ -100,6 +100,12 @@ extension AdverseReplicationTests {
             try await cluster.expectNoResendAfterLateRejections()
         }
     }
+
+    /// Streams of commands arrive with gaps from 0.2 ms to 440 ms, while a round trip takes from 0.02 ms to 60 ms. The
+    /// leader must keep committing (2B.20) and stay the leader (2B.22).
+    func testCommandRatesAsExtra() {
+        raft(Raft.self, servers: 3, points: 0, stage: .replication) { try await $0.runStreamsAtAllRates() }
+    }
 }
 
 extension RaftCluster {

@@ -108,4 +108,10 @@ final class SnapshotTests: LabTestCase {
     func testRandomSnapshots() {
         transactions(TxnServer.self, TxnClerk.self, points: 15) { try await $0.runRandomTransactions() }
     }
+
+    /// A transaction reads a key, and stays open while others empty the key, fill it again or restore its value. It
+    /// must notice a changed value, even if the key's version number has started again (9A.3).
+    func testRewrittenKeysAsExtra() {
+        transactions(TxnServer.self, TxnClerk.self, points: 0) { try await $0.rewriteKeysOfOpenTransactions() }
+    }
 }

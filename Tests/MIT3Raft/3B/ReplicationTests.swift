@@ -4,7 +4,7 @@ import MIT3RaftGrading
 
 /// MIT3B: log replication.
 ///
-/// This class only assigns the points. The tests themselves are in Tests/Lab2Raft/MIT/ReplicationTests.swift.
+/// This class only assigns the points. MIT's tests themselves are in Tests/Lab2Raft/MIT/ReplicationTests.swift.
 final class ReplicationTests: LabTestCase, HasRubric {
     static var rubric: Rubric { .mitRaft }
 
@@ -18,4 +18,10 @@ final class ReplicationTests: LabTestCase, HasRubric {
     func testRejoin() { mitScenario(Raft.self, points: 3).testRejoin() }
     func testBackup() { mitScenario(Raft.self, points: 3).testBackup() }
     func testCount() { mitScenario(Raft.self, points: 3).testCount() }
+
+    /// Streams of commands arrive with gaps from 0.2 ms to 440 ms, while a round trip takes from 0.02 ms to 60 ms. The
+    /// leader must keep committing and stay the leader (2B.20 and 2B.22 on Lab 2's page).
+    func testCommandRatesAsExtra() {
+        mitScenario(Raft.self, points: 0).run(servers: 3, stage: .replication) { try await $0.runStreamsAtAllRates() }
+    }
 }

@@ -28,6 +28,11 @@ package struct SurveyLine: Codable, Sendable {
     package func points(in course: Course, profile: Profile) -> Int? {
         course.points(of: TestName(test), usually: points[profile.label])
     }
+
+    /// Whether this is an extra test of one of the course's parts, and the course has not switched it off.
+    package func isExtra(in course: Course) -> Bool {
+        TestName.isExtra(test) && course.points(of: TestName(test), usually: 0) != nil
+    }
 }
 
 /// A bound that a run enforced. The graders append these to the file that `LAB_AUDIT` names.

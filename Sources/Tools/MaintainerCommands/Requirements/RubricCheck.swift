@@ -57,7 +57,7 @@ struct RubricCheck {
             return count == 1 ? nil : "the name \(name) fits \(counted(count, "test")), not one."
         }
         return wrong
-            + tests.filter { rubric.position(of: TestName($0.test)) == nil }.map {
+            + tests.filter { rubric.position(of: TestName($0.test)) == nil && !TestName.isExtra($0.test) }.map {
                 "\($0.test) checks no requirement."
             }
     }

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 
 /// The grader processes that are testing one variant.
 final class VariantRun {
@@ -22,7 +23,10 @@ final class VariantRun {
         variant = job.variant
         tree = job.tree
         self.planted = planted
-        grader = Grader(bundle: planted.program.path, lab: variant.selection)
+        var grader: Grader = Grader(bundle: planted.program.path, lab: variant.selection)
+        // Unfinished work is judged by its score, of which extra tests are no part.
+        grader.includesExtraTests = variant.limit == nil
+        self.grader = grader
     }
 
     convenience init(_ job: Planter.Job, in planted: Planter.Planted, isQuick: Bool) throws {
@@ -104,7 +108,7 @@ final class VariantRun {
 
     var environment: [String: String] {
         let patience = ProcessInfo.processInfo.environment["LAB_WATCHDOG"] ?? "\(patience)"
-        return planted.environment
+        return planted.environment.merging([TestName.extraVariable: "1"]) { $1 }
             .merging(["LAB_FAILURES": "1", "LAB_WATCHDOG": patience, "SWIFT_BACKTRACE": "enable=no"]) { $1 }
             .merging(isQuick || variant.limit != nil ? ["LAB_RERUNS": "0"] : [:]) { $1 }
     }

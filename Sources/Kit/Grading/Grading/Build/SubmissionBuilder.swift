@@ -82,10 +82,10 @@ package final class SubmissionBuilder {
     /// The tests and points of a profile.
     package func exam(of profile: Profile) -> Exam { exams[profile.label] ?? Exam(tests: []) }
 
-    /// The exam in a course, which can change points, switch tests off, and add tests of other profiles.
+    /// The exam in a course, which can change points, switch tests off, and add tests that its profile lacks.
     package func exam(of profile: Profile, in course: Course) -> Exam {
         let others = Profile.Name.allCases.flatMap { exam(of: Profile($0, at: profile.revision)).tests }
-        return exam(of: profile).following(course, others: others)
+        return exam(of: profile).following(course, others: others + (exams[Exam.extraLabel]?.tests ?? []))
     }
 
     /// A sentence for each hidden test that cannot be scored. Call `prepare` first.

@@ -41,7 +41,7 @@ package struct Exam: Codable, Equatable, Sendable {
     package var points: Int { tests.reduce(0) { $0 + $1.points } }
 
     /// The exam with the course's selection of tests and its points.
-    /// - Parameter others: the tests of all profiles. The course adds any of them to which it gives points.
+    /// - Parameter others: the tests of all profiles, and the extra ones. The course adds those that it gives points.
     func following(_ course: Course, others: [Test]) -> Exam {
         var seen = Set(tests.map(\.name))
         let candidates: [(Test, usual: Int?)] =

@@ -80,6 +80,13 @@ open class LabTestCase: XCTestCase {
         }
 
         private func runOnce() { if testRun == nil { super.run() } }
+
+        /// Drops an extra test that nobody has asked for. XCTest would print and count a skipped one.
+        open override func perform(_ run: XCTestRun) {
+            guard ExtraTests.isDropped(testName) else { return super.perform(run) }
+            // After a crash, this process may have no other test, but must still print the score.
+            if CrashNote.inherited != nil, !LabEnvironment.current.isWorker { Logbook.prepare() }
+        }
     #endif
 
     /// Names the safety requirements that a hidden test is about. Call it before the scenario. From version 5 on, a
@@ -165,6 +172,7 @@ open class LabTestCase: XCTestCase {
         let environment = LabEnvironment.current
         guard !environment.isWorker else { return false }
         Logbook.prepare()
+        if TestName.isExtra(test) { return !ExtraTests.isDropped(test) }
         if environment.replay != nil || environment.order != nil || SelectedTests.isPickedByUser(test) { return true }
         if ParallelRun.current?.leavesOutEverything(from: test) ?? true { ScoreObserver.excluder = excluder }
         return false

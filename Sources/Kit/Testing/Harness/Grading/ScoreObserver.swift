@@ -38,6 +38,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
             summary.unselected = SelectedTests.unselected
             summary.step = StepSelection.number
             summary.page = LabPage.of
+            summary.extraTests = { TestCatalogue(kit: LabEnvironment.kit).extraTests(of: $0) }
         }
         if let text = summary.text {
             print(text)

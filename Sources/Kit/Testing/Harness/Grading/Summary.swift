@@ -27,6 +27,7 @@ struct Summary {
     var unselected: [String] = []
     var step: Int?
     var page: (_ test: String) -> LabPage? = { _ in nil }
+    var extraTests: (_ part: String) -> [TestName] = { _ in [] }
 
     private var progress: StepProgress {
         StepProgress(entries: entries + ownEntries, unselected: unselected, chosen: step, page: page, course: course)
@@ -43,7 +44,7 @@ struct Summary {
         let warnings = groups { $0.beginning == nil ? $0.warnings : [] }
         var lines: [String] = [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
         if !report.isEmpty { lines += [""] + report + [""] }
-        let ending: [String] = otherAccident + score + (isOver ? staticCheck + nextStep : [])
+        let ending: [String] = otherAccident + score + (isOver ? extraAdvice + staticCheck + nextStep : [])
         if report.count + 1 + ending.count > Self.lastLines {
             lines += ["The main points of this long report again"] + ReportText.mainPoints(of: report) + [""]
         }
@@ -142,6 +143,20 @@ struct Summary {
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
         ]
             + (sums.map(\.line) + notes).map { "  \($0)" }
+    }
+
+    /// After a full score, the commands for the extra tests that have not run.
+    private var extraAdvice: [String] {
+        guard !isPicked, totals.total.earned == totals.total.worth, entries.allSatisfy(\.failures.isEmpty) else {
+            return []
+        }
+        let settled: Set<String> = course.testsOff.union(entries.map { TestName($0.test).key })
+        let parts: [String] = ordered.map(\.part).uniqued().filter { part in
+            extraTests(part).contains { !settled.contains($0.key) }
+        }
+        guard !parts.isEmpty else { return [] }
+        return ["Extra tests, which give no points, look for further bugs. Run them with:"]
+            + parts.map { TestCommand(filter: TestName.extraFilter(of: $0)).line }
     }
 
     /// Full points here do not yet mean full points in grading.

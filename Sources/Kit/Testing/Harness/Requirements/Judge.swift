@@ -8,7 +8,7 @@ package struct Judge: Sendable {
     private let test: TestName
     private let rubric: Rubric
     private let profile: Profile
-    /// The test's position in its lab. Nil for an added test, such as a hidden one.
+    /// The test's position in its lab. Nil for an extra test, and for an added test, such as a hidden one.
     let position: Int?
     /// A kind of finding to treat as fatal, so that `labs shrink` and `labs why` can examine a non-fatal one.
     var target: LabFailure.Kind?
@@ -26,7 +26,7 @@ package struct Judge: Sendable {
 
     var isMITs: Bool { rubric.isMITs(test) }
     /// Whether this is an added test, such as a hidden one. False for `labs play` and for measurements.
-    var isAdded: Bool { position == nil && test.method.hasPrefix("test") }
+    var isAdded: Bool { position == nil && test.method.hasPrefix("test") && !test.isExtra }
     var revision: Revision { profile.revision }
 
     /// What one of the test's runs must show for it to earn points. MIT's tester demands no such thing.
@@ -59,7 +59,7 @@ package struct Judge: Sendable {
         // An adversary makes any bound on time or cost meaningless.
         if circumstances.contains(.underAdversary), finding.severity != .safety { return .ignored }
         if profile.name == .strict || finding.kind == target { return .fatal }
-        // An added test's own checks are always fatal.
+        // An added or extra test's own checks are always fatal.
         if position == nil { return finding.isOfRule && finding.severity.isSlip ? .warning : .fatal }
         guard finding.severity.isSlip else { return isBeyondMIT ? .warning : .fatal }
 

@@ -1,0 +1,43 @@
+import XCTest
+
+@testable import Harness
+
+final class ExtraTestTests: XCTestCase {
+    private let extra: String = "Lab2BTests.T/testOneAsExtra"
+    private let usual: String = "Lab2BTests.T/testExtra"
+
+    func testAnExtraTestIsInNoProfile() {
+        let tests: [String] = [extra, usual, "Lab2BExam.T/testOneAsExtra"]
+        for profile in Profile.all {
+            XCTAssertEqual(tests.map { Rubric.kit.points(of: TestName($0), declared: 2, in: profile) }, [nil, 2, 2])
+        }
+    }
+
+    func testAWiderFilterDoesNotNameIt() {
+        func isNamed(_ selection: [String], _ filter: String) -> Bool {
+            ExtraTests.isNamed(extra, by: selection, command: ["/bin/swift-test", "--filter", filter])
+        }
+        XCTAssertFalse(isNamed([], ""))
+        XCTAssertFalse(isNamed(["Lab2BTests.T"], "T"))
+        XCTAssertFalse(isNamed([usual, extra], "Lab2B"))
+        XCTAssert(isNamed([extra], "AsExtra"))
+        XCTAssert(isNamed(["Lab2ATests.T/testOne", extra], "Lab2A|AsExtra"))
+        XCTAssert(isNamed([usual, extra], "Lab2B|testOneAsExtra"))
+    }
+
+    func testOnlyAFullScoreMentionsThoseThatHaveNotRun() {
+        func mentions(_ tests: [String], failure: LabFailure? = nil, change: (inout Summary) -> Void) -> Bool? {
+            var entries: [Gradebook.Entry] = tests.map { Gradebook.Entry(test: $0, points: 1) }
+            for index in entries.indices { entries[index].add(sampleResult(failure: failure)) }
+            var summary: Summary = Summary(entries: entries, seeds: 10)
+            summary.extraTests = { [extra] _ in [TestName(extra)] }
+            change(&summary)
+            return summary.text?.contains(" --filter 'Lab2B.*AsExtra'\n")
+        }
+        XCTAssertEqual(mentions([usual]) { _ in }, true)
+        XCTAssertEqual(mentions([usual, extra]) { _ in }, false)
+        XCTAssertEqual(mentions([usual], failure: LabFailure(.testError, message: "oops")) { _ in }, false)
+        XCTAssertEqual(mentions([usual]) { $0.isPicked = true }, false)
+        XCTAssertEqual(mentions([usual]) { $0.course.testsOff = ["Lab2B/testOneAsExtra"] }, false)
+    }
+}

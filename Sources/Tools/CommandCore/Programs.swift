@@ -3,7 +3,7 @@ package enum Programs {
     /// The Debian or Ubuntu package of each program, where it has another name.
     private static let packages: [String: String] = [
         "prlimit": "util-linux", "setpriv": "util-linux", "unshare": "util-linux", "ldd": "libc-bin",
-        "du": "coreutils", "etcd": "etcd-server", "ip": "iproute2",
+        "du": "coreutils", "chroot": "coreutils", "etcd": "etcd-server", "ip": "iproute2",
     ]
 
     /// - Throws: `CommandError` that names each program that is missing, and where to get it.
@@ -15,7 +15,7 @@ package enum Programs {
             status: 2)
     }
 
-    private static func source(of name: String) -> String {
+    package static func source(of name: String) -> String {
         name.hasPrefix("swift") || name.hasPrefix("llvm-")
             ? "part of the Swift toolchain" : "package \(packages[name] ?? name)"
     }

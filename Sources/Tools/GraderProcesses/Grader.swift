@@ -67,6 +67,7 @@ package struct Grader {
     /// - Throws: `Interruption.Notice` on an interruption.
     package func finish(_ runs: [Run], environment: [String: String] = [:]) throws -> RunResults {
         var outcome = RunResults()
+        defer { for run in runs { run.kill() } }
         for var run in runs {
             while true {
                 let results = try run.finish()
@@ -107,7 +108,9 @@ package struct Grader {
         /// - Throws: `Interruption.Notice` on an interruption.
         package func finish() throws -> [ResultLine] {
             defer { folder.remove() }
-            try Interruption.wait(for: process)
+            while !isOver, !Interruption.isAsked { usleep(20_000) }
+            if Interruption.isAsked { kill() }
+            try Interruption.check()
             return resultsSoFar
         }
 
@@ -129,9 +132,9 @@ package struct Grader {
             }
         }
 
-        /// Kills the process without waiting for it. Its result is then unknown.
+        /// Kills the process and its group without waiting. Its result is then unknown.
         package func kill() {
-            process.kill()
+            if !isOver { Foundation.kill(-process.processIdentifier, SIGKILL) }
             folder.remove()
         }
 

@@ -84,6 +84,16 @@ final class CompareTests: XCTestCase {
         XCTAssert(try links("4B.5", in: "Lab4ShardKV").contains("ShardStore.awaits"))
     }
 
+    func testAnEnumCaseIsNotACall() {
+        for (body, callees) in [("send(.snapshot(1))", []), ("raft.snapshot(1)", ["B.snapshot"])] {
+            let source: String =
+                "struct A {\n    func run() {\n        \(body)\n    }\n}\n"
+                + "struct B {\n    func snapshot(_ index: Int) {\n        save()\n    }\n}"
+            let functions: [SourceFunction] = SourceTree(texts: ["Lab/A.swift": source]).functions(of: "Lab")
+            XCTAssertEqual(functions.flatMap(CallGraph(functions).callees).map(\.name), callees)
+        }
+    }
+
     func testTheMessageIsThatOfTheViolatingStep() throws {
         let record = """
             {"t":0,"kind":"run","version":1}
@@ -126,7 +136,7 @@ final class CompareTests: XCTestCase {
         XCTAssert(try layers(of: test) { _, _, _ in [self.result(test, violating: "3A.1")] }.contains("3A.1 instead"))
         let unbuilt = try layers(of: test) { _, _, _ in throw CommandError("/a/B.swift:1:2: error: no hint", status: 3)
         }
-        XCTAssert(unbuilt.contains("additions to Raft (B.swift:1:2: error: no hint)"), unbuilt)
+        XCTAssert(unbuilt.contains("the interfaces differ (B.swift:1:2: error: no hint)"), unbuilt)
         for part in ["Lab2A", "Lab6A", "MIT3A"] {
             XCTAssertEqual(try layers(of: "\(part)Tests.A/b") { _, _, _ in [] }, "")
         }

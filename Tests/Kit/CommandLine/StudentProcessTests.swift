@@ -50,6 +50,24 @@ final class StudentProcessTests: ProcessTestCase {
             environment: ["LAB_COURSE": "\(folder)/course.ini"])
     }
 
+    func testPackWarnsIfTheTestsGradeAnotherFolder() throws {
+        for (solution, warns) in [("Old", true), ("reference", true), ("./Labs/", false), ("", false)] {
+            let output: String = try expect(["PATH=\(folder)", "LAB_SOLUTION=\(solution)", labs, "pack", "Lab2"], 0)
+            XCTAssertEqual(output.contains("warning: swift test grades"), warns, output)
+        }
+    }
+
+    /// Foundation regards a process as running until its children have ended too.
+    func testCompareDoesNotWaitForTheGradersChildrenAfterCtrlC() throws {
+        let list: String = "#!/bin/bash\n[ $1 = --list-tests ] && echo Lab4ATests.A/test && exit\n"
+        try write(list, to: "mine")
+        try write(list + "(sleep 60; touch waited) &\nkill -INT $PPID\n", to: "other")
+        try expect(["install", "other", "other.xctest"], 0)
+        try expect(["chmod", "+x", "mine"], 0)
+        try expect([labs, "compare", "Lab4A", "--graders", "mine", "--with", "other.xctest"], 130)
+        XCTAssertFalse(exists("waited"))
+    }
+
     func testReplayLimitsTerminalOutputToOneScreen() throws {
         try expect([labs, "replay", "testBackup", "--graders", graders, "--trace", "run.jsonl"], 0)
         func lines(_ options: String, onTerminal: Bool = true) throws -> Int {
@@ -136,6 +154,7 @@ final class StudentProcessTests: ProcessTestCase {
                 (["testReElection", "--seed", "2", "--html", "both.html"] + same, 0, "both.html"),
                 (["testReElection", "--seed", "2"] + same, 0, "do not diverge"),
                 (["Lab3A", "--show", "2a.2"] + same, 0, "func answer(_ request: RequestVote)"),
+                (["Lab1A", "--seeds", "1"] + same, 0, "no costs to compare"),
                 (["Lab2", "--show", "2A.99"] + same, 2, "no requirement 2A.99"),
                 (["Lab2", "--show", "Kit.1"] + same, 1, "no function"),
                 (["Raft", "--graders", graders], 2, "Lab2"),

@@ -46,6 +46,13 @@ final class BuildWatchTests: XCTestCase {
         XCTAssertThrowsError(try Mirror.removeLeftover("\(folder)/objects/Raft.o"))
     }
 
+    func testCopiesOfTheKitAreDatedToWholeSeconds() throws {
+        try Mirror.write(["A.swift": Data()], to: "\(folder)/kit")
+        try Mirror.update("\(folder)/copy", from: "\(folder)/kit")
+        let date = try FileManager.default.attributesOfItem(atPath: "\(folder)/copy/A.swift")[.modificationDate]
+        XCTAssertEqual((date as? Date)?.timeIntervalSince1970.truncatingRemainder(dividingBy: 1), 0)
+    }
+
     func testDiskLimitIsCheckedAfterShortBuild() throws {
         XCTAssertNotNil(try build("head -c 6M /dev/urandom >object").excess)
     }

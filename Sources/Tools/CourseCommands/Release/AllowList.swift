@@ -31,7 +31,7 @@ struct AllowList {
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
         "building", "commands", "comparing", "concepts", "debugging", "determinism", "histories", "installing",
-        "own-tests", "playing", "puzzles", "serving",
+        "own-tests", "playing", "puzzles", "scoring", "serving",
     ]
     /// The additional files of an installed kit, which instructors need for grading.
     private static let forGrading: [String] =

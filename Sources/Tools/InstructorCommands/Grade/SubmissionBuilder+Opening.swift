@@ -23,8 +23,9 @@ extension SubmissionBuilder {
                     + "swiftly use --global-default \(Compiler.testedVersion)",
                 status: 2)
         }
-        if !Subprocess.isInPath("unshare") {
-            note("note: the sandbox needs unshare (package util-linux), which is missing.")
+        for name in ["unshare", "mount"] + (geteuid() == 0 ? ["chroot"] : [])
+        where !Subprocess.isInPath(name, in: Sandbox.environment["PATH"]) {
+            note("note: the sandbox needs \(name) (\(Programs.source(of: name))), which is missing.")
         }
         let builder = try SubmissionBuilder(
             kit: Kit.root, home: absolute(options.home), labs: labs.map(\.name),

@@ -35,6 +35,12 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
         throw CommandError(problem.description, status: 2)
     }
     for text in submission.notes { note("warning: \(text)") }
+    let tested: String = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
+    let places: [String] = [solution, Kit.path(tested)].map { URL(fileURLWithPath: $0).resolvingSymlinksInPath().path }
+    if !tested.isEmpty, places[0] != places[1] {
+        let remedy: String = tested == "reference" ? "" : ", or pack with --solution \(Kit.path(tested))"
+        note("warning: swift test grades LAB_SOLUTION=\(tested), but this packs \(solution). Unset it\(remedy).")
+    }
     let labs = submission.labs.sorted().joined(separator: ", ")
     let code: Submission = submission
     var contents = labs.isEmpty ? [] : ["\(counted(submission.files.count, "Swift file")) of \(labs)"]

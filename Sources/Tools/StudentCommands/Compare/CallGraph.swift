@@ -54,6 +54,9 @@ extension SourceFunction {
         return body.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.compactMap { word in
             let before: Substring = body[..<word.startIndex]
             guard ["(", " {"].contains(where: body[word.endIndex...].hasPrefix) else { return nil }
+            // A dot without a receiver begins an enum's case, as in `send(.snapshot(request))`.
+            guard !["(.", "[.", ", .", ": .", "= .", "? .", "case .", "return ."].contains(where: before.hasSuffix)
+            else { return nil }
             return (word, before.hasSuffix(".") && !before.hasSuffix("self.") && !before.hasSuffix("Self."))
         }
     }

@@ -39,7 +39,7 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     report.comparisons = try Measuring(bundles.0, bundles.1, options, note).comparisons { [report] in
         note.print(["", $0.subject] + report.text(of: $0))
     }
-    note.print([""] + ColumnText.wrapped(CompareReport.footnote, to: 100))
+    note.print([""] + ColumnText.wrapped(report.footnote, to: 100))
     try writeJSON(report, to: options.json)
     try options.writePage { ComparePage(report).html }
     return report.isWorse ? 1 : 0

@@ -43,7 +43,7 @@ struct ComparePage {
             \(points)
             \(violations)
             \(report.comparisons.map(section).joined(separator: "\n"))
-            <p>\(escapedHTML(CompareReport.footnote))</p>
+            <p>\(escapedHTML(report.footnote))</p>
             </body></html>
 
             """.utf8)

@@ -35,9 +35,11 @@ struct CompareReport: Encodable {
     var isWorse: Bool { !onlyYoursFail.isEmpty || comparisons.contains { $0.rows.contains(where: \.isWorse) } }
 
     /// The note below the metrics.
-    static let footnote =
-        "A value is marked if it is more than \(Comparison.notable.formatted()) times the other solution's, and the "
-        + "absolute difference is large enough to matter."
+    var footnote: String {
+        guard !comparisons.isEmpty else { return "There are no costs to compare, because \(lab) measures none." }
+        return "A value is marked if it is more than \(Comparison.notable.formatted()) times the other solution's, and "
+            + "the absolute difference is large enough to matter."
+    }
 
     // MARK: - Text
 

@@ -69,8 +69,8 @@ struct Layers {
                 let cause =
                     error.message.firstMatch(of: /[^\/\n]+\.swift:\d+:\d+: error: .*/).map { " (\($0.0))" } ?? ""
                 let sentence =
-                    "Your code does not build on the reference's \(replaced), so it probably needs your own "
-                    + "additions to \(replaced)\(cause)."
+                    "The reference's \(replaced) cannot replace yours, because the interfaces differ\(cause). "
+                    + "That is allowed, and says nothing about this failure."
                 // Keep going: replacing the next lab too may remove the code that failed to compile.
                 for index in open { add(sentence, to: index) }
             }

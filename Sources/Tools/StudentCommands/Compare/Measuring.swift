@@ -115,14 +115,14 @@ struct Measuring {
     private func measure(
         _ test: String, _ bundle: String, seeds: Int
     ) throws -> (measured: Measured?, problem: String?)? {
-        try Interruption.check()
         let pool = ExperimentPool(bundle: bundle, test: test)
         let outcomes = try pool.run(
             (1...seeds).map {
                 var experiment = Experiment(seed: UInt64($0))
                 experiment.isMeasured = true
                 return experiment
-            })
+            }, until: { _, _ in Interruption.isAsked })
+        try Interruption.check()
         let problem = outcomes.compactMap(\.failure).first?.message
         guard var measured = outcomes.compactMap(\.measured).first else { return problem.map { (nil, $0) } }
         measured.samples = [:]

@@ -39,11 +39,18 @@ enum Mirror {
                 if try update(old, new, "\(prefix)\(name)/", isWanted) { differs = true }
             } else if !files.contentsEqual(atPath: new, andPath: old) {
                 try? files.removeItem(atPath: old)
-                try files.copyItem(atPath: new, toPath: old)
+                try copyFile(new, to: old)
                 differs = true
             }
         }
         return differs
+    }
+
+    /// Dates the copy to a whole second. Pushing a Docker image drops fractions, so the file would look changed.
+    private static func copyFile(_ source: String, to target: String) throws {
+        try FileManager.default.copyItem(atPath: source, toPath: target)
+        let now: timeval = timeval(tv_sec: time(nil), tv_usec: 0)
+        lutimes(target, [now, now])
     }
 
     /// Deletes a file or folder of the previous submission, if it exists.
@@ -106,7 +113,7 @@ extension Mirror {
         let manifest = "\(package)/Package.swift"
         if !FileManager.default.contentsEqual(atPath: "\(kit)/Package.swift", andPath: manifest) {
             try? FileManager.default.removeItem(atPath: manifest)
-            try FileManager.default.copyItem(atPath: "\(kit)/Package.swift", toPath: manifest)
+            try copyFile("\(kit)/Package.swift", to: manifest)
             differs = true
         }
         return differs

@@ -1,4 +1,4 @@
-# Runs the labs and grading's static check on each push, and shows both in the run's summary. To grade only your current
+# Tests the code in Labs, runs grading's static check, and shows both in the run's summary. To grade only your current
 # lab or part, set the repository variable LAB_ONLY (Settings, Actions, Variables) to Lab2 or Lab2A. The run then passes
 # when that work is done. Sources/Docs/building.md says what the runs cost.
 name: labs
@@ -28,8 +28,6 @@ jobs:
       LAB_ONLY: ${{ vars.LAB_ONLY }}
     steps:
       - uses: actions/checkout@v5
-      - name: Grade the reference solution, where it is included
-        run: if ls -d Sources/*/Reference; then echo LAB_SOLUTION=reference >>"$GITHUB_ENV"; fi
       # SwiftPM compiles a file again if its date has changed. The key changes with the contents of these files instead.
       - name: Give the kit a fixed date
         id: kit
@@ -68,8 +66,9 @@ jobs:
 
   # Quorum has not been run on these, so they may fail. They run only where the reference solution is included. A private
   # repository pays for its minutes, and most for those on macOS, so there they run only if you start the workflow by hand.
+  # The same goes for a fork, whose owner wants only their own score.
   reference:
-    if: ${{ !github.event.repository.private || github.event_name == 'workflow_dispatch' }}
+    if: ${{ !(github.event.repository.private || github.event.repository.fork) || github.event_name == 'workflow_dispatch' }}
     runs-on: ubuntu-latest
     outputs:
       included: ${{ steps.look.outputs.included }}
@@ -101,6 +100,13 @@ jobs:
       - uses: actions/checkout@v5
       - run: swift --version
       - run: swift test --disable-swift-testing --filter Lab2
+      - name: Compare the runs with the published ones
+        if: hashFiles('Tests/Project/Profiles/version-5.txt') != ''
+        shell: bash
+        run: |
+          LAB_COURSE=none LAB_PROFILE='standard 5' LAB_SEED=1 LAB_RESULTS="$PWD/runs.jsonl" swift test --skip-build --filter Lab2
+          diff <(grep ^Lab2 Tests/Project/Profiles/version-5.txt | cut -d ' ' -f 1,5 | sort) \
+            <(sed -nE '/"seed":1,/s/.*"digest":"([0-9a-f]+)".*"test":"([^"]+)".*/\2 \1/p' runs.jsonl | sort -u)
       - run: swift run labs replay testInitialElection --last 20
       - run: swift run labs soak testReElection --seeds 50
       - run: swift run labs pack Lab2

@@ -21,7 +21,7 @@ expect 0 "Lab2A: " "${swift_test[@]}" --filter Lab2A
 without=$(score)
 
 mkdir "$own" Tests/MyTests
-awk -v own="$own" '/^```/ { file = "" } file { print >file } /^```swift/ { file = own "/Line" NR ".swift" }' \
+awk -v own="$own" '/^## A service/ { exit } /^```/ { file = "" } file { print >file } /^```swift/ { file = own "/Line" NR ".swift" }' \
     Sources/Docs/own-tests.md
 unit_test=$(grep -l 'class LogTests' "$own"/*)
 cp "$unit_test" Tests/MyTests

@@ -36,6 +36,6 @@ extension Rubric {
                 kinds: [.clerkStuck], isGeneral: true, tests: ["testDelayedReply"]),
             Requirement(
                 "1A.5", "An append that has returned survives a crash of the server.",
-                kinds: [.notDurable], isGeneral: true, tests: ["testServerRestart"]),
+                kinds: [.notDurable.asHarm], isGeneral: true, tests: ["testServerRestart"]),
         ])
 }

@@ -25,7 +25,7 @@ extension Rubric {
                 the absent groups that it names, with their servers; a leave removes groups; and a move reassigns one \
                 shard.
                 """,
-                kinds: [.unexpectedCommit], isGeneral: true,
+                kinds: [.unexpectedCommit.asHarm], isGeneral: true,
                 tests: [
                     "testBasic", "testGroupsComeBackWithOtherServers", "testRepeatedMovesUndoNothing",
                     "testACopyComesAfterManyOthers", "testAnAdministratorIsAwayForLong", "testACopyFindsThingsChanged",

@@ -47,7 +47,8 @@ extension Rubric {
         return Requirement(
             number: number, severity: old.severity,
             sentence: "\((sentences[old.number] ?? old.sentence).dropLast()) (\(old.number) on Lab 2's page).",
-            kinds: old.kinds, tests: testsOfAdvice[old.number] ?? old.tests.filter(raft.mitTests.contains),
+            kinds: old.kinds, precursors: old.precursors,
+            tests: testsOfAdvice[old.number] ?? old.tests.filter(raft.mitTests.contains),
             alsoIn: old.alsoIn.filter(raft.mitTests.contains), isGeneral: old.isGeneral, isMITs: old.isMITs)
     }
 

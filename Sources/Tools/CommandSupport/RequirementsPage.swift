@@ -51,10 +51,19 @@ package struct RequirementsPage {
                 let shown = names.filter { name in included.contains { $0.matches(name) } }
                 let tests = requirement.tests.isEmpty && requirement.isGeneral ? "all" : code(shown)
                 return [
-                    requirement.number, requirement.sentence, requirement.severity.rawValue, code(requirement.kinds),
-                    tests,
+                    requirement.number, requirement.sentence, severity(of: requirement), code(requirement.kinds), tests,
                 ]
             })
+    }
+
+    /// Divides safety into harm and precursors, if the profile scores them differently.
+    private func severity(of requirement: Requirement) -> String {
+        guard requirement.severity == .safety, profile.revision.continuesAfterPrecursors,
+            let precursors = requirement.precursors
+        else { return requirement.severity.rawValue }
+        let harms: [String] = requirement.kinds.filter { !precursors.contains($0) }
+        if precursors.isEmpty { return "harm" }
+        return harms.isEmpty ? "precursor" : "harm (\(code(harms))) or precursor"
     }
 
     /// A heading, a sentence and a table for each part.

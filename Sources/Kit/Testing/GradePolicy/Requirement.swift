@@ -8,6 +8,8 @@ package struct Requirement: Codable, Sendable {
     package let sentence: String
     /// The kinds of failure that violate the requirement. They all have its severity.
     package let kinds: [String]
+    /// Those of `kinds` that are precursors of harm. Nil if older graders reported the requirement.
+    package let precursors: [String]?
     /// The tests that target the requirement. An efficiency or convention violation fails only these tests.
     package let tests: [String]
     /// Other tests that check it.
@@ -20,13 +22,14 @@ package struct Requirement: Codable, Sendable {
 
     /// A test's name is its method. If two parts of a lab have that method, write `3B/testName` or `MIT4B/testName`.
     package init(
-        number: String, severity: Severity, sentence: String, kinds: [String], tests: [String], alsoIn: [String],
-        isGeneral: Bool, isMITs: Bool
+        number: String, severity: Severity, sentence: String, kinds: [String], precursors: [String]? = nil,
+        tests: [String], alsoIn: [String], isGeneral: Bool, isMITs: Bool
     ) {
         self.number = number
         self.severity = severity
         self.sentence = sentence
         self.kinds = kinds
+        self.precursors = precursors
         self.tests = tests
         self.alsoIn = alsoIn
         self.isGeneral = isGeneral

@@ -14,8 +14,9 @@ extension Requirement {
     ) {
         precondition(Set(kinds.map(\.severity)).count == 1, "the kinds of \(number) must have one severity")
         self.init(
-            number: number, severity: kinds[0].severity, sentence: sentence, kinds: kinds.map(\.rawValue), tests: tests,
-            alsoIn: alsoIn, isGeneral: isGeneral, isMITs: isMITs)
+            number: number, severity: kinds[0].severity, sentence: sentence, kinds: kinds.map(\.rawValue),
+            precursors: kinds.filter(\.isPrecursor).map(\.rawValue), tests: tests, alsoIn: alsoIn, isGeneral: isGeneral,
+            isMITs: isMITs)
     }
 }
 

@@ -155,7 +155,9 @@ extension ShardCluster {
         let shard = latest.shard(of: waiting.input.key)
         let owner = latest.shards[shard]
         // Blame the group that lags furthest, because it blocks the others. If none lags, blame the key's owner.
-        let positions = groupNumbers.map { (group: $0, number: furthest(in: $0)?.configuration.number ?? 0) }
+        let positions = groupNumbers.map {
+            (group: $0, number: states(in: $0).map(\.state.configuration.number).max() ?? 0)
+        }
         let behind = positions.min { ($0.number, $0.group == owner ? 0 : 1) < ($1.number, $1.group == owner ? 0 : 1) }
         let isBehind = behind.map { $0.number < latest.number } ?? false
         let group = isBehind ? behind?.group : owner
@@ -166,8 +168,7 @@ extension ShardCluster {
                 \(world.names[waiting.machineNumber]) has waited \(Int((world.now - waiting.since) / .seconds(1))) s \
                 for an answer about key '\(waiting.input.key)' of shard \(shard), which belongs to \
                 \(owner == ShardConfig.nobody ? "no group" : "group \(owner)"). In the last 20 s, no group has applied \
-                a configuration or received a shard. \(situation) \
-                \(isBehind ? "Group \(group ?? 0) is furthest behind, so the report shows its events." : "")
+                a configuration or received a shard. \(situation)
                 """,
             question: question(about: shard, of: owner, isAnyGroupBehind: isBehind))
         // The relevant events are those around the time when progress stopped.
@@ -177,11 +178,19 @@ extension ShardCluster {
 
     /// What to check if a client gets no answer about a shard.
     private func question(about shard: Int, of owner: Int, isAnyGroupBehind: Bool) -> String {
-        guard groups[owner] != nil, let state = furthest(in: owner) else {
+        let states: [ShardKVState] = groups[owner] == nil ? [] : states(in: owner).map(\.state)
+        guard !states.isEmpty else {
             return "No running server owns the shard. Did every join, leave and move take effect?"
         }
         let latest: Int = master.configurations.log.latest.number
-        if state.configuration.number == latest, state.serves.contains(shard) {
+        let serving: Int = states.count { $0.configuration.number == latest && $0.serves.contains(shard) }
+        if serving > 0, serving < states.count {
+            return """
+                Only some of the group's servers serve the shard. Does their state change only through the log? Does a \
+                new leader commit a command of its own?
+                """
+        }
+        if serving > 0 {
             return """
                 The group serves the shard. Does it mistake the command for a duplicate? What does it reply, and which \
                 server does the clerk try next?
@@ -313,26 +322,25 @@ extension ShardCluster {
     public var situation: String {
         let latest = master.configurations.log.latest
         let groups = groupNumbers.map { group in
-            guard let state = furthest(in: group) else { return "Group \(group) is down." }
-            let owned = latest.shards.indices.filter { latest.shards[$0] == group }
-            return """
-                Group \(group) is in configuration \(state.configuration.number) and serves \(list(state.serves)); \
-                in the latest configuration it owns \(list(owned)).
-                """
+            let states: [(server: Int, words: String)] = states(in: group).map {
+                ($0, "in configuration \($1.configuration.number), serving \(list($1.serves.sorted()))")
+            }
+            let distinct: [String] = states.map(\.words).uniqued()
+            guard distinct.count > 1 else { return "Group \(group) is \(distinct.first ?? "down")." }
+            let leader: Int? = self[group].leader
+            let parts: [String] = distinct.map { words in
+                let names: [String] = states.filter { $0.words == words }
+                    .map { self[group].names[$0.server] + ($0.server == leader ? " (leader)" : "") }
+                return "\(names.joined(separator: " and ")) \(names.count == 1 ? "is" : "are") \(words)"
+            }
+            return "In group \(group), \(parts.joined(separator: ", but "))."
         }
         return "The latest configuration is number \(latest.number). " + groups.joined(separator: " ")
     }
 
-    /// The state of the group's server that has come furthest, or nil if no server is running.
-    private func furthest(in group: Int) -> ShardKVState? {
-        let states: [(state: ShardKVState, committed: Int)] = (0..<self[group].size).compactMap { server in
-            self[group].look(at: server) { $0.inspect() }.map {
-                ($0, raftRules[group]?.lastSeen(server).commitIndex ?? 0)
-            }
-        }
-        return states.max {
-            ($0.state.configuration.number, $0.committed) < ($1.state.configuration.number, $1.committed)
-        }?.state
+    /// The states of a group's running servers.
+    private func states(in group: Int) -> [(server: Int, state: ShardKVState)] {
+        (0..<self[group].size).compactMap { server in self[group].look(at: server) { (server, $0.inspect()) } }
     }
 
     private func list(_ shards: [Int]) -> String {

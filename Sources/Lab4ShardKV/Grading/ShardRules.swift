@@ -172,8 +172,8 @@ struct ShardRules: Sendable {
                     .twoGroupsServe, nodes: [latestSenders[owner], server].compactMap(\.self), index: config.number,
                     message: """
                         \(name) serves shard \(shard) in configuration \(config.number), but group \(owner), which \
-                        owned it until configuration \(number), has only reached configuration \(reached) and \
-                        \(reached == number ? "still serves it" : "so cannot have given it up").
+                        owned it until configuration \(number), had only reached configuration \(reached) and \
+                        \(reached == number ? "still served it" : "had not given it up") when it last sent a message.
                         """,
                     question: """
                         Does the new owner wait for the shard's data? Does the old owner send the data only after it \

@@ -60,7 +60,9 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
         let operation = recorder?.operationDidBegin(on: machineNumber, [("op", .text("\(request)"))])
         try await clerk.isHosted ? clerk.hosted { try await ask(clerk) } : ask(clerk)
         if let operation { recorder?.operationDidEnd(operation, on: machineNumber, output: .none) }
-        try configurations.log.end(number, request, since: since)
+        try configurations.checkReturn(of: operation, to: machineNumber) { (log) throws(LabFailure) in
+            try log.end(number, request, since: since)
+        }
     }
 
     /// Returns the latest configuration.
@@ -84,7 +86,7 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
             try await clerk.isHosted ? clerk.hosted { try await clerk.query(number ?? -1) } : clerk.query(number ?? -1)
         if let operation { recorder?.operationDidEnd(operation, on: machineNumber, output: .text(config.oneLine)) }
         guard configurations.areChecked else { return config }
-        try configurations.check { (log) throws(LabFailure) in
+        try configurations.checkReturn(of: operation, to: machineNumber) { (log) throws(LabFailure) in
             try log.answer(config, to: number, since: floor, nodes: [machineNumber])
         }
         return config

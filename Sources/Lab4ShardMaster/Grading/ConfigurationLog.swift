@@ -204,12 +204,17 @@ package struct ConfigurationLog: Sendable {
             asked.first { $0.value.leads(to: config, from: former) }
             ?? asked.first { $0.value.mayLead(to: config, from: former) }
         guard let (number, request) = cause else {
+            let isCopy: Bool = former.groups == config.groups && former.shards == config.shards
+            let change: String =
+                isCopy
+                ? "was added, with the same groups and owners as configuration \(former.number)"
+                : "is \(describe(config)), and configuration \(former.number) was \(describe(former))"
             throw LabFailure(
                 .unexpectedCommit.asHarm, nodes: nodes, index: config.number,
                 message: """
-                    configuration \(config.number) is \(describe(config)), and configuration \(former.number) was \
-                    \(describe(former)). No pending request explains this \
-                    change.\(serversThatDiffer(in: config, from: former)) Pending: \(describe(asked.map(\.value))).
+                    configuration \(config.number) \(change). No pending request explains this \
+                    \(isCopy ? "configuration" : "change").\(serversThatDiffer(in: config, from: former)) \
+                    Pending: \(describe(asked.map(\.value))).
                     """,
                 question: """
                     Was a request executed twice, after a lost reply or a late duplicate? Does a join, leave or move \

@@ -35,4 +35,18 @@ package final class Configurations: @unchecked Sendable {
     }
 
     func administratorDidStopWaiting(_ machine: Int) { waiting[machine] = nil }
+
+    /// Checks an operation that has just returned. The test may learn of a failure much later, so it is dated here.
+    func checkReturn(of operation: Int?, to machine: Int, _ body: (inout ConfigurationLog) throws(LabFailure) -> Void)
+        throws(LabFailure)
+    {
+        do {
+            try check(body)
+        } catch {
+            var failure: LabFailure = error.showing(operations: [operation])
+            failure.nodes = [machine]
+            failure.lastEvent = world.now
+            throw failure
+        }
+    }
 }

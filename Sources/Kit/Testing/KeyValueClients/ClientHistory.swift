@@ -132,7 +132,14 @@ extension ClientHistory {
         let time: Int = Int((failure.virtualTime * 1e9).rounded())
         let latest: [Int] = operations.indices.filter { operations[$0].end ?? -1 >= time }
         let read: Int? = latest.last { failure.nodes.contains(machine(of: operations[$0].client)) } ?? latest.last
-        return read.map { adding([$0], to: failure) } ?? failure
+        // A client in the background stops at its wrong result, and the test learns of that later.
+        guard let last = operations.lastIndex(where: { failure.nodes == [machine(of: $0.client)] }), last != read,
+            let end = operations[last].end, let output = operations[last].output, Object.field(of: output) != .none,
+            read.map({ Object.writes(contradictedBy: operations[$0], in: operations).isEmpty }) != false
+        else { return read.map { adding([$0], to: failure) } ?? failure }
+        var failure: LabFailure = adding([last], to: failure)
+        failure.lastEvent = VirtualTime(nanoseconds: UInt64(end))
+        return failure
     }
 
     /// Adds the last few of `involved` to a failure's evidence, with the writes that their results contradict.

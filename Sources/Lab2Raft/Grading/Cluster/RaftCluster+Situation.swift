@@ -52,9 +52,18 @@ extension RaftCluster {
         } else if !lagging.isEmpty {
             advice = """
                 S\(leader)'s log differs from that of \(names(lagging)). Does the leader retry AppendEntries, and step \
-                back after a rejection, until every follower has its log? Does it ignore a late reply? In the \
-                timeline, read the replies of S\(lagging[0]).
+                back after a rejection, until every follower has its log? Does it ignore a late reply? Does \
+                S\(lagging[0]) get its requests, and what does it reply?
                 """
+            if let recorder = world.recorder {
+                let reply: Int? = recorder.sent.last {
+                    $0.sender == lagging[0] && $0.receiver == leader && $0.request != nil
+                }?.number
+                recorder.evidenceSources.append { [advice] failure in
+                    failure.question?.contains(advice) == true
+                        ? failure.showing(messages: [reply].compactMap(\.self)) : failure
+                }
+            }
         } else if led.commitIndex < led.lastIndex {
             advice = """
                 Every connected server has S\(leader)'s last entry, which is from the current term, but S\(leader) \

@@ -89,8 +89,8 @@ extension RaftCluster {
                 LabFailure(
                     .stateTooLarge, nodes: [server], term: status(of: server)?.term, section: "7",
                     message: """
-                        S\(server)'s Raft state takes \(count) bytes on its disk, but only \(bound) are allowed, since \
-                        the service takes snapshots. \(situation)
+                        S\(server)'s Raft state takes \(count) bytes on its disk, but only \(bound) are allowed. \
+                        \(situation)
                         """,
                     question: question + """
                         Does Raft remove the entries that a snapshot covers? Is the shorter log saved together with \

@@ -41,6 +41,10 @@ package struct Causes: Sendable {
         let steps = selector.steps
         // Sort by last line, because simultaneous messages are not always handled in their order of arrival.
         let chosen = selector.chosen.sorted { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }
+        // An anomaly among several clients' transactions has no single step that violates the requirement.
+        let isAnomaly: Bool =
+            failure["kind"] != .text("notLinearizable") && failure["picture"]?.list?.isEmpty == false
+            && failure["on"]?.list?.count { name in !run.servers.contains { .text($0.name) == name } } ?? 0 > 1
         entries = zip(chosen, chosen.prefix(1) + chosen).map { index, previous in
             let isViolation = selector.violation.contains(index)
             var (cause, consequences) = steps[index].words(in: run, isDetailed: isViolation)
@@ -50,8 +54,8 @@ package struct Causes: Sendable {
             }
             let time = secondsText(steps[index].time)
             return Entry(
-                cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation,
-                isEvidence: selector.evidence.contains(index),
+                cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation && !isAnomaly,
+                isEvidence: selector.evidence.contains(index) || isViolation && isAnomaly,
                 followsGap: selector.omitsOperation(between: previous, and: index))
         }
         lines = chosen.flatMap { steps[$0].lines }.sorted()

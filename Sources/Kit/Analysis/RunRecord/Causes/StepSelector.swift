@@ -103,6 +103,8 @@ struct StepSelector {
         // A client learns of a violation when its operation returns, and may begin the next one at once.
         let returns = candidates.filter { involvesClient && steps[$0].hasReturn }
         if !returns.isEmpty { candidates = returns }
+        // A test can notice a client's wrong result later, while other machines happen to act.
+        if involvesClient, named.isEmpty { candidates = [] }
         // The counterexample can end with a call, and an unrelated operation may return at that instant. So prefer the
         // latest return of an operation on the failing key.
         if failure["kind"] == .text("notLinearizable") {
@@ -111,7 +113,9 @@ struct StepSelector {
                 machines.contains(steps[step].machine)
                     && steps[step].returnedKeys(in: run).contains(where: keys.contains)
             }
-            if !answers.isEmpty, !candidates.allSatisfy(answers.contains) { candidates = [answers[0]] }
+            if !answers.isEmpty, candidates.isEmpty || !candidates.allSatisfy(answers.contains) {
+                candidates = [answers[0]]
+            }
         }
         guard let step = candidates.max(by: { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }) else { return }
         violation = candidates.filter {

@@ -47,6 +47,20 @@ final class StepProgressTests: XCTestCase {
         XCTAssert(notice(1).contains("LAB_STEP=1 swift test"), notice(1))
     }
 
+    func testSpecificFailurePrecedesAGeneralOneUnlessTheFirstTestFails() {
+        let names = ["testFirst", "testGeneral", "testSearchAll", "testSpecific"]
+        let list = names.map { "`\($0)`" }.joined(separator: ", ")
+        let page = LabPage(lab: "Lab2Raft", text: "### Step 1: all\nswift test --filter Lab2A\n\n**Tests:** \(list)")
+        var entries = names.map { entry("Lab2ATests.T/\($0)", .noLeader) }
+        for index in 0...1 { entries[index].isUnspecific = true }
+        var order: [Substring] = []
+        while let focus = StepProgress(entries: entries, page: { _ in page }).focus {
+            order.append(TestName(focus.test).method)
+            entries.removeAll { $0.test == focus.test }
+        }
+        XCTAssertEqual(order, ["testFirst", "testSpecific", "testSearchAll", "testGeneral"])
+    }
+
     private func entry(_ test: String, _ kind: LabFailure.Kind?, points: Int = 1) -> Gradebook.Entry {
         var entry = Gradebook.Entry(test: test, points: points)
         entry.add(sampleResult(failure: kind.map { LabFailure($0, message: "oops") }))

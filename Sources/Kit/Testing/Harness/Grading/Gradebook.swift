@@ -25,6 +25,8 @@ struct Gradebook: Sendable {
         var report: String?
         /// Whether it blocked the thread, and was stopped sooner than grading would stop it.
         var wasStoppedEarly: Bool = false
+        /// Whether its worst failure cites a general requirement, although narrower ones cover that kind of failure.
+        var isUnspecific: Bool = false
         private(set) var tally: Tally = Tally()
         private(set) var failures: [Occurrences] = []
         private(set) var warnings: [Occurrences] = []

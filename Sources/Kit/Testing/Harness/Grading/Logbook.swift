@@ -8,6 +8,7 @@ import XCTest
 struct Logbook {
     private var entry: Gradebook.Entry
     private var progress: Progress
+    private let judge: Judge
     /// Where the entry will be in the gradebook.
     private let index: Int = Gradebook.current.withLock { $0.entries.count }
 
@@ -16,6 +17,7 @@ struct Logbook {
     /// - Parameter points: what the test is worth, if all its seeds pass.
     init(judge: Judge, points: Int, source: SourceLine) {
         Self.prepare()
+        self.judge = judge
         entry = Gradebook.Entry(test: judge.name, points: points, isMITs: judge.isMITs, position: judge.position)
         progress = Progress(of: judge.name, seeds: LabEnvironment.current.seeds.count)
         FatalEnding.testWillBegin(entry, judge: judge, source: source)
@@ -60,6 +62,7 @@ struct Logbook {
             FirstFailure.announce(result, of: test)
         }
         entry.add(result)
+        entry.isUnspecific = entry.worst.map { judge.isUnspecific($0.citation) } ?? false
         let environment = LabEnvironment.current
         do {
             try RecordFiles.save(result, of: test)

@@ -40,14 +40,28 @@ struct StepProgress {
             let step: LabPage.Step? = step(of: entry.test)
             return (
                 LabName(entry.part) == nil ? 1 : 0, entry.part, step?.number ?? .max, entry.worst == nil ? 1 : 0,
-                entry.worst?.citation.severity ?? .safety, step?.position(of: entry.test) ?? .max
+                entry.worst?.citation.severity ?? .safety, vagueness(of: entry)
             )
         }
         let ranks = (rank(left), rank(right))
         guard ranks.0 == ranks.1 else { return ranks.0 < ranks.1 }
+        let positions: [Int] = [left, right].map { step(of: $0.test)?.position(of: $0.test) ?? .max }
+        guard positions[0] == positions[1] else { return positions[0] < positions[1] }
         if let one = left.worst?.citation, let other = right.worst?.citation, one != other { return one < other }
         return (left.position ?? .max, left.test) < (right.position ?? .max, right.test)
     }
+
+    /// A specific requirement says more than a general one, and a short directed test more than a search. A step's
+    /// first test is its simplest, though. If that fails, the others do not fail for the reasons that they name.
+    private func vagueness(of entry: Gradebook.Entry) -> Int {
+        guard step(of: entry.test)?.position(of: entry.test) ?? 0 > 0 else { return 0 }
+        let length: Int =
+            TestName(entry.test).method.hasPrefix("testSearch") ? 3 : entry.worst?.steps ?? 0 > Self.longRun ? 2 : 1
+        return (entry.isUnspecific ? 3 : 0) + length
+    }
+
+    /// In the simulator's steps.
+    private static let longRun: Int = 100_000
 
     // MARK: - Words
 

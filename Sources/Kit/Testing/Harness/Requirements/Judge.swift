@@ -95,6 +95,12 @@ package struct Judge: Sendable {
         return (worst.map { others.remove(at: $0) }, others)
     }
 
+    /// Whether a citation is of a general requirement, although narrower ones cover that kind of failure.
+    func isUnspecific(_ citation: Citation) -> Bool {
+        let all: [Requirement] = rubric.allRequirements.filter { $0.kinds.contains(citation.kind) }
+        return all.contains { $0.number == citation.requirement && $0.isGeneral } && all.contains { !$0.isGeneral }
+    }
+
     /// Finds the requirement that a failure breaks.
     func cite(_ failure: LabFailure) -> Finding {
         if isAdded, failure.kind == .testError, failure.requirement == nil { return Finding(failure, breaking: nil) }

@@ -1,6 +1,6 @@
 # Tests the code in Labs, runs grading's static check, and shows both in the run's summary. To grade only your current
-# lab or part, set the repository variable LAB_ONLY (Settings, Actions, Variables) to Lab2 or Lab2A. The run then passes
-# when that work is done. Sources/Docs/building.md says what the runs cost.
+# lab or part, set the repository variable LAB_ONLY (Settings > Secrets and variables > Actions) to Lab2 or Lab2A.
+# The run then passes when that work is done. Sources/Docs/building.md says what the runs cost.
 name: labs
 on:
   # A pull request shows the run of its branch.

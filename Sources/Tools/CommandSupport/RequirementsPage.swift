@@ -92,7 +92,8 @@ package struct RequirementsPage {
             "\(TestName(tests[0].test).buildRequest)swift test --filter '\(TestName.extraFilter(of: part))'"
         }
         return [
-            ["### Extra tests"], ["Extra tests look for further bugs. They give no points, and run only if you ask:"],
+            ["### Extra tests"],
+            ["Extra tests look for further bugs. Unless your course gives them points, they run only if you ask:"],
             ["```sh"] + commands + ["```"], table(["Test", "What it checks"], rows),
         ]
     }

@@ -288,6 +288,7 @@ package struct CourseReader {
         let matches = similar.contains { $0.method == method } ? similar.filter { $0.method == method } : similar
         guard let first = matches.first else {
             guard section != .hiddenPoints else { return nil }
+            if part == nil, let other = tests.first(where: { $0.method == method }) { try require(part: other.part) }
             let names = candidates.map { name.contains("/") ? $0.key : $0.method }
             let advice =
                 " If it is a hidden test that this clone lacks, pass its folder to labs grade with --hidden, and move "

@@ -1,24 +1,25 @@
 #!/usr/bin/env bash
-# marks.sh [--sample]: two correct designs of each lab that has marks pass its tests and reach every mark. The sample
-# has one each of Labs 2 and 7. The step `tests` checks the reference. Needs the project's build.
+# marks.sh [--sample]: two correct designs of each lab that has marks pass its tests and reach every mark, and the
+# diagnosis of their runs gives no hint. The sample has one each of Labs 2, 4A and 7. The step `tests` checks the
+# reference. Needs the project's build.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/marks-check
 mkdir -p "$work"
 
-designs=(Lab2Raft/several-actors-on-one-node Lab7Membership/pre-vote)
+designs=(Lab2Raft/several-actors-on-one-node Lab4ShardMaster/master-is-one-actor Lab7Membership/pre-vote)
 if [ "${1:-}" != --sample ]; then
     designs+=(
         Lab3KVRaft/group-commit-with-one-entry-under-way Lab4ShardKV/read-index
         Lab6Reads/questions-as-tasks Lab8Curp/results-are-pushed
         Lab2Raft/one-file-with-cancelled-timer-tasks Lab3KVRaft/one-mailbox-tickets-and-an-empty-entry
-        Lab4ShardMaster/master-is-one-actor Lab6Reads/a-question-of-its-own
+        Lab6Reads/a-question-of-its-own
         Lab7Membership/memberships-in-their-entries Lab8Curp/all-answers-count
     )
 fi
 for design in "${designs[@]}"; do
     expect 0 "1 of 1 correct alternative passed" \
-        env LAB_SEEDS=1 "$project_labs" zoo "Tests/${design%/*}/Alternatives" --only "${design#*/}"
+        env LAB_SEEDS=1 QUORUM_CHECK_HINTS=1 "$project_labs" zoo "Tests/${design%/*}/Alternatives" --only "${design#*/}"
     holds "$design reaches every mark" lacks "never reached"
 done

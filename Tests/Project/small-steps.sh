@@ -94,7 +94,7 @@ step_calibration() { share_build; widened calibration.sh; }
 step_reports() {
     share_build
     cp -R Tests/Project/Reports "$work/Reports"
-    "$LABS" zoo Tests/Lab[23]*/Bugs --reports "$work/Reports"
+    "$LABS" zoo Tests/Lab[234]*/Bugs --reports "$work/Reports"
     holds "the reports are as recorded; make reports records them" diff -ru Tests/Project/Reports "$work/Reports"
 }
 

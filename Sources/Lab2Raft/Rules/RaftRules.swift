@@ -84,6 +84,9 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         }
         group.observeLifecycle(by: self)
         group.observeSteps(by: self)
+        world.recorder?.service.addGroup(of: numbers) { [weak self] server in
+            self?.probes[server].map { probe in (probe.raft, { probe.service() }) }
+        }
         guard let monitor else { return }
         monitor.didSlip = { [unowned self] in violate($0) }
         monitor.didSuspect = { [unowned self] in investigate($0) }
@@ -376,6 +379,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     private func violate(_ failure: LabFailure) {
+        world.recorder?.service.consensusViolations.append(failure.kind)
         world.violate(withMachineNumbers(world.revision.judgesEveryPrecursor ? failure : failure.citing(nil)))
     }
 
@@ -393,6 +397,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
 /// The closures hide the solution's types. Generic code would look up type metadata after every step, which takes as
 /// long as the inspection itself.
 package final class RaftProbe {
+    let raft: AnyObject
     package let state: () -> RaftState
     /// The term of its entry at an index; nil if it has none there.
     let logTerm: (_ index: Int) -> Int?
@@ -405,6 +410,7 @@ package final class RaftProbe {
         _ raft: Raft, on platform: SimulatedPlatform, in world: World,
         service: @escaping () -> any Equatable & Sendable = { "" }
     ) {
+        self.raft = raft
         self.service = service
         let inspect = world.visitor(of: raft, on: platform) { (raft, _: Void) in raft.inspect() }
         state = { inspect(()) }

@@ -52,6 +52,7 @@ extension KVCluster: Cluster {
 
     package static var rubric: Rubric { .keyValue }
     package static var hasOwnService: Bool { true }
+    package static var answersThroughLog: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
     package convenience init(_ setup: Setup, in world: World) {

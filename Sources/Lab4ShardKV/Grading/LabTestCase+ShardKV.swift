@@ -67,6 +67,7 @@ extension ShardCluster: Cluster {
 
     package static var rubric: Rubric { .shardKV }
     package static var hasOwnService: Bool { true }
+    package static var answersThroughLog: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
     package convenience init(_ setup: Setup, in world: World) {

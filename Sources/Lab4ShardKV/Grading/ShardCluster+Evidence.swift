@@ -1,4 +1,13 @@
+import Diagnosis
 import Harness
+
+extension ShardCluster: ShardedService {
+    package func shard(holding key: String) -> Int { master.configurations.log.latest.shard(of: key) }
+
+    package var ownersByConfiguration: [[Int]] {
+        (0...master.latestNumber).map { master.configurations.log[$0] }.prefix { $0 != nil }.compactMap { $0?.shards }
+    }
+}
 
 extension ShardCluster {
     /// Adds the last replies between groups to the evidence of a stall. A migration often stalls because a wrong reply

@@ -41,6 +41,7 @@ extension MasterCluster: Cluster {
 
     package static var rubric: Rubric { .shardMaster }
     package static var hasOwnService: Bool { true }
+    package static var answersThroughLog: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
     package convenience init(_ setup: Setup, in world: World) {

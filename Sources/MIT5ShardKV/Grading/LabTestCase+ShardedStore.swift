@@ -1,3 +1,4 @@
+import Diagnosis
 import Harness
 import Lab2RaftGrading
 import MIT2KVServerGrading
@@ -37,6 +38,7 @@ extension ShardedStoreCluster: Cluster {
 
     package static var rubric: Rubric { .shardedStore }
     package static var hasOwnService: Bool { true }
+    package static var answersThroughLog: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
     package var verdict: LabFailure? { clients.failure }
@@ -46,4 +48,10 @@ extension ShardedStoreCluster: Cluster {
             servers: 1 + groups.count * setup.servers, commits: groups.reduce(0) { $0 + $1.rules.commitCount },
             paper: raftPaper, parts: [.storedConfiguration, .election, .stateMachine], begun: begun)
     }
+}
+
+extension ShardedStoreCluster: ShardedService {
+    package func shard(holding key: String) -> Int { ShardMap.shard(of: key) }
+    /// These groups follow no configurations. A controller tells them which shards to serve.
+    package var ownersByConfiguration: [[Int]] { [] }
 }

@@ -25,7 +25,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     private var links: (areCut: Bool, time: UInt64, pairs: [RecordValue])?
     /// The last recorded faults of each part of the network.
     private var conditions: [String: String] = [:]
-    private var operations = 0
+    package let service: RecordedService = RecordedService()
     /// The names of request types, which are slow to look up.
     private var methods: [ObjectIdentifier: String] = [:]
     /// The requests that have arrived, and whose handlers have not begun.
@@ -36,6 +36,8 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     package var describesMessages: Bool = false
     /// Receives the variables of a machine whenever they change.
     package var didChange: ((_ machine: Int, [(name: String, value: RecordValue)]) -> Void)?
+    /// Receives every event of the trace.
+    package var didRecord: ((TraceEvent) -> Void)?
     private var descriptions: [[UInt8]: String] = [:]
     /// All messages, in the order in which they were sent.
     package private(set) var sent: [SentMessage] = []
@@ -135,7 +137,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     // MARK: - Clients
 
     /// The number that the next operation will get.
-    package var nextOperation: Int { operations + 1 }
+    package var nextOperation: Int { service.operations.count + 1 }
 
     /// Records a call of a client or of the test.
     /// - Parameters:
@@ -143,15 +145,20 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     ///   - request: the operation's fields, such as `[("op", "put"), ("key", "x"), ("value", "1")]`.
     /// - Returns: the operation's number, for `operationDidEnd`.
     package func operationDidBegin(on machine: Int, _ request: [(name: StaticString, value: RecordValue)]) -> Int {
-        operations += 1
+        let number: Int = nextOperation
+        service.operations.append(.init(machine: machine, fields: request, start: simulator.now))
         line(.call, on: name(machine)) { line in
-            line.append("id", .number(operations))
+            line.append("id", .number(number))
             for (name, value) in request { line.append(name, value) }
         }
-        return operations
+        return number
     }
 
     package func operationDidEnd(_ operation: Int, on machine: Int, output: RecordValue) {
+        if service.operations.indices.contains(operation - 1) {
+            service.operations[operation - 1].end = simulator.now
+            service.operations[operation - 1].output = output
+        }
         line(.answer, on: name(machine)) { line in
             line.append("id", .number(operation))
             line.append("output", output)
@@ -162,6 +169,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     /// Records an event.
     public func traceDidRecord(_ event: TraceEvent) {
+        didRecord?(event)
         if let message = event.message { return record(message, event) }
         let machine = name(event.subject)
         switch event.kind.code {

@@ -36,6 +36,7 @@ extension RSMCluster: Cluster {
 
     package static var rubric: Rubric { .replicatedStore }
     package static var hasOwnService: Bool { true }
+    package static var answersThroughLog: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
     package convenience init(_ setup: Setup, in world: World) {

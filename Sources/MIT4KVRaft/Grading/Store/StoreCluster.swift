@@ -85,6 +85,7 @@ extension StoreCluster: Cluster {
 
     package static var rubric: Rubric { .replicatedStore }
     package static var hasOwnService: Bool { true }
+    package static var answersThroughLog: Bool { true }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
     package convenience init(_ setup: Setup, in world: World) {

@@ -177,7 +177,7 @@ extension RecordValue {
     }
 
     /// The value much as Swift would write it, with long lists and texts shortened.
-    fileprivate func literal(isShort: Bool = false) -> String {
+    package func literal(isShort: Bool = false) -> String {
         switch self {
         case .none: return "nil"
         case .flag(let flag): return "\(flag)"

@@ -1,12 +1,12 @@
 /// A JSON parser that preserves the order of fields, because reports display them in that order.
-struct RecordParser {
+package struct RecordParser {
     // Failure reports read records in debug builds, where a pointer is much faster than an array.
     private let bytes: UnsafePointer<UInt8>
     private let count: Int
     private var offset: Int = 0
 
     /// - Returns: the value; nil if the bytes are not valid JSON.
-    static func value(of bytes: ArraySlice<UInt8>) -> RecordValue? {
+    package static func value(of bytes: ArraySlice<UInt8>) -> RecordValue? {
         bytes.withUnsafeBufferPointer { buffer in
             guard let start = buffer.baseAddress else { return nil }
             var parser = RecordParser(bytes: start, count: buffer.count)

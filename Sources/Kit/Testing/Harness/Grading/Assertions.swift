@@ -15,7 +15,8 @@ struct Assertions {
         let text: String = description.hasSuffix(" - ") ? String(description.dropLast(3)) : description
         var failure: LabFailure = LabFailure(.assertionFailed, message: "\(file):\(source.line): \(text)")
         failure.assertion = source
-        if isGrading {
+        // The diagnosis repeats a run after its test has ended.
+        if isGrading || FatalEnding.world != nil {
             FatalEnding.world?.simulator.stop(with: failure)
             return FatalEnding.world == nil
         }

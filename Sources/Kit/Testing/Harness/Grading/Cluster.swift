@@ -8,6 +8,9 @@ package protocol Cluster: AnyObject, Sendable {
     /// Whether the solution, and not the harness, provides the service that applies entries.
     static var hasOwnService: Bool { get }
 
+    /// Whether clients' requests and the log are enough to explain a failure, without the messages within a group.
+    static var answersThroughLog: Bool { get }
+
     static var rubric: Rubric { get }
 
     /// The setup's number of servers, which `labs shrink` may lower; nil if the tests need all of them.
@@ -39,6 +42,7 @@ package protocol Cluster: AnyObject, Sendable {
 }
 
 extension Cluster {
+    package static var answersThroughLog: Bool { false }
     package static var rubric: Rubric { .kit }
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { nil }
     package var timeLimitFailure: LabFailure? { nil }

@@ -1,6 +1,8 @@
+import Diagnosis
 import Experiments
 import Foundation
 import LabKit
+import RunRecord
 import Simulation
 import XCTest
 
@@ -233,14 +235,24 @@ open class LabTestCase: XCTestCase {
             // Recording is slow, so only a failing seed runs again with a record. `labs grade` discards the reports.
             let isExplained = first.beginning == nil && environment.order == nil && logbook.needsReport
             let again = isExplained ? run(first.seed, true) : nil
-            let causes = again?.finding?.citation == worst && again?.digest == first.digest ? again?.causes() : nil
             if let again { first.addRecord(of: again) }
             first.picture = logbook.drawPictures(of: results) { run($0, true) }
             let leftOut = environment.seeds.count - results.count
-            let report = Report.failed(
-                results, first: first, leftOut: leftOut, test: test, description: summary, source: source,
-                causes: causes)
-            if Report.isDeferred, logbook.needsReport { logbook.keep(report) }
+            first.record = nil
+            let diagnose: (@Sendable () -> ServiceDiagnosis?)? = isExplained ? first.diagnose : nil
+            let diagnosis: ServiceDiagnosis? = Report.isDeferred ? nil : diagnose?()
+            let isSameRun: Bool = again?.finding?.citation == worst && again?.digest == first.digest
+            let causes: Causes? = isSameRun && !Report.isStory(diagnosis) ? again?.causes() : nil
+            let describe: (ServiceDiagnosis?) -> String = { [first] in
+                Report.failed(
+                    results, first: first, leftOut: leftOut, test: test, description: summary, source: source,
+                    causes: causes, diagnosis: $0)
+            }
+            let report: String = describe(diagnosis)
+            if Report.isDeferred, logbook.needsReport {
+                logbook.keep(report)
+                if let diagnose { PendingReports.all[report] = { diagnose().map(describe) } }
+            }
             let text: String = Report.isDeferred ? Report.line(for: first, among: results) : "\n" + report
             fail(text, at: first.failure?.assertion ?? source)
         } else {

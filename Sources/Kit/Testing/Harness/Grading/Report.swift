@@ -1,3 +1,4 @@
+import Diagnosis
 import Foundation
 import KitSupport
 import RunRecord
@@ -75,10 +76,12 @@ enum Report {
     ///   - description: what the test does.
     ///   - source: where the test's scenario begins.
     ///   - causes: the events to show; nil for the last ones of the trace.
+    ///   - diagnosis: what a replay has shown about a service.
     ///   - hasCommands: whether to end with the commands that repeat the run.
     package static func failed(
         _ results: [RunResult], first: RunResult, leftOut: Int = 0, test: String, verb: String = "failed",
-        description: String? = nil, source: SourceLine? = nil, causes: Causes? = nil, hasCommands: Bool = true
+        description: String? = nil, source: SourceLine? = nil, causes: Causes? = nil,
+        diagnosis: ServiceDiagnosis? = nil, hasCommands: Bool = true
     ) -> String {
         guard let failure = first.failure, let citation = first.finding?.citation else { return "" }
         var facts: [(String, String)] = description.map { [("Test", $0)] } ?? []
@@ -89,8 +92,15 @@ enum Report {
         if let number = citation.requirement {
             facts.append(("Requirement", "\(number): \(citation.sentence ?? "")"))
         }
+        let isStory: Bool = isStory(diagnosis)
+        let clues: [Clue] = diagnosis?.clues ?? []
+        facts += clues.map { ("Hint", $0.fact) }
+        // A check's own question lists every usual cause, so one that follows from this run replaces it.
+        let questions: [String] =
+            clues.map(\.question) + (isStory && !clues.isEmpty ? [] : [failure.question].compactMap(\.self))
         // A student who has written nothing yet has no code to check.
-        if let check = first.beginning?.sentence ?? failure.question { facts.append(("Check", check)) }
+        let check: String = first.beginning?.sentence ?? questions.joined(separator: " ")
+        if !check.isEmpty { facts.append(("Check", check)) }
         if let section = failure.section {
             let isOfPaper = !section.hasPrefix("step")
             let part = section.first?.isNumber == true ? "section \(section)" : section
@@ -98,8 +108,10 @@ enum Report {
         }
         facts += sequel(of: first)
         // An earlier warning often reveals the cause.
-        facts += first.warnings.prefix(3).map { ("Warning", "\(words(for: $0)) \($0.failure.question ?? "")") }
-        facts += (first.hints + (causes?.hints ?? [])).map { ("Hint", $0) }
+        facts += first.warnings.prefix(isStory ? 1 : 3).map {
+            ("Warning", "\(words(for: $0)) \($0.failure.question ?? "")")
+        }
+        facts += (first.hints + (isStory ? [] : causes?.hints ?? [])).map { ("Hint", $0) }
         if !failure.nodes.isEmpty {
             facts.append(("Machines", failure.nodes.map { first.names[$0] }.joined(separator: ", ")))
         }
@@ -111,14 +123,32 @@ enum Report {
             let time: VirtualTime = VirtualTime(nanoseconds: first.nanoseconds(failure.virtualTime))
             facts.append(("Time", "\(time) of virtual time" + beginning))
         }
-        facts.append(("Run", "seed \(LabEnvironment.name(ofSeed: first.seed)), \(first.options)"))
+        // The options are the seed's choices, whereas a story shows the test's own faults too.
+        let options: String =
+            isStory
+            ? first.options.replacing(", nothing else goes wrong", with: "") + "; the test may add faults"
+            : first.options
+        facts.append(("Run", "seed \(LabEnvironment.name(ofSeed: first.seed)), \(options)"))
         facts += seeds(of: results)
         if leftOut > 0 {
             let seeds = leftOut == 1 ? "1 more seed was" : "\(leftOut) more seeds were"
             facts.append(("Skipped", "\(seeds) not run, because enough seeds had failed"))
         }
         var lines = ["\(test) \(verb): \(failure.kind.rawValue) (\(citation.severity.rawValue))", ""]
+        var ending: [String] = first.picture.map { ["", "  The timeline of this run:", $0] } ?? []
+        if hasCommands { ending += commands(for: first, among: results, test: test, isBrief: isStory) }
+        if isStory, let diagnosis {
+            // The story names the machines and the times itself.
+            facts.removeAll { ["Paper", "Machines", "Term", "Index", "Time", "Skipped"].contains($0.0) }
+            lines +=
+                facts.flatMap { paragraph($0.0, $0.1.plain, width: LineWidth.ofStory) } + (first.backtrace?.text ?? [])
+            ending = [""] + ending.filter { !$0.isEmpty }
+            // A narrow terminal gets more lines instead of less evidence.
+            let height: Int = storyHeight * LineWidth.widestStory / LineWidth.ofStory - lines.count - ending.count
+            return (lines + diagnosis.lines(width: LineWidth.ofStory, height: height) + ending).joined(separator: "\n")
+        }
         lines += facts.flatMap { paragraph($0.0, $0.1.plain) }
+        lines += diagnosis?.lines(width: LineWidth.ofStory, height: .max) ?? []
         if !failure.picture.isEmpty { lines += [""] + failure.picture.map { "  " + $0.plain } }
         if first.beginning == nil { lines += first.backtrace?.text ?? [] }
         if let causes, !causes.entries.isEmpty {
@@ -131,13 +161,21 @@ enum Report {
             lines +=
                 ["", "  Your variables at \(variables.time):"] + variables.lines.flatMap { wrapped($0, indent: 4) }
         }
-        if let picture = first.picture { lines += ["", "  The timeline of this run:", picture] }
-        if hasCommands { lines += commands(for: first, among: results, test: test) }
-        return lines.joined(separator: "\n")
+        return (lines + ending).joined(separator: "\n")
     }
 
+    /// Whether a diagnosis replaces the events and variables. `LAB_EVENTS` asks for those.
+    static func isStory(_ diagnosis: ServiceDiagnosis?) -> Bool {
+        diagnosis?.isWholeStory == true && LabEnvironment.current.events == nil
+    }
+
+    /// Leaves room on a screen of 70 lines for commands that wrap.
+    private static let storyHeight: Int = 68
+
     /// The commands that show, shrink and replay a failed run.
-    private static func commands(for first: RunResult, among results: [RunResult], test: String) -> [String] {
+    private static func commands(for first: RunResult, among results: [RunResult], test: String, isBrief: Bool)
+        -> [String]
+    {
         var lines: [String] = []
         // If the part has not been started, the run has nothing to show.
         if first.beginning == nil, first.isCourseTest {
@@ -153,7 +191,7 @@ enum Report {
                         TestCommand(filter: test, verb: ("shrink", options)).line,
                     ]
                 }
-                if TestCatalogue(kit: LabEnvironment.kit).canPlay(TestName(test).coursePart) {
+                if !isBrief, TestCatalogue(kit: LabEnvironment.kit).canPlay(TestName(test).coursePart) {
                     lines += [
                         "", "  Take over in the browser, shortly before the failure:",
                         TestCommand(filter: test, verb: ("play", options)).line,
@@ -195,19 +233,11 @@ enum Report {
     }
 
     /// A labelled paragraph, wrapped to a readable width.
-    static func paragraph(_ label: String, _ text: String) -> [String] {
+    static func paragraph(_ label: String, _ text: String, width: Int? = nil) -> [String] {
         let indent = "  " + "\(label):".fitted(to: "Requirement:".count)
-        let width = LineWidth.ofText - indent.count - 1
-        var lines: [String] = []
-        var line = ""
-        for word in text.split(whereSeparator: \.isWhitespace) {
-            if !line.isEmpty, line.count + word.count + 1 > width {
-                lines.append(line)
-                line = ""
-            }
-            line += (line.isEmpty ? "" : " ") + word
-        }
-        lines.append(line)
+        let width = (width ?? LineWidth.ofText) - indent.count - 1
+        let words: [String] = TextLayout.wrap(text.split(whereSeparator: \.isWhitespace), to: width)
+        let lines: [String] = words.isEmpty ? [""] : words
         let blank = String(repeating: " ", count: indent.count)
         return lines.enumerated().map { ($0.offset == 0 ? indent : blank) + " " + $0.element }
     }
@@ -230,6 +260,9 @@ private enum LineWidth {
     private static let narrowest = 40
 
     static let ofText = max(narrowest, min(widest, ofTerminal ?? widest))
+    /// A service's commands and variables need more room.
+    static let widestStory: Int = 120
+    static let ofStory: Int = max(narrowest, min(widestStory, ofTerminal ?? widestStory))
 
     /// The width of the terminal on which the tests were started; nil if there is none. SwiftPM pipes the tests'
     /// output, so their own standard output is not that terminal.

@@ -1,3 +1,4 @@
+import Diagnosis
 import Simulation
 
 /// The result of one run of a test.
@@ -36,6 +37,8 @@ package struct RunResult: Sendable {
     var requestedVariables: ServerVariables?
     /// Where the solution's code was, if it crashed, spins or is stuck.
     var backtrace: Backtrace?
+    /// Replays the run to find the cause; nil unless it is a recorded failure of a replicated service.
+    var diagnose: (@Sendable () -> ServiceDiagnosis?)?
     /// Kept only until the run has been compared with a second one.
     var history: EventHistory?
     /// The path of the run's timeline.
@@ -115,8 +118,10 @@ extension RunResult {
         record = repetition.record
         guard repetition.digest == digest, let same = repetition.failure, same.kind == failure?.kind else { return }
         failure?.evidence = same.evidence
+        failure?.lastEvent = same.lastEvent
         variables = repetition.variables
         backtrace = repetition.backtrace
+        diagnose = repetition.diagnose
     }
 
     /// Adds what another run of the same series has shown.
@@ -169,6 +174,7 @@ extension RunResult {
         result.failure = failure
         result.citation = nil
         result.sequel = nil
+        result.diagnose = nil
         return result
     }
 }

@@ -87,7 +87,13 @@ package struct Scenario<Subject: Cluster>: Sendable {
             result.variables =
                 isOver && choices == nil
                 ? variables(at: failure.lastEvent ?? world.now, about: failure, seed: seed) : finalVariables
+            if Subject.hasOwnService, world.recorder?.service.groups.isEmpty == false {
+                var original: RunResult = result
+                original.record = nil
+                result.diagnose = { [original] in diagnosis(of: original) }
+            }
         }
+        result.failure = result.failure ?? falseHint(about: result)
         return result
     }
 

@@ -1,0 +1,146 @@
+import Foundation
+
+/// The key, clients and shard that a failure is about. It shortens values to the parts that concern them.
+struct Focus {
+    var key: String?
+    /// The IDs that the clerks send.
+    var clients: [String] = []
+    var shard: Int?
+
+    func isKey(_ label: String) -> Bool { key.map { label == "[\"\($0)\"]" } == true }
+
+    func isClient(_ label: String) -> Bool {
+        clients.contains { label == "[\($0)]" || $0.utf8.count > 6 && label.contains($0) }
+    }
+
+    func isShard(_ label: String) -> Bool {
+        guard let shard, label.hasPrefix("[") else { return false }
+        return label == "[\(shard)]"
+            || label.hasPrefix("[(") && [",", ")"].contains { label.contains("hard: \(shard)\($0)") }
+    }
+
+    /// Whether a row of a collection is about the shard. An index is a shard's number only in a list of all shards.
+    func isShard(_ row: Value.Child, in collection: Value) -> Bool {
+        guard let shard else { return false }
+        if let named = row.value.properties.first(where: { $0.path.last == ".shard" }) {
+            return named.value.text == "\(shard)"
+        }
+        return isShard(row.label) && (collection.kind == .table || collection.children.count >= 10)
+    }
+
+    func concernsShard(_ change: Change, of step: Transition) -> Bool {
+        [step.from.state, step.to.state].contains { state in
+            let isBelowRow: Bool = change.path.indices.contains { level in
+                guard let collection = state[Array(change.path[..<level])], collection.isCollection,
+                    let row = collection[[change.path[level]]]
+                else { return false }
+                return isKey(change.path[level]) || isShard((change.path[level], row), in: collection)
+            }
+            guard let table = state[change.path], table.kind == .table else { return isBelowRow }
+            return isBelowRow || table.children.contains { isShard($0, in: table) }
+        }
+    }
+
+    // MARK: - Text
+
+    /// The value much as Swift would write it, with as many rows and levels as fit.
+    func text(of value: Value?, length: Int = 110) -> String {
+        guard let value else { return "absent" }
+        var text: String = ""
+        for (rows, levels) in [(6, 9), (2, 9), (1, 9), (1, 4), (1, 3), (1, 2), (1, 1)] {
+            text = self.text(of: value, rows: rows, levels: levels).withShortIDs
+            if text.count <= length { break }
+        }
+        return text.isEmpty ? "present" : text.clipped(to: length)
+    }
+
+    private func text(of value: Value, rows: Int, levels: Int) -> String {
+        func text(_ child: Value) -> String { self.text(of: child, rows: rows, levels: levels - 1) }
+        if value.kind == .scalar { return value.text.clipped(to: rows > 2 ? 60 : 32).escaped }
+        if value.kind == .fields {
+            if value.isConfiguration, levels < 9 {
+                return "(number: \(value.children[0].value.text), shards: \(text(value.children[1].value)), …)"
+            }
+            // A wrapper adds nothing but its name.
+            if value.isStructure, value.children.count == 1, value.children[0].value.kind != .scalar {
+                return self.text(of: value.children[0].value, rows: rows, levels: levels)
+            }
+            return levels > 0 ? value.joiningFields(by: text) : value.text + "(…)"
+        }
+        guard levels > 0 || value.children.isEmpty else { return "[\(value.children.count) in all]" }
+        let isFlat: Bool =
+            value.children.count <= 12 && value.children.allSatisfy { $0.value.size <= 9 && $0.value.kind == .scalar }
+        if value.kind == .list, isFlat { return "[\(value.children.map(\.value.text).joined(separator: ", "))]" }
+        let all: [Value.Child] = value.children.sorted { ($0.label.count, $0.label) < ($1.label.count, $1.label) }
+        let wanted: [Value.Child] = all.filter { isKey($0.label) || isClient($0.label) || isShard($0, in: value) }
+        let shown: [Value.Child] =
+            wanted.isEmpty || isFlat && rows > 2 ? all.suffix(isFlat ? 2 * rows : rows) : wanted.suffix(rows + 1)
+        let items: [String] = shown.map { label, child in
+            [String(label.dropFirst().dropLast()).clipped(to: 60).escaped, text(child)].filter { !$0.isEmpty }.joined(
+                separator: ": ")
+        }
+        let rest: [String] = shown.count < all.count ? ["\(all.count - shown.count) more"] : []
+        return "[\((items + rest).joined(separator: ", "))]"
+    }
+
+    /// Both values, without most of the beginning that two long texts share.
+    func texts(of change: Change, length: Int = 90) -> (old: String, new: String) {
+        guard let old = change.old?.text, let new = change.new?.text, max(old.count, new.count) > 40 else {
+            return (text(of: change.old, length: length), text(of: change.new, length: length))
+        }
+        let skipped: Int = max(0, zip(old, new).prefix { $0 == $1 }.count - 12)
+        func rest(_ text: String) -> String {
+            ((skipped > 0 ? "\"…" : "") + text.dropFirst(skipped)).clipped(to: 60).escaped
+        }
+        return (rest(old), rest(new))
+    }
+
+    /// For example `values["k"] "a" -> "ab"`.
+    func text(of change: Change) -> String {
+        if change.new == nil { return "removes \(change.path.name)" }
+        if change.old == nil { return "adds \(change.path.name) = \(text(of: change.new, length: 130))" }
+        let (old, new): (String, String) = texts(of: change, length: 70)
+        return "\(change.path.name) \(old) -> \(new)"
+    }
+}
+
+extension Value {
+    /// The text of a dictionary's key.
+    var inFull: String { kind == .scalar ? text : joiningFields(by: \.inFull) }
+
+    fileprivate func joiningFields(by describe: (Value) -> String) -> String {
+        let parts: [String] = children.map { label, value in
+            if kind == .table { return label + describe(value) }
+            return (label.dropFirst().first?.isNumber == true ? "" : "\(label.dropFirst()): ") + describe(value)
+        }
+        return "\(text)(\((kind == .table ? parts.sorted() : parts).joined(separator: ", ")))"
+    }
+}
+
+extension [String] {
+    /// A path as a Swift expression, without the outer objects that hold the whole state.
+    var name: String {
+        let outer: Int = first == StateReader.inspection ? 0 : prefix { $0.hasPrefix(".") }.count - 2
+        return String(dropFirst(Swift.max(0, outer)).map { $0.clipped(to: 60) }.joined().dropFirst()).withShortIDs
+            .escaped
+    }
+}
+
+extension String {
+    /// Leaves out the middle of a long text.
+    func clipped(to length: Int) -> String {
+        count <= length ? self : "\(prefix(length / 2))…\(suffix(length / 2 - 3))"
+    }
+
+    /// The last digits of a random ID are enough to tell it from others.
+    var withShortIDs: String {
+        let pieces: [String] = components(separatedBy: "0x")
+        return pieces.dropFirst().reduce(pieces[0]) { text, piece in
+            let digits: Int = piece.prefix(while: \.isHexDigit).count
+            return text + (digits > 12 ? "0x…" + piece.dropFirst(digits - 4) : "0x" + piece)
+        }
+    }
+
+    /// Keeps control characters in a solution's text from reaching the terminal.
+    var escaped: String { unicodeScalars.map { $0.value < 0x20 ? $0.escaped(asASCII: true) : String($0) }.joined() }
+}

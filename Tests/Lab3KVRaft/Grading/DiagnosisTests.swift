@@ -1,0 +1,104 @@
+import Diagnosis
+import Lab3KVRaft
+import LabKit
+import XCTest
+
+@testable import Harness
+@testable import Lab3KVRaftGrading
+
+/// The report of a service names the variable or the entry at fault. `Tests/Project/Reports` has those of Lab 4.
+final class DiagnosisTests: XCTestCase {
+    private typealias Flat = KVCluster<FlatStore, FlatClerk>
+
+    /// A client retries an append while all servers restart.
+    private static func retryAcrossRestart<Server, Clerk>(_ cluster: KVCluster<Server, Clerk>) async throws {
+        let client = cluster.makeClient()
+        for number in 1...5 { try await client.append("other", "\(number)") }
+        cluster.setReplies(to: client, areDropped: true)
+        async let append: Void = client.append("k", "a")
+        try await cluster.sleep(for: .seconds(2))
+        cluster.servers.group.crashAll()
+        cluster.servers.group.startAll()
+        cluster.setReplies(to: client, areDropped: false)
+        try await append
+        try await cluster.sleep(for: .seconds(1))
+        try await client.expect("a", at: "k")
+    }
+
+    private func scenario<Server, Clerk>(
+        maxRaftState: Int? = 1, _ body: @escaping @Sendable (KVCluster<Server, Clerk>) async throws -> Void
+    ) -> Scenario<KVCluster<Server, Clerk>> {
+        Scenario(
+            KVCluster.self, .init(servers: 3, maxRaftState: maxRaftState, isTimed: true), timeLimit: .seconds(60),
+            body: body)
+    }
+
+    private func assertReport(
+        with trait: FlatStoreTrait, says phrases: [String], line: UInt = #line, in chosen: Scenario<Flat>? = nil
+    ) throws {
+        FlatStoreTrait.current = trait
+        let result = (chosen ?? scenario { try await Self.retryAcrossRestart($0) }).run(seed: 1, isRecorded: true)
+        let diagnosis = try XCTUnwrap(result.diagnose?(), line: line)
+        let report = Report.failed([result], first: result, test: "T.C/m", diagnosis: diagnosis)
+        let words = report.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        for phrase in phrases { XCTAssert(words.contains(phrase), "\(phrase) is not in\n\(report)", line: line) }
+        for name in ["AppendEntries", "votedFor"] { XCTAssertFalse(words.contains(name), report, line: line) }
+    }
+
+    func testCorrectDesignsGetNoHint() throws {
+        func check<Subject>(_ scenario: Scenario<Subject>) throws {
+            for seed: UInt64 in 1...3 {
+                let result = scenario.run(seed: seed)
+                XCTAssertNil(result.failure)
+                XCTAssertEqual(try XCTUnwrap(scenario.diagnosis(of: result)).clues.map(\.fact), [])
+            }
+        }
+        try check(scenario { (cluster: KVCluster<KVServer, Clerk>) in try await Self.retryAcrossRestart(cluster) })
+        for trait: FlatStoreTrait in [.keepsLocalState, .appliesLate] {
+            FlatStoreTrait.current = trait
+            try check(scenario { (cluster: Flat) in try await Self.retryAcrossRestart(cluster) })
+        }
+    }
+
+    func testStateThatAllServersLoseInARestartIsNamed() throws {
+        try assertReport(
+            with: .forgetsTableInSnapshot, says: ["differed in `seen`.", "Does a snapshot hold `seen`", "absent"])
+    }
+
+    func testStateThatChangesOutsideTheLogIsNamed() throws {
+        let chosen = scenario(maxRaftState: nil) { (cluster: Flat) in try await Self.retryAcrossRestart(cluster) }
+        try assertReport(with: .recordsInHandler, says: ["differed in `seen`.", "such as a handler"], in: chosen)
+    }
+
+    func testSecondExecutionIsMarked() throws {
+        try assertReport(
+            with: .ignoresTable, says: ["took effect twice", "Is `seen` consulted", #"data["k"] "a" -> "aa""#])
+    }
+
+    func testReplacedEntryIsMarked() throws {
+        let chosen = scenario(maxRaftState: nil) { (cluster: Flat) in
+            let (first, second) = (cluster.makeClient(), cluster.makeClient())
+            try await first.append("k", "a")
+            let leader = try await cluster.servers.waitForLeader(within: .seconds(5))
+            let others = (0..<3).filter { $0 != leader }
+            for other in others { cluster.world.network.setLink(from: leader, to: other, isUp: false) }
+            async let append: Void = first.append("k", "b")
+            try await cluster.sleep(for: .seconds(3))
+            try await second.append("other", "c")
+            try await append
+            cluster.servers.endFaults()
+            try await second.expect("ab", at: "k")
+        }
+        try assertReport(
+            with: .ignoresTerm, says: ["its entry 2 of term", "matched by its index alone", "replaces it as entry 2"],
+            in: chosen)
+    }
+
+    func testCrashOfTheReplayLeavesTheOrdinaryReport() throws {
+        FlatStoreTrait.current = .hasDanglingReference
+        let result = scenario { (cluster: Flat) in try await cluster.makeClient().expect("a", at: "k") }.run(
+            seed: 1, isRecorded: true)
+        XCTAssertNil(try XCTUnwrap(result.diagnose)())
+        XCTAssertEqual(result.failure?.kind, .wrongValue)
+    }
+}

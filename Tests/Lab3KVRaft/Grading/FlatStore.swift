@@ -1,0 +1,118 @@
+import Lab2Raft
+import LabKit
+
+// A store in one actor, unlike the reference's, with a choice of habits and bugs for the tests of the diagnosis.
+
+enum FlatStoreTrait {
+    /// Correct: keeps statistics and old results, neither of which is in the snapshot.
+    case keepsLocalState
+    /// Correct: applies each entry some time after it was committed.
+    case appliesLate
+    case forgetsTableInSnapshot, recordsInHandler, ignoresTable, ignoresTerm, hasDanglingReference
+
+    nonisolated(unsafe) static var current = keepsLocalState
+}
+
+struct FlatRequest: RPC {
+    var client: UInt64
+    var seq: Int
+    var key, suffix: String
+    struct Reply: Codable, Sendable { var value: String? }
+}
+
+actor FlatStore: KeyValueServer {
+    private struct Snapshot: Codable {
+        var data: [String: String]
+        var seen: [UInt64: Int]
+    }
+    private final class Owner {}
+    private struct Dangling { unowned let owner: Owner }
+
+    nonisolated let node: Node
+    nonisolated let raft: Raft
+    private let trait = FlatStoreTrait.current
+    private let me: Int
+    private let limit: Int?
+    private let messages: AsyncStream<ApplyMessage>
+    private var data: [String: String] = [:]
+    private var seen: [UInt64: Int] = [:]
+    private var results: [Int: (term: Int, value: String)] = [:]
+    private var applied = 0
+    private var dangling: Dangling?
+
+    init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
+        self.node = node
+        self.me = me
+        limit = maxRaftState
+        let (messages, inbox) = AsyncStream.makeStream(of: ApplyMessage.self)
+        self.messages = messages
+        raft = Raft(node: node, peers: peers, me: me) { inbox.yield($0) }
+    }
+
+    func inspect() -> KeyValueServerState { KeyValueServerState(duplicateTableEntries: seen.count, waitingRequests: 0) }
+
+    func run() async throws {
+        if trait == .hasDanglingReference { dangling = Dangling(owner: Owner()) }
+        node.serve(FlatRequest.self) { FlatRequest.Reply(value: try? await self.handle($0)) }
+        async let running: Void = raft.run()
+        for await message in messages {
+            if trait == .appliesLate { try await node.clock.sleep(for: .milliseconds(1 + 2 * me)) }
+            try await apply(message)
+        }
+        try await running
+    }
+
+    private func handle(_ request: FlatRequest) async throws -> String? {
+        let entry = try await raft.start(WireEncoder().encode(request))
+        guard entry.isLeader else { return nil }
+        while results[entry.index] == nil { try await node.clock.sleep(for: .milliseconds(5)) }
+        if trait == .recordsInHandler { seen[request.client] = request.seq }
+        return results[entry.index].flatMap { $0.term == entry.term || trait == .ignoresTerm ? $0.value : nil }
+    }
+
+    private func apply(_ message: ApplyMessage) async throws {
+        switch message {
+        case .snapshot(_, _, let bytes):
+            let snapshot = try WireDecoder().decode(Snapshot.self, from: bytes)
+            (data, seen) = (snapshot.data, trait == .forgetsTableInSnapshot ? [:] : snapshot.seen)
+        case .command(let index, let term, let bytes):
+            let request = try WireDecoder().decode(FlatRequest.self, from: bytes)
+            applied += 1
+            if !request.suffix.isEmpty, request.seq > seen[request.client] ?? 0 || trait == .ignoresTable {
+                data[request.key, default: ""] += request.suffix
+                if trait != .recordsInHandler { seen[request.client] = request.seq }
+            }
+            results[index] = (term, data[request.key] ?? "")
+            guard let limit, node.disk.raftState.count > limit else { return }
+            try await raft.snapshot(upTo: index, state: WireEncoder().encode(Snapshot(data: data, seen: seen)))
+        }
+    }
+}
+
+/// It can put only a key that has no value yet.
+actor FlatClerk: KeyValueClerk {
+    nonisolated let node: Node
+    private let servers: [Peer]
+    private var request: FlatRequest
+
+    init(node: Node, servers: [Peer]) {
+        self.node = node
+        self.servers = servers
+        request = FlatRequest(client: node.random.next(), seq: 0, key: "", suffix: "")
+    }
+
+    func get(_ key: String) async throws -> String { try await send(key, "") }
+    func put(_ key: String, _ value: String) async throws { _ = try await send(key, value) }
+    func append(_ key: String, _ value: String) async throws { _ = try await send(key, value) }
+
+    private func send(_ key: String, _ suffix: String) async throws -> String {
+        request = FlatRequest(client: request.client, seq: request.seq + 1, key: key, suffix: suffix)
+        let timeout: Duration = FlatStoreTrait.current == .ignoresTerm ? .seconds(10) : .milliseconds(100)
+        while true {
+            for server in servers {
+                if let value = await server.call(request, timeout: timeout)?.value { return value }
+            }
+            try await node.clock.sleep(for: .milliseconds(50))
+        }
+    }
+}

@@ -27,7 +27,7 @@ final class ReplicatedState {
         let steady: [Transition] = all.filter { $0.to.continues($0.from) }
         let agreements: [[String]: Int] = Self.agreements(in: steady)
         unprompted = Set(
-            steady.filter { $0.indexes.isEmpty && $0.isOfFollower }
+            steady.filter { $0.indexes.isEmpty && $0.isOfFollower && $0.from.status.term == $0.to.status.term }
                 .flatMap(\.changes).map(\.property))
         let most: Int? = agreements.values.max()
         isDelayed = agreements.contains { $0.value == most && unprompted.contains($0.key) }

@@ -55,6 +55,13 @@ final class Payload {
 
     var isStructured: Bool { if case .fields? = value { true } else { false } }
 
+    /// Tells apart the cases of an enum that one RPC carries. A case is encoded as a structure with a single field.
+    var caseName: String {
+        var (inner, name): (RecordValue?, String) = (value, "")
+        while case .fields(let fields)? = inner, fields.count == 1 { (inner, name) = (fields[0].1, name + fields[0].0) }
+        return name
+    }
+
     /// Whether it is about a shard; nil if no field is named after shards.
     func names(shard: Int) -> Bool? {
         let named: [String] = scalars.filter { $0.name.hasPrefix("shard") && Int($0.text) ?? .max < 100 }.map(\.text)

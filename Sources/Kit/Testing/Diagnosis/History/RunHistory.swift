@@ -9,7 +9,7 @@ package final class RunHistory {
     /// The failure that the run is known to end in.
     let failure: LabFailure?
     /// The last moment that can explain the failure.
-    let horizon: VirtualTime
+    private(set) var horizon: VirtualTime
     private(set) var groups: [GroupHistory] = []
     private(set) var servers: [Int: ServerHistory] = [:]
     private(set) var traffic: ServiceTraffic = ServiceTraffic()
@@ -69,10 +69,19 @@ package final class RunHistory {
 
     private func activate(_ machine: Int) { if active.last != machine { active.append(machine) } }
 
+    /// An operation that the failure rests on can return after it, such as a put that was seen and is then refused.
+    private func extendHorizon() {
+        guard world.now > horizon, failure?.severity == .safety else { return }
+        for number in failure?.evidence.operations ?? [] where number <= service.operations.count {
+            let operation: RecordedService.Operation = service.operations[number - 1]
+            if let end = operation.end, operation.output != .none { horizon = max(horizon, end) }
+        }
+    }
+
     // MARK: - Events
 
     private func add(_ event: TraceEvent) {
-        guard event.time <= horizon || event.message == nil else { return }
+        guard event.time <= horizon || event.message == nil || isEvidencePending else { return }
         if let message = event.message {
             let receiver: ServerHistory? = server(on: message.receiver)
             guard receiver == nil || receiver?.group !== servers[message.sender]?.group else { return }
@@ -133,6 +142,7 @@ package final class RunHistory {
     // MARK: - Samples
 
     private func instantDidEnd() {
+        extendHorizon()
         guard world.simulator.ending == nil else {
             for server in groups.flatMap(\.servers) {
                 server.instantDidEnd(at: world.now)

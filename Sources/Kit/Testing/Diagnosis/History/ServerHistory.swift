@@ -55,7 +55,7 @@ final class Transition {
 
     /// The indexes of the entries that the server applied.
     var indexes: Range<Int> { to.continues(from) && from.index < to.index ? from.index + 1..<to.index + 1 : 0..<0 }
-    var isOfFollower: Bool { !from.status.isLeader && !to.status.isLeader && from.status.term == to.status.term }
+    var isOfFollower: Bool { !from.status.isLeader && !to.status.isLeader }
     var entries: [Entry] { indexes.compactMap { to.server.group.committed[$0] } }
 }
 

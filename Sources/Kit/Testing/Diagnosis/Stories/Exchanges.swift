@@ -10,8 +10,9 @@ struct Exchanges {
         var section: Section = Section(heading)
         // A request that is still under way has no outcome yet.
         let settled: [Exchange] = exchanges.filter { $0.reply != nil || $0.sent + .milliseconds(200) < history.horizon }
-        let requests: [[Exchange]] = Self.grouped(settled.suffix(2000)) {
-            "\($0.method) \($0.server?.group.name ?? "") \(history.servers[$0.sender]?.group.name ?? "")"
+        let requests: [[Exchange]] = Self.grouped(settled.suffix(2000)) { exchange in
+            let groups: [String] = [exchange.server, history.servers[exchange.sender]].map { $0?.group.name ?? "" }
+            return "\(exchange.method) \(exchange.request.caseName) \(groups)"
         }
         for copies in requests.suffix(4) {
             guard let last = copies.last else { continue }
@@ -20,9 +21,7 @@ struct Exchanges {
                 copies.count == 1
                 ? "" : "  (the last of \(copies.count)\(isSame ? "" : " similar ones") since \(copies[0].sent))"
             let outcomes: [[Exchange]] = Self.grouped(
-                copies.filter {
-                    $0.sender == last.sender && ($0.operation != nil || $0.request.bytes == last.request.bytes)
-                }
+                copies.filter { $0.sender == last.sender && $0.request.bytes == last.request.bytes }
             ) { "\($0.reachedLeader) \($0.arrival == nil) \($0.reply?.payload.bytes.prefix(24) ?? [])" }
             let ofLeaders: [[Exchange]] = outcomes.filter { $0[0].reachedLeader }.suffix(2)
             let shown: [[Exchange]] =

@@ -58,7 +58,9 @@ final class UnfamiliarSwiftPMTests: XCTestCase {
 }
 
 final class SteeredFixtures: LabTestCase {
-    override func setUpWithError() throws { try XCTSkipIf(getenv("LAB_STEERED") == nil, "run by another test") }
+    override func setUpWithError() throws {
+        try XCTSkipIf(getenv("LAB_STEERED") == nil, "run by UnfamiliarSwiftPMTests")
+    }
 
     func testAtFirst() { testPasses() }
     func testCrashes() { simulate { _ in abort() } }

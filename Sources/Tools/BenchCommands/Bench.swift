@@ -9,7 +9,11 @@ func bench(_ arguments: inout Arguments) throws {
     let html = try arguments.option("--html")
     let isFloorOnly = arguments.flag("--floor")
     try arguments.finish()
-    let chosen: [any Benchmark.Type] = isFloorOnly ? [] : try benchmarks(of: lab)
+    var chosen: [any Benchmark.Type] = isFloorOnly ? [] : try benchmarks(of: lab)
+    // A student at a terminal need not wait for the simulator's figures, but a script may read them.
+    if json == nil, html == nil, isatty(STDOUT_FILENO) == 1, chosen.contains(where: { !$0.measuresSimulator }) {
+        chosen.removeAll { $0.measuresSimulator }
+    }
     var results: [BenchResult] = isFloorOnly || lab == nil ? [show(BenchResult(figures: try floorFigures()))] : []
     results += try chosen.map { show(try $0.run()) }
     if !isFloorOnly, lab == nil {
@@ -44,8 +48,6 @@ private func benchmarks(of number: String?) throws -> [any Benchmark.Type] {
         }
     }
     let chosen = all.filter { number == nil ? $0.1.measuresSimulator : $0.0 == number }.map(\.1)
-    // A student who measures a solution should not have to wait for the simulator's benchmark.
-    if chosen.contains(where: { !$0.measuresSimulator }) { return chosen.filter { !$0.measuresSimulator } }
     guard let number, chosen.isEmpty else { return chosen }
     let names = Set(all.map(\.0)).sorted().joined(separator: ", ")
     throw CommandError("\(number) has no benchmark. Choose one of these labs: \(names).", status: 2)

@@ -97,7 +97,7 @@ final class ReleaseTests: XCTestCase {
         let list = try list()
         let shipped = [
             "Labs/Lab3KVRaft/Clerk.swift", "Labs/Lab3KVRaft/README.md",
-            "Sources/Kit/Testing/Harness/Grading/Report.swift",
+            "Sources/Kit/Testing/Harness/Render/Report.swift",
             "Tests/Lab3KVRaft/3A/A.swift",
             "Sources/Lab2Raft/Grading/Cluster/A.swift", "Sources/Docs/debugging.md", "Tests/Hidden/NewFolders.swift",
         ]

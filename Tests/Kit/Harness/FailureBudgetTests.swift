@@ -26,7 +26,7 @@ final class FailureBudgetTests: XCTestCase {
     func testHarmlessPrecursorDoesNotSpendTheBudget() throws {
         var result = sampleResult(failure: LabFailure(.votedTwice, message: "It failed."))
         result.steps = 1_000_000
-        result.sequel = Sequel(cost: .cap, digest: "")
+        result.restOfTest = RestOfTest(cost: .cap, digest: "")
         var budget = FailureBudget(in: try LabEnvironment([:]))
         XCTAssertFalse(budget.isSpent(after: result))
     }

@@ -22,7 +22,7 @@ final class PrecursorRuleTests: XCTestCase {
     func testOnlyAnInvariantsPrecursorCanBeHarmless() {
         var finding = Self.precursor
         XCTAssertNil(judge.cost(ofPrecursor: finding))
-        XCTAssertNil(run { _ in throw Self.precursor }.sequel)
+        XCTAssertNil(run { _ in throw Self.precursor }.restOfTest)
         finding.isOfRule = true
         XCTAssertEqual(judge.cost(ofPrecursor: finding), .cap)
     }
@@ -31,7 +31,7 @@ final class PrecursorRuleTests: XCTestCase {
         let unsaved = run { $0.world.violate(Self.notDurable) }
         XCTAssertFalse(unsaved.earnsPoints)
         XCTAssertEqual(
-            unsaved.sequel?.sentence, "No server saved anything in the whole run, so this test loses its points.")
+            unsaved.restOfTest?.sentence, "No server saved anything in the whole run, so this test loses its points.")
         XCTAssert(run { $0.world.violate(Self.precursor) }.earnsPoints)
     }
 
@@ -85,7 +85,7 @@ final class PrecursorRuleTests: XCTestCase {
         }
         let result = Series(retries: false) { _ in scenario }.run(seed: 1)
         XCTAssertFalse(result.earnsPoints)
-        XCTAssertEqual(result.sequel?.finding?.failure.message, "two votes")
+        XCTAssertEqual(result.restOfTest?.finding?.failure.message, "two votes")
         XCTAssertNil(FatalEnding.precursor)
     }
 

@@ -21,7 +21,7 @@ final class ScoreTests: XCTestCase {
         { result in
             guard result.failure == nil else { return }
             result.failure = LabFailure(.init(precursor: "votedTwice"), message: "")
-            result.sequel = Sequel(cost: .cap, digest: "")
+            result.restOfTest = RestOfTest(cost: .cap, digest: "")
         },
         { ScoreTests.end(&$0, with: .noLeader) },
         { ScoreTests.end(&$0, with: .applyMismatch) },
@@ -29,7 +29,7 @@ final class ScoreTests: XCTestCase {
 
     private static func end(_ result: inout RunResult, with kind: LabFailure.Kind) {
         let failure = LabFailure(kind, message: "")
-        result.sequel?.finding = Judge.strict.cite(failure)
+        result.restOfTest?.finding = Judge.strict.cite(failure)
         result.failure = result.failure ?? failure
     }
 

@@ -23,7 +23,7 @@ enum FatalEnding {
     private static let running = Mutex<Running?>(nil)
     /// The current run's world; used on the run's thread, and by forked child processes.
     package nonisolated(unsafe) static var world: World?
-    /// The safety violation that the current run is continuing past, if any; see `Sequel`.
+    /// The safety violation that the current run is continuing past, if any; see `RestOfTest`.
     nonisolated(unsafe) static var precursor: LabFailure?
     /// What the current run has captured for `labs replay --variables`, which a later crash must not lose.
     nonisolated(unsafe) static var requestedVariables: ServerVariables?

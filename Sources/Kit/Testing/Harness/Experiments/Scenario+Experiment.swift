@@ -14,7 +14,7 @@ extension Scenario {
         if let end = experiment.end {
             world.simulator.schedule(EarlyEnd(of: world.simulator), at: VirtualTime(nanoseconds: end))
         }
-        let (_, finding, _) = hold(in: world)
+        let (_, finding, _) = simulate(in: world)
         let failure = finding?.failure
         let simulator = world.simulator
         let steps = book?.lastStep ?? simulator.steps

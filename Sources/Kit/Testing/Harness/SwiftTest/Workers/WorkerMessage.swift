@@ -9,7 +9,7 @@ struct WorkerMessage: Codable {
         fileprivate let steps: Int
         fileprivate let beginning: Beginning?
         fileprivate let finding: Finding?
-        fileprivate let sequel: Sequel?
+        fileprivate let restOfTest: RestOfTest?
         fileprivate let warnings: [Finding]
 
         init(_ result: RunResult, of test: String) {
@@ -17,7 +17,7 @@ struct WorkerMessage: Codable {
             steps = result.steps
             beginning = result.beginning
             finding = result.finding
-            sequel = result.sequel
+            restOfTest = result.restOfTest
             warnings = result.warnings
         }
     }
@@ -39,7 +39,7 @@ extension RunResult {
             steps: result.steps, wallMilliseconds: line.wallMilliseconds, options: "in a worker process",
             names: MachineNames(), hints: [], paper: "the lab's paper", beginning: result.beginning, events: [])
         citation = result.finding?.citation
-        sequel = result.sequel
+        restOfTest = result.restOfTest
         warnings = result.warnings
         marks = line.marks ?? [:]
         missingWork = line.missingWork

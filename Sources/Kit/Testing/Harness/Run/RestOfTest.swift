@@ -8,7 +8,7 @@ enum PrecursorCost: Int, Codable, Sendable {
 }
 
 /// The outcome of the rest of a test after a precursor of harm, such as a forgotten vote.
-struct Sequel: Codable, Sendable {
+struct RestOfTest: Codable, Sendable {
     let cost: PrecursorCost
     let digest: String
     /// Nil if the rest of the test passed.
@@ -61,13 +61,13 @@ extension Series {
             return rest
         }
         var result: RunResult = first
-        result.sequel = Sequel(
+        result.restOfTest = RestOfTest(
             cost: cost, digest: rest.digest, finding: rest.finding,
             lacksPersistence: precursor.failure.kind == .notDurable && !first.hasSaved && !rest.hasSaved
                 && !failed.judge.revision.paysOnlyForWorkSeen,
             missingWork: rest.missingWork)
         if result.earnsPoints, failed.judge.revision.judgesEveryPrecursor {
-            result.sequel?.finding = hiddenPrecursor(behind: precursor.failure, seed: seed, judge: failed.judge)
+            result.restOfTest?.finding = hiddenPrecursor(behind: precursor.failure, seed: seed, judge: failed.judge)
         }
         if mayBeDrawn, let record = first.record, rest.failure != nil, rest.seed == first.seed {
             let whole: RunResult = checking(.harmOnly).scenario(rest.seed)

@@ -5,7 +5,7 @@ import XCTest
 
 /// A test's bookkeeping: it shows progress, stores each run's result, and prepares the report for a crash of the
 /// process. It does not affect any run.
-struct Logbook {
+struct Scorekeeper {
     private var entry: Gradebook.Entry
     private var progress: Progress
     private let judge: Judge

@@ -54,8 +54,8 @@ enum Report {
         return lines.joined(separator: "\n")
     }
 
-    private static func sequel(of result: RunResult) -> [(String, String)] {
-        result.sequel.map { [("Afterwards", $0.sentence)] } ?? []
+    private static func restOfTest(of result: RunResult) -> [(String, String)] {
+        result.restOfTest.map { [("Afterwards", $0.sentence)] } ?? []
     }
 
     /// The seeds that failed, if several ran.
@@ -106,7 +106,7 @@ enum Report {
             let part = section.first?.isNumber == true ? "section \(section)" : section
             facts.append((isOfPaper ? "Paper" : "See", "\(part) of \(first.paper)"))
         }
-        facts += sequel(of: first)
+        facts += restOfTest(of: first)
         // An earlier warning often reveals the cause.
         facts += first.warnings.prefix(isStory ? 1 : 3).map {
             ("Warning", "\(words(for: $0)) \($0.failure.question ?? "")")

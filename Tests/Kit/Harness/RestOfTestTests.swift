@@ -4,7 +4,7 @@ import XCTest
 @testable import Harness
 
 /// Tests each profile's penalty for a precursor: a mistake, such as a double vote, that can lead to a safety violation.
-final class SequelTests: XCTestCase {
+final class RestOfTestTests: XCTestCase {
     private static let precursor = LabFailure(.init(precursor: "votedTwice"), message: "two votes")
 
     /// Runs a test in which an invariant finds a precursor.
@@ -45,8 +45,8 @@ final class SequelTests: XCTestCase {
         let first: RunResult = series.decisiveRun(of: 1, isRecorded: true)
         let result: RunResult = series.continuing(first, seed: 1, isRecorded: true, mayBeDrawn: true)
         let bytes: [UInt8] = try XCTUnwrap(result.fullRecord(of: "T"))
-        let sequel = try XCTUnwrap(String(decoding: bytes, as: UTF8.self).split(separator: "\n").dropLast().last)
-        XCTAssertEqual(["sequel", "first", "second"].map { sequel.contains($0) }, [true, false, true])
+        let restOfTest = try XCTUnwrap(String(decoding: bytes, as: UTF8.self).split(separator: "\n").dropLast().last)
+        XCTAssertEqual(["sequel", "first", "second"].map { restOfTest.contains($0) }, [true, false, true])
         let record = try RecordedRun(reading: bytes)
         XCTAssertEqual(record.events.filter { $0.kind == .note }.count, 1)
         XCTAssertEqual(record.failure?["later"]?["kind"], .text("twoLeaders"))
@@ -93,7 +93,8 @@ final class SequelTests: XCTestCase {
         XCTAssertTrue(result(of: "testPlain", at: .fifth).earnsPoints)
         let result = result(of: "testNew", at: .fifth)
         XCTAssertFalse(result.earnsPoints)
-        XCTAssertEqual([result.failure?.kind, result.sequel?.finding?.failure.kind], [.stateOutsideDisk, .votedTwice])
+        XCTAssertEqual(
+            [result.failure?.kind, result.restOfTest?.finding?.failure.kind], [.stateOutsideDisk, .votedTwice])
         XCTAssertNil(result.harm)
     }
 

@@ -66,7 +66,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
                 FatalEnding.requestedVariables = ServerVariables(ofAllServersIn: world, at: time, index: request.index)
             }
         }
-        let (cluster, failure, warnings) = hold(in: world)
+        let (cluster, failure, warnings) = simulate(in: world)
         if let audit, let bounds = world.findings.bounds { Survey.audit(bounds, judge: judge, to: audit) }
         var result = RunResult(
             seed: seed, failure: failure?.failure, world: world, cluster.figures, wall: clock.now - start)
@@ -113,7 +113,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
 
     /// Runs the scenario in a world.
     /// - Returns: the cluster, the finding that fails the test, and all other findings.
-    func hold(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
+    func simulate(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
         world.findings.ruling = judge.ruling
         world.findings.keepsExpectations = keepsExpectations
         world.simulator.didFail = FatalEnding.runDidFail

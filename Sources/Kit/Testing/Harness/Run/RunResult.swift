@@ -50,7 +50,7 @@ package struct RunResult: Sendable {
     /// The requirement that the failure breaks.
     var citation: Citation?
     /// The outcome of the rest of the test, if it continued after `failure`.
-    var sequel: Sequel?
+    var restOfTest: RestOfTest?
     /// The findings that do not affect the verdict.
     package var warnings: [Finding] = []
     /// The first warning about unsafe-looking behaviour that a safety check tolerated.
@@ -73,11 +73,11 @@ package struct RunResult: Sendable {
     }
 
     /// Whether the run counts towards its test's points.
-    var earnsPoints: Bool { failure == nil || sequel?.keepsPoints == true }
+    var earnsPoints: Bool { failure == nil || restOfTest?.keepsPoints == true }
 
     /// The kind of harm that the run showed, either as its failure or after a precursor.
     var harm: LabFailure.Kind? {
-        guard let last: LabFailure = sequel?.finding?.failure ?? failure else { return nil }
+        guard let last: LabFailure = restOfTest?.finding?.failure ?? failure else { return nil }
         return last.severity == .safety && !last.kind.isPrecursor ? last.kind : nil
     }
 
@@ -156,7 +156,7 @@ extension RunResult {
     /// Compares this run with a second one of the same seed. If they differ, the run cannot be replayed or graded.
     /// - Returns: this result, or a failed one if the runs differ.
     package func compared(with second: RunResult) -> RunResult {
-        let digests: [String] = [self, second].map { $0.sequel?.digest ?? $0.digest }
+        let digests: [String] = [self, second].map { $0.restOfTest?.digest ?? $0.digest }
         guard digests[0] != digests[1] else { return self }
         let outcome = (failure ?? second.failure).map { " One of the two runs failed: \($0.message)" } ?? ""
         let difference = history.flatMap { second.history.flatMap($0.firstDifference) }
@@ -173,7 +173,7 @@ extension RunResult {
         if difference != nil { result.events = [] }
         result.failure = failure
         result.citation = nil
-        result.sequel = nil
+        result.restOfTest = nil
         result.diagnose = nil
         return result
     }

@@ -7,7 +7,7 @@ struct Assertions {
     /// The first assertion that failed outside a scenario.
     private var outside: LabFailure?
     /// The scenarios that have been scored.
-    private var scored: [(logbook: Logbook, results: [RunResult])] = []
+    private var scored: [(scorekeeper: Scorekeeper, results: [RunResult])] = []
 
     /// - Returns: whether XCTest should show the failure. Inside a run, the run's report does that.
     mutating func didFail(_ description: String, at source: SourceLine) -> Bool {
@@ -22,19 +22,21 @@ struct Assertions {
         }
         guard outside == nil else { return true }
         outside = failure
-        for (logbook, results) in scored { logbook.revise(results, to: results.map(applied)) }
+        for (scorekeeper, results) in scored { scorekeeper.revise(results, to: results.map(applied)) }
         return true
     }
 
     /// An assertion outside the scenario fails every run.
     func applied(to result: RunResult) -> RunResult {
         var result: RunResult = result
-        if result.earnsPoints { result.sequel?.finding = outside.map(Judge.strict.cite) }
+        if result.earnsPoints { result.restOfTest?.finding = outside.map(Judge.strict.cite) }
         result.failure = result.failure ?? outside
         return result
     }
 
-    mutating func didScore(_ results: [RunResult], in logbook: Logbook) { scored.append((logbook, results)) }
+    mutating func didScore(_ results: [RunResult], in scorekeeper: Scorekeeper) {
+        scored.append((scorekeeper, results))
+    }
 }
 
 extension LabFailure.Kind {

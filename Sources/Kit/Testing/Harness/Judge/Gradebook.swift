@@ -50,9 +50,9 @@ struct Gradebook: Sendable {
 
         mutating func add(_ result: RunResult) {
             tally.add(
-                failure: result.finding?.citation, cause: result.sequel?.finding?.citation,
+                failure: result.finding?.citation, cause: result.restOfTest?.finding?.citation,
                 keepsPoints: result.earnsPoints,
-                laterHarm: result.sequel == nil ? nil : result.harm?.rawValue, missingWork: result.missingWork)
+                laterHarm: result.restOfTest == nil ? nil : result.harm?.rawValue, missingWork: result.missingWork)
             if let finding = result.finding {
                 beginning = failures.isEmpty || beginning == result.beginning ? result.beginning : nil
                 Self.count(finding.citation, of: result, in: &failures)

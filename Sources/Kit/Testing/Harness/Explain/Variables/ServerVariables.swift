@@ -94,7 +94,7 @@ extension Scenario {
         var variables: ServerVariables?
         world.simulator.schedule(EarlyEnd(of: world.simulator), at: time.advanced(byNanoseconds: 1))
         world.simulator.willShutDown = { [unowned world] in variables = ServerVariables(about: failure, in: world) }
-        _ = hold(in: world)
+        _ = simulate(in: world)
         return variables
     }
 }

@@ -45,9 +45,9 @@ enum ResultsFile {
     /// One result as a line of JSON, with its newline.
     package static func line(for result: RunResult, test: String, points: Int) throws -> Data {
         var failure: ResultLine.Failure? = result.finding.map(ResultLine.Failure.init)
-        failure?.afterwards = result.sequel?.sentence
-        failure?.keepsPoints = result.sequel?.keepsPoints
-        failure?.cause = result.sequel?.finding?.citation
+        failure?.afterwards = result.restOfTest?.sentence
+        failure?.keepsPoints = result.restOfTest?.keepsPoints
+        failure?.cause = result.restOfTest?.finding?.citation
         failure?.harm = result.harm?.rawValue
         var line: ResultLine = ResultLine(
             figuresOf: result, test: test, points: points, failure: failure,

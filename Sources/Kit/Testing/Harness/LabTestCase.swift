@@ -87,7 +87,7 @@ open class LabTestCase: XCTestCase {
         open override func perform(_ run: XCTestRun) {
             guard ExtraTests.isDropped(testName) else { return super.perform(run) }
             // After a crash, this process may have no other test, but must still print the score.
-            if CrashNote.inherited != nil, !LabEnvironment.current.isWorker { Logbook.prepare() }
+            if CrashNote.inherited != nil, !LabEnvironment.current.isWorker { Scorekeeper.prepare() }
         }
     #endif
 
@@ -139,7 +139,7 @@ open class LabTestCase: XCTestCase {
         let environment = LabEnvironment.current
         let rubric = (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric
         if let path = environment.survey {
-            Logbook.prepare()
+            Scorekeeper.prepare()
             return Survey.describe(test, in: "\(file)", declared: points, rubric: rubric, to: path)
         }
         if let host = playHost { return host.serve(rubric: rubric, series: makeSeries) }
@@ -173,7 +173,7 @@ open class LabTestCase: XCTestCase {
     private func runsWithoutPoints(_ test: String, excludedBy excluder: String) -> Bool {
         let environment = LabEnvironment.current
         guard !environment.isWorker else { return false }
-        Logbook.prepare()
+        Scorekeeper.prepare()
         if TestName.isExtra(test) { return !ExtraTests.isDropped(test) }
         if environment.replay != nil || environment.order != nil || SelectedTests.isPickedByUser(test) { return true }
         if ParallelRun.current?.leavesOutEverything(from: test) ?? true { ScoreObserver.excluder = excluder }
@@ -210,33 +210,33 @@ open class LabTestCase: XCTestCase {
             if isShared { WorkerProcess.work(on: test, from: firstShared, run: runSeed) }
             return
         }
-        var logbook = Logbook(judge: judge, points: points, source: source)
+        var scorekeeper = Scorekeeper(judge: judge, points: points, source: source)
         defer { FatalEnding.testDidEnd() }
         // A replay runs only its own test.
         if let replay = environment.replay, replay.run.test != test { return }
         let start: ContinuousClock.Instant = .now
-        let results = runSeeds(sharingFrom: firstShared, noting: &logbook, runSeed)
+        let results = runSeeds(sharingFrom: firstShared, noting: &scorekeeper, runSeed)
         let worst = results.compactMap(\.finding?.citation).min()
         let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: source.file) }
-        logbook.testDidEnd()
+        scorekeeper.testDidEnd()
         // Keep the results in case a later XCTest assertion fails. The labs' own tests use no assertions, so they save
         // the memory.
-        if judge.isAdded { assertions.didScore(results, in: logbook) }
+        if judge.isAdded { assertions.didScore(results, in: scorekeeper) }
         let failed: [RunResult] = results.filter { $0.failure != nil && $0.finding?.citation == worst }
-        if let worst, var first = failed.first(where: { $0.sequel?.finding != nil }) ?? failed.first {
+        if let worst, var first = failed.first(where: { $0.restOfTest?.finding != nil }) ?? failed.first {
             if judge.isAdded, first.failure?.kind == .testError, worst.requirement == nil {
                 return fail("\n" + Report.broken(results, first: first, test: test), at: source)
             }
-            if first.isFromWorker, logbook.needsReport, let index = environment.seeds.firstIndex(of: first.seed) {
+            if first.isFromWorker, scorekeeper.needsReport, let index = environment.seeds.firstIndex(of: first.seed) {
                 // A solution that is not deterministic may not fail again.
                 let repeated: RunResult = runSeed(at: index)
                 if repeated.finding?.citation == worst { first = repeated }
             }
             // Recording is slow, so only a failing seed runs again with a record. `labs grade` discards the reports.
-            let isExplained = first.beginning == nil && environment.order == nil && logbook.needsReport
+            let isExplained = first.beginning == nil && environment.order == nil && scorekeeper.needsReport
             let again = isExplained ? run(first.seed, true) : nil
             if let again { first.addRecord(of: again) }
-            first.picture = logbook.drawPictures(of: results) { run($0, true) }
+            first.picture = scorekeeper.drawPictures(of: results) { run($0, true) }
             let leftOut = environment.seeds.count - results.count
             first.record = nil
             let diagnose: (@Sendable () -> ServiceDiagnosis?)? = isExplained ? first.diagnose : nil
@@ -249,14 +249,14 @@ open class LabTestCase: XCTestCase {
                     causes: causes, diagnosis: $0)
             }
             let report: String = describe(diagnosis)
-            if Report.isDeferred, logbook.needsReport {
-                logbook.keep(report)
+            if Report.isDeferred, scorekeeper.needsReport {
+                scorekeeper.keep(report)
                 if let diagnose { PendingReports.all[report] = { diagnose().map(describe) } }
             }
             let text: String = Report.isDeferred ? Report.line(for: first, among: results) : "\n" + report
             fail(text, at: first.failure?.assertion ?? source)
         } else {
-            if logbook.needsFigures { print(Report.passed(results, test: test, elapsed: .now - start)) }
+            if scorekeeper.needsFigures { print(Report.passed(results, test: test, elapsed: .now - start)) }
             if environment.events != nil { print(Report.events(of: results[0], among: results.count)) }
             if SelectedTests.filter == [test] { printWarnings(of: results, test: test, run: run) }
             // A later test may crash the process, which would lose buffered output.
@@ -288,17 +288,17 @@ open class LabTestCase: XCTestCase {
     ///   - firstShared: the index of the first seed that a worker may run.
     ///   - run: runs the seed at an index.
     private func runSeeds(
-        sharingFrom firstShared: Int, noting logbook: inout Logbook, _ run: (_ index: Int) -> RunResult
+        sharingFrom firstShared: Int, noting scorekeeper: inout Scorekeeper, _ run: (_ index: Int) -> RunResult
     ) -> [RunResult] {
         let environment = LabEnvironment.current
         let test = testName
         var results: [RunResult] = []
         var failures = FailureBudget()
         for (index, seed) in environment.seeds.enumerated() {
-            logbook.runWillBegin(seed)
+            scorekeeper.runWillBegin(seed)
             var result =
                 (isShared && index >= firstShared ? Workers.current.result(of: test, at: index) : nil) ?? run(index)
-            logbook.note(result)
+            scorekeeper.note(result)
             (result.record, result.history) = (nil, nil)
             results.append(result)
             if index == 0, isShared { Workers.current.start(after: test, first: result) }

@@ -15,7 +15,7 @@ extension Scenario {
             let world: World = world(seed: result.seed, isRecorded: true, choices: choices)
             let history: RunHistory? = RunHistory(
                 observing: world, endingIn: result.failure, after: result.virtualSeconds)
-            let cluster: Subject = hold(in: world).0
+            let cluster: Subject = simulate(in: world).0
             guard let history, world.simulator.trace.digest.description == result.digest else { return }
             let diagnosis: ServiceDiagnosis = ServiceDiagnosis(
                 of: history, in: cluster, tellsStory: Subject.answersThroughLog)

@@ -68,8 +68,8 @@ extension RunResult {
             if let failure {
                 let numbers = causes().map { [("causes", $0.lines), ("violation", $0.violation)] } ?? []
                 var selection = numbers.map { ($0, RecordValue.list($1.map(RecordValue.number))) }
-                if let sequel { selection.append(("afterwards", .text(sequel.sentence))) }
-                if let later = sequel?.finding {
+                if let restOfTest { selection.append(("afterwards", .text(restOfTest.sentence))) }
+                if let later = restOfTest?.finding {
                     selection.append(("later", .fields(fields(of: later.failure, later.citation))))
                 }
                 if let variables { selection.append(("variables", variables.recordValue)) }

@@ -102,6 +102,7 @@ step_reports() {
 step_bench() {
     expect 0 "BENCH_JSON is deprecated" env BENCH_JSON="$work/bench.json" "$products/labs" bench --lab Lab7
     holds "BENCH_JSON names the file of figures" grep -q figures "$work/bench.json"
+    expect 0 "100 groups of 5, 1000 shards" "$products/labs" bench --lab Lab4
 }
 
 # The README's command for the reference. course.sh runs its command for the tutorial.

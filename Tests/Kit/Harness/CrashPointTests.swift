@@ -58,7 +58,8 @@ final class CrashPointTests: XCTestCase {
             let result = forgetful.run(seed: seed)
             XCTAssertEqual(result.failure?.kind, .notDurable)
             XCTAssertEqual(result.seed, seed)
-            XCTAssertEqual(result.hints.count { $0.contains("S0 crashes right after S0's reply to Increment") }, 1)
+            XCTAssertEqual(
+                result.evidence.hints.count { $0.contains("S0 crashes right after S0's reply to Increment") }, 1)
 
             var experiment = Experiment(seed: seed)
             experiment.isSeries = true
@@ -82,7 +83,7 @@ final class CrashPointTests: XCTestCase {
 
     func testTooManyMessagesAreNoted() {
         let result = series([], calls: 257).scenario(1).run(seed: 1, isRecorded: false, choices: nil)
-        XCTAssert(Report.passed([result], test: "T.C/test").contains("512"))
+        XCTAssert(Report.passed([result.verdict], test: "T.C/test").contains("512"))
     }
 
     func testSecondCrashPointBlockIsTestError() {

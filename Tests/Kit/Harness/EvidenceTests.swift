@@ -50,13 +50,14 @@ final class EvidenceTests: XCTestCase {
         _ texts: [String], isRecorded: Bool = true, then end: @escaping @Sendable (World) throws -> Void = { _ in }
     ) -> RunResult {
         let judge = Judge(test: "Lab9ATests.T/testTimers", rubric: .sample, profile: .standard)
-        return Scenario(CustomCluster.self, (), timeLimit: .seconds(9), judge: judge) { cluster in
+        let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(9), judge: judge) { cluster in
             let world = cluster.world
             let servers = cluster.addServers(["S0", "S1"]) { node, _, _ in Server(node: node, world: world) }
             let client = cluster.addClient("C0", of: servers) { Client(node: $0, peers: $1) }
             for text in texts { await client.ask(text) }
             try end(world)
-        }.run(seed: 1, isRecorded: isRecorded)
+        }
+        return isRecorded ? Explainer(of: scenario).record(seed: 1) : scenario.run(seed: 1)
     }
 
     func testAViolationNamesTheRequestBeingHandledAndShowsTheVariables() {
@@ -70,18 +71,18 @@ final class EvidenceTests: XCTestCase {
     }
 
     func testVariablesAreCapturedOnlyForRecordedFailuresWithoutChangingDigest() {
-        XCTAssertNil(run(["a"]).variables)
-        XCTAssertNil(run(["unsafe"], isRecorded: false).variables)
+        XCTAssertNil(run(["a"]).recording?.variables)
+        XCTAssertNil(run(["unsafe"], isRecorded: false).recording?.variables)
         XCTAssertEqual(run(["unsafe"], isRecorded: false).digest, run(["unsafe"]).digest)
     }
 
     func testVariablesAreCapturedAtTimeOfNonFatalFailure() {
-        XCTAssertEqual(run(["a", "slip", "b", "c"]).variables?.lines, ["S0: asked = 2"])
+        XCTAssertEqual(run(["a", "slip", "b", "c"]).recording?.variables?.lines, ["S0: asked = 2"])
     }
 
     func testClientFailureShowsVariablesOfReplyingServer() {
         let result = run(["a"]) { _ in throw LabFailure(.noLeader, nodes: [2], message: "") }
-        XCTAssertEqual(result.variables?.lines, ["S0: asked = 1"])
+        XCTAssertEqual(result.recording?.variables?.lines, ["S0: asked = 1"])
     }
 
     func testAKeyedStateIsRecordedInTheStepThatChangesIt() {
@@ -93,7 +94,7 @@ final class EvidenceTests: XCTestCase {
             record?.look(at: 0, "asked")
             await cluster.addClient("C0", of: servers) { Client(node: $0, peers: $1) }.ask("a")
         }.run(seed: 1, isRecorded: true)
-        let lines = String(decoding: result.record ?? [], as: UTF8.self)
+        let lines = String(decoding: result.recording?.record ?? [], as: UTF8.self)
         XCTAssert(lines.contains(#""state":{"asked":1},"handling":1"#), lines)
     }
 

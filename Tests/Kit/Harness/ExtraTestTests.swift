@@ -28,7 +28,7 @@ final class ExtraTestTests: XCTestCase {
     func testOnlyAFullScoreMentionsThoseThatHaveNotRun() {
         func mentions(_ tests: [String], failure: LabFailure? = nil, change: (inout Summary) -> Void) -> Bool? {
             var entries: [Gradebook.Entry] = tests.map { Gradebook.Entry(test: $0, points: 1) }
-            for index in entries.indices { entries[index].add(sampleResult(failure: failure)) }
+            for index in entries.indices { entries[index].add(sampleVerdict(failure: failure)) }
             var summary: Summary = Summary(entries: entries, seeds: 10)
             summary.extraTests = { [extra] _ in [TestName(extra)] }
             change(&summary)

@@ -10,8 +10,8 @@ final class FailureBudgetTests: XCTestCase {
         let variables = ["LAB_PROFILE": "standard \(version)"].merging(isGraded ? ["LAB_FAILURES": "1"] : [:]) { $1 }
         var budget = FailureBudget(in: try LabEnvironment(variables, order: isGraded ? order : nil))
         let last = kinds.firstIndex { kind in
-            var result = sampleResult(failure: LabFailure(kind, message: "It failed."))
-            result.steps = steps
+            var result = sampleVerdict(failure: LabFailure(kind, message: "It failed."))
+            result.statistics.steps = steps
             return budget.isSpent(after: result)
         }
         return last.map { $0 + 1 } ?? kinds.count
@@ -24,8 +24,8 @@ final class FailureBudgetTests: XCTestCase {
     }
 
     func testHarmlessPrecursorDoesNotSpendTheBudget() throws {
-        var result = sampleResult(failure: LabFailure(.votedTwice, message: "It failed."))
-        result.steps = 1_000_000
+        var result = sampleVerdict(failure: LabFailure(.votedTwice, message: "It failed."))
+        result.statistics.steps = 1_000_000
         result.restOfTest = RestOfTest(cost: .cap, digest: "")
         var budget = FailureBudget(in: try LabEnvironment([:]))
         XCTAssertFalse(budget.isSpent(after: result))

@@ -14,10 +14,10 @@ final class PlainTextTests: XCTestCase {
         let failure = LabFailure(.wrongValue, message: "größer → kleiner", question: "Why …?")
         let world = World(seed: 1, timeLimit: .seconds(1))
         let result = RunResult(
-            seed: 1, failure: failure, world: world, Figures(servers: 3, commits: 0, paper: ""),
+            seed: 1, finding: Judge.strict.cite(failure), world: world, Figures(servers: 3, commits: 0, paper: ""),
             wall: .zero
         )
-        let report = Report.failed([result], first: result, test: "Lab2ATests.ElectionTests/testInitialElection")
+        let report = FailureReport(of: result, test: "Lab2ATests.ElectionTests/testInitialElection").text
         XCTAssert(report.utf8.allSatisfy { $0 < 0x80 }, report)
     }
 }

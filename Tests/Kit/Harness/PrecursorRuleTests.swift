@@ -54,8 +54,8 @@ final class PrecursorRuleTests: XCTestCase {
     }
 
     func testAHarmlessPrecursorDoesNotSpendTheFailureBudgetOfAScore() throws {
-        var harmless = run { $0.world.violate(Self.precursor) }
-        harmless.steps = 1_000_000
+        var harmless = run { $0.world.violate(Self.precursor) }.verdict
+        harmless.statistics.steps = 1_000_000
         let order = try JSONDecoder().decode(RunOrder.self, from: Data(#"{"seeds":[1],"proofs":{}}"#.utf8))
         let environments = [
             try LabEnvironment([:]), try LabEnvironment(["LAB_FAILURES": "1"], order: order),
@@ -71,7 +71,7 @@ final class PrecursorRuleTests: XCTestCase {
 
     func testALimitOnFailuresAllowsExactlyThatMany() throws {
         var budget = FailureBudget(in: try LabEnvironment(["LAB_FAILURES": "3"]))
-        let stall = sampleResult(failure: LabFailure(.noLeader, message: "a stall"))
+        let stall = sampleVerdict(failure: LabFailure(.noLeader, message: "a stall"))
         XCTAssertEqual((1...3).map { _ in budget.isSpent(after: stall) }, [false, false, true])
     }
 
@@ -142,7 +142,7 @@ final class PrecursorRuleTests: XCTestCase {
     }
 
     func testWarningsAndMarksReachTheResultsFile() throws {
-        var result = sampleResult()
+        var result = sampleVerdict()
         result.warnings = Self.slips.map(judgeOfBothSlips(at: .fourth).cite)
         result.marks = ["a split vote": true]
         let line = try JSONDecoder().decode(ResultLine.self, from: ResultsFile.line(for: result, test: "T", points: 1))

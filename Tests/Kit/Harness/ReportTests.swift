@@ -11,19 +11,17 @@ final class ReportTests: XCTestCase {
 
     func testPassLineShowsRunStatistics() {
         XCTAssertEqual(
-            Report.passed([sampleResult(), sampleResult()], test: test),
+            Report.passed([sampleVerdict(), sampleVerdict()], test: test),
             "testReElection           passed: 12.5 s virtual, 3 servers, 1200 RPCs, 45.7 kB, 7 commits, 2 seeds, 6.5 ms"
         )
     }
 
     func testPassLineFormatsSingleSeedAndLongTestName() {
-        let result = RunResult(
-            seed: 1, failure: nil, virtualSeconds: 0.04, servers: 5, rpcs: 3, bytes: 9999, commits: 0, digest: "",
-            steps: 1, wallMilliseconds: 1234.5, options: "", names: MachineNames(), hints: [], paper: "",
-            beginning: nil,
-            events: [])
+        let verdict = RunVerdict(
+            seed: 1,
+            statistics: RunStatistics(virtualSeconds: 0.04, servers: 5, rpcs: 3, bytes: 9999, wallMilliseconds: 1234.5))
         XCTAssertEqual(
-            Report.passed([result], test: "T.C/testWithANameLongerThanTheColumn"),
+            Report.passed([verdict], test: "T.C/testWithANameLongerThanTheColumn"),
             "testWithANameLongerThanTheColumn passed: "
                 + "0.0 s virtual, 5 servers, 3 RPCs, 9999 B, 0 commits, 1 seed, 1234 ms")
     }
@@ -57,16 +55,16 @@ final class ReportTests: XCTestCase {
               Replay it with:
             \(TestCommand.replay(test, seed: 0x2a).line)
             """
-        XCTAssertEqual(Report.failed(results, first: first, test: test), lines)
+        XCTAssertEqual(FailureReport(of: first, among: results.map(\.verdict), test: test).text, lines)
     }
 
     func testShrinkingIsOfferedOnlyForALongRunThatViolatesAnInvariant() {
         func isOffered(_ kind: LabFailure.Kind, isOfRule: Bool, rpcs: Int) -> Bool {
             var first = sampleResult(failure: LabFailure(kind, message: "oops"))
-            first.failure?.isOfRule = isOfRule
-            first.rpcs = rpcs
+            first.verdict.finding?.failure.isOfRule = isOfRule
+            first.verdict.statistics.rpcs = rpcs
             let command = TestCommand(filter: test, verb: ("shrink", "--seed 0x2a")).line
-            return Report.failed([first], first: first, test: test).contains(command)
+            return FailureReport(of: first, test: test).text.contains(command)
         }
         XCTAssert(isOffered(.votedTwice, isOfRule: true, rpcs: 500))
         XCTAssertFalse(isOffered(.votedTwice, isOfRule: true, rpcs: 20))
@@ -94,56 +92,56 @@ final class ReportTests: XCTestCase {
               Replay it with:
             \(TestCommand.replay("T.C/m", seed: 0x2a).line)
             """
-        XCTAssertEqual(Report.failed([first], first: first, test: "T.C/m"), lines)
+        XCTAssertEqual(FailureReport(of: first, test: "T.C/m").text, lines)
     }
 
     func testLongMessagesAreWrapped() {
         let message = Array(repeating: "word", count: 60).joined(separator: " ")
         let first = sampleResult(failure: LabFailure(.testError, message: message))
-        let lines = Report.failed([first], first: first, test: "T.C/m").split(separator: "\n")
+        let lines = FailureReport(of: first, test: "T.C/m").text.split(separator: "\n")
         XCTAssert(lines.dropLast().allSatisfy { $0.count <= 102 })
         XCTAssertEqual(lines.filter { $0.hasPrefix("               word") }.count, 3)
     }
 
     func testLongListOfFailedSeedsIsTruncated() {
         let results = (1...20).map { sampleResult(seed: $0, failure: sampleFailure) }
-        let text = Report.failed(results, first: results[0], test: "T.C/m")
+        let text = FailureReport(of: results[0], among: results.map(\.verdict), test: "T.C/m").text
         XCTAssert(text.contains("  Seeds:       20 of 20 failed: 0x1 0x2 0x3 0x4 0x5 0x6 0x7 0x8 ...\n"), text)
     }
 
     func testReportStartsWithProblemRequirementAndCheck() {
         let first = sampleResult(failure: LabFailure(.crashed, message: "oops", question: "Why?"))
-        let labels = Report.failed([first], first: first, test: "T.C/m").split(separator: "\n").dropFirst()
+        let labels = FailureReport(of: first, test: "T.C/m").text.split(separator: "\n").dropFirst()
         XCTAssertEqual(labels.prefix(3).map { $0.split(separator: " ")[0] }, ["Problem:", "Requirement:", "Check:"])
     }
 
     func testReportShowsDescriptionAfterTestName() {
         let first = sampleResult(failure: sampleFailure)
-        let lines = Report.failed([first], first: first, test: "T.C/m", description: "It votes.").split(separator: "\n")
+        let lines = FailureReport(of: first, test: "T.C/m", description: "It votes.").text.split(separator: "\n")
         XCTAssertEqual(lines[1], "  Test:        It votes.")
     }
 
     func testScenarioPathIsRelativeToKitRoot() {
         let first = sampleResult(failure: sampleFailure)
-        let text = Report.failed([first], first: first, test: "T.C/m", source: SourceLine(file: #filePath, line: 7))
+        let text = FailureReport(of: first, test: "T.C/m", source: SourceLine(file: #filePath, line: 7)).text
         XCTAssert(text.contains("  Scenario:    Tests/Kit/Harness/ReportTests.swift:7\n"), text)
     }
 
     func testFailureTimeIsTruncatedToMicroseconds() {
         var first = sampleResult(failure: sampleFailure)
-        first.failure?.virtualTime = 0.1246938
-        XCTAssert(Report.failed([first], first: first, test: "T.C/m").contains("0.124693 s of virtual time"))
+        first.verdict.finding?.failure.virtualTime = 0.1246938
+        XCTAssert(FailureReport(of: first, test: "T.C/m").text.contains("0.124693 s of virtual time"))
     }
 
     func testHintsFollowTheMessage() {
         let first = sampleResult(failure: LabFailure(.noLeader, message: "oops"), hints: ["a", "b"])
-        let text = Report.failed([first], first: first, test: "T.C/m")
+        let text = FailureReport(of: first, test: "T.C/m").text
         XCTAssert(text.contains("  Problem:     oops\n  Hint:        a\n  Hint:        b\n  Time:"), text)
     }
 
     func testSeedsThatWereNotRunAreMentioned() {
         let results = (1...3).map { sampleResult(seed: $0, failure: sampleFailure) }
-        let text = Report.failed(results, first: results[0], leftOut: 7, test: "T.C/m")
+        let text = FailureReport(of: results[0], among: results.map(\.verdict), skipped: 7, test: "T.C/m").text
         XCTAssert(text.contains("  Skipped:     7 more seeds were not run, because enough seeds had failed\n"), text)
     }
 

@@ -27,7 +27,7 @@ final class RestOfTestTests: XCTestCase {
             run { $0.violate(LabFailure(.init(harm: "twoLeaders"), message: "two leaders")) },
         ]
         let lines = try results.map {
-            try JSONDecoder().decode(ResultLine.self, from: ResultsFile.line(for: $0, test: "T", points: 1))
+            try JSONDecoder().decode(ResultLine.self, from: ResultsFile.line(for: $0.verdict, test: "T", points: 1))
         }
         XCTAssertEqual(lines.map(\.failure?.harm), [nil, nil, nil, "twoLeaders"])
     }
@@ -58,8 +58,10 @@ final class RestOfTestTests: XCTestCase {
         let harmless: RunResult = run()
         let harmful = run { $0.violate(LabFailure(.init(harm: "twoLeaders"), message: "two leaders")) }
         var unpaid = harmless
-        unpaid.missingWork = "no server took a snapshot"
-        let lines = [[harmless], [harmless, harmful], [unpaid]].map { Report.line(for: $0[0], among: $0) }
+        unpaid.verdict.missingWork = "no server took a snapshot"
+        let lines = [[harmless], [harmless, harmful], [unpaid]].map {
+            Report.line(for: $0[0].verdict, among: $0.map(\.verdict))
+        }
         XCTAssertEqual(lines.map { $0.hasSuffix("two votes (The test keeps its points.)") }, [true, false, false])
     }
 
@@ -115,17 +117,18 @@ final class RestOfTestTests: XCTestCase {
 
     func testSummaryNamesLaterHarm() {
         var entry = Gradebook.Entry(test: "Lab9ATests.T/testPlain", points: 100)
-        entry.add(run { _ in throw LabFailure(.init(harm: "twoLeaders"), message: "two leaders") })
+        entry.add(run { _ in throw LabFailure(.init(harm: "twoLeaders"), message: "two leaders") }.verdict)
         let text = Summary(entries: [entry], seeds: 1).text ?? ""
         XCTAssert(text.contains("Harm followed in 1 test: twoLeaders."), text)
     }
 
     func testHarmlessViolationFailsTestAndCapsLabScore() throws {
         var entry = Gradebook.Entry(test: "Lab9ATests.T/testPlain", points: 100)
-        entry.add(run())
+        entry.add(run().verdict)
         let text = Summary(entries: [entry], seeds: 1).text ?? ""
         XCTAssert(text.contains("Lab9A: 85 of 100 points, 0 of 1 test"), text)
-        let line = try JSONDecoder().decode(ResultLine.self, from: ResultsFile.line(for: run(), test: "T", points: 1))
+        let line = try JSONDecoder().decode(
+            ResultLine.self, from: ResultsFile.line(for: run().verdict, test: "T", points: 1))
         XCTAssertEqual([line.passed, line.earnsPoints], [false, true])
     }
 
@@ -141,7 +144,7 @@ final class RestOfTestTests: XCTestCase {
             for kind in [LabFailure.Kind.applyMismatch, .noLeader] {
                 let result = run(in: name) { _ in throw LabFailure(kind, message: "later") }
                 XCTAssertFalse(result.earnsPoints)
-                let text = Report.failed([result], first: result, test: "T")
+                let text = FailureReport(of: result, test: "T").text
                 XCTAssert(text.hasPrefix("T failed: votedTwice") && text.contains("points for \(kind.rawValue)"), text)
             }
         }

@@ -11,7 +11,7 @@ final class ResultsFileTests: XCTestCase {
     override func tearDown() { try? FileManager.default.removeItem(atPath: path) }
 
     func testPassedRunIsWrittenWithAllFields() throws {
-        try ResultsFile.append(sampleResult(), test: "Lab2ATests.ElectionTests/testX", points: 8, to: path)
+        try ResultsFile.append(sampleVerdict(), test: "Lab2ATests.ElectionTests/testX", points: 8, to: path)
         let line = try XCTUnwrap(lines(of: path).first)
         let expected: NSDictionary = [
             "test": "Lab2ATests.ElectionTests/testX", "seed": 0x2a, "passed": true, "points": 8,
@@ -22,7 +22,7 @@ final class ResultsFileTests: XCTestCase {
     }
 
     func testFailedRunIsWrittenWithFailureDetails() throws {
-        try ResultsFile.append(sampleResult(failure: sampleFailure), test: "T.C/m", points: 8, to: path)
+        try ResultsFile.append(sampleVerdict(failure: sampleFailure), test: "T.C/m", points: 8, to: path)
         let line = try XCTUnwrap(lines(of: path).first)
         XCTAssertEqual(line["passed"] as? Bool, false)
         let expected: NSDictionary = [
@@ -35,7 +35,7 @@ final class ResultsFileTests: XCTestCase {
 
     func testAbsentFailureFieldsAreOmitted() throws {
         let failure = LabFailure(.testError, message: "a \"quoted\"\nmessage / 2")
-        try ResultsFile.append(sampleResult(failure: failure), test: "T.C/m", points: 0, to: path)
+        try ResultsFile.append(sampleVerdict(failure: failure), test: "T.C/m", points: 0, to: path)
         let entry = try XCTUnwrap(lines(of: path).first?["failure"] as? [String: Any])
         XCTAssertEqual(
             Set(entry.keys), ["kind", "nodes", "virtualTime", "message", "severity", "requirement", "requirementText"])
@@ -43,13 +43,13 @@ final class ResultsFileTests: XCTestCase {
     }
 
     func testLargestSeedIsWrittenWithoutRounding() throws {
-        try ResultsFile.append(sampleResult(seed: .max), test: "T.C/m", points: 0, to: path)
+        try ResultsFile.append(sampleVerdict(seed: .max), test: "T.C/m", points: 0, to: path)
         XCTAssertEqual(try lines(of: path).first?["seed"] as? UInt64, 0xffff_ffff_ffff_ffff)
     }
 
     func testLinesAreAppended() throws {
         for seed in 1...3 as ClosedRange<UInt64> {
-            try ResultsFile.append(sampleResult(seed: seed), test: "T.C/m", points: 0, to: path)
+            try ResultsFile.append(sampleVerdict(seed: seed), test: "T.C/m", points: 0, to: path)
         }
         try ResultsFile.prepare(path)
         XCTAssertEqual(try lines(of: path).map { $0["seed"] as? Int }, [0x1, 0x2, 0x3])
@@ -59,19 +59,19 @@ final class ResultsFileTests: XCTestCase {
     func testConcurrentWritersLoseNoLines() throws {
         let path = path
         DispatchQueue.concurrentPerform(iterations: 400) { number in
-            try? ResultsFile.append(sampleResult(seed: UInt64(number)), test: "T.C/m", points: 0, to: path)
+            try? ResultsFile.append(sampleVerdict(seed: UInt64(number)), test: "T.C/m", points: 0, to: path)
         }
         XCTAssertEqual(Set(try lines(of: path).compactMap { $0["seed"] as? Int }).count, 400)
     }
 
     func testDeletedFileIsRecreated() throws {
         try FileManager.default.removeItem(atPath: path)
-        try ResultsFile.append(sampleResult(), test: "T.C/m", points: 0, to: path)
+        try ResultsFile.append(sampleVerdict(), test: "T.C/m", points: 0, to: path)
         XCTAssertEqual(try lines(of: path).count, 1)
     }
 
     func testMissingDirectoryThrows() {
         XCTAssertThrowsError(
-            try ResultsFile.append(sampleResult(), test: "T.C/m", points: 0, to: "/nowhere/results.jsonl"))
+            try ResultsFile.append(sampleVerdict(), test: "T.C/m", points: 0, to: "/nowhere/results.jsonl"))
     }
 }

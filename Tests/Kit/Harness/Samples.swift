@@ -7,15 +7,18 @@ import Foundation
 func sampleResult(seed: UInt64 = 0x2a, failure: LabFailure? = nil, hints: [String] = [], events: [String] = [])
     -> RunResult
 {
-    var names = MachineNames()
-    for server in 0..<3 { _ = names.add("S\(server)", isServer: true) }
-    return RunResult(
-        seed: seed, failure: failure, virtualSeconds: 12.5, servers: 3, rpcs: 1200, bytes: 45_678, commits: 7,
-        digest: "00000000000000ff", steps: 1, wallMilliseconds: 3.25,
-        options: "3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift", names: names, hints: hints,
-        paper: "the Raft paper",
-        beginning: nil,
-        events: events)
+    RunResult(
+        verdict: sampleVerdict(seed: seed, failure: failure),
+        evidence: RunEvidence(
+            seed: seed, options: "3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift",
+            names: ["S0", "S1", "S2"], hints: hints, paper: "the Raft paper", events: events))
+}
+
+func sampleVerdict(seed: UInt64 = 0x2a, failure: LabFailure? = nil) -> RunVerdict {
+    RunVerdict(
+        seed: seed, finding: failure.map(Judge.strict.cite), digest: "00000000000000ff",
+        statistics: RunStatistics(
+            virtualSeconds: 12.5, servers: 3, rpcs: 1200, bytes: 45_678, commits: 7, steps: 1, wallMilliseconds: 3.25))
 }
 
 // Failure kinds like those that a lab defines.

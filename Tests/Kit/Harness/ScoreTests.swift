@@ -7,7 +7,7 @@ import XCTest
 
 /// Properties of the score, on generated results.
 final class ScoreTests: XCTestCase {
-    private typealias Run = (test: String, result: RunResult)
+    private typealias Run = (test: String, result: RunVerdict)
 
     private static let tests = ["2A", "2A", "2B", "2B", "2C", "3A"].enumerated().map { "Lab\($1)Tests.T/test\($0)" }
     private static let seeds: [UInt64] = [1, 2, 3]
@@ -16,27 +16,27 @@ final class ScoreTests: XCTestCase {
     private static func worth(_ test: String) -> Int { 3 + 7 * (tests.firstIndex(of: test) ?? 0) }
 
     /// The ways in which a run can get worse. None removes a finding.
-    private let findings: [(inout RunResult) -> Void] = [
+    private let findings: [(inout RunVerdict) -> Void] = [
         { $0.missingWork = "no work" },
         { result in
             guard result.failure == nil else { return }
-            result.failure = LabFailure(.init(precursor: "votedTwice"), message: "")
+            result.finding = Judge.strict.cite(LabFailure(.init(precursor: "votedTwice"), message: ""))
             result.restOfTest = RestOfTest(cost: .cap, digest: "")
         },
         { ScoreTests.end(&$0, with: .noLeader) },
         { ScoreTests.end(&$0, with: .applyMismatch) },
     ]
 
-    private static func end(_ result: inout RunResult, with kind: LabFailure.Kind) {
+    private static func end(_ result: inout RunVerdict, with kind: LabFailure.Kind) {
         let failure = LabFailure(kind, message: "")
         result.restOfTest?.finding = Judge.strict.cite(failure)
-        result.failure = result.failure ?? failure
+        result.finding = result.finding ?? Judge.strict.cite(failure)
     }
 
     private func check(_ property: ([Run], Profile, inout SeededGenerator) throws -> Void) rethrows {
         for seed in 1...UInt64(150) {
             var random = SeededGenerator(seed: seed, purpose: "results")
-            var runs = Self.tests.flatMap { test in Self.seeds.map { (test: test, result: sampleResult(seed: $0)) } }
+            var runs = Self.tests.flatMap { test in Self.seeds.map { (test: test, result: sampleVerdict(seed: $0)) } }
             let idle = Self.tests.randomElement(using: &random)
             for index in runs.indices where runs[index].test == idle && Int.random(in: 0..<4, using: &random) > 0 {
                 runs[index].result.missingWork = "no work"
@@ -102,7 +102,7 @@ final class ScoreTests: XCTestCase {
     func testAllToolsBlameTheFindingThatCostThePoints() throws {
         // The stall follows a harmless precursor, in the same run or in another.
         for stalled in 0...1 {
-            var runs = Self.tests.flatMap { test in Self.seeds.map { (test: test, result: sampleResult(seed: $0)) } }
+            var runs = Self.tests.flatMap { test in Self.seeds.map { (test: test, result: sampleVerdict(seed: $0)) } }
             findings[1](&runs[0].result)
             Self.end(&runs[stalled].result, with: .noLeader)
             for totals in [ofSwiftTest(runs, .standard), try ofWatch(runs, .standard), try ofGrade(runs, .standard)] {
@@ -166,7 +166,7 @@ final class ScoreTests: XCTestCase {
 
     func testARunOfASearchThatNeededNoWorkDoesNotStandInForIt() {
         var (missing, shown) = (sampleResult(), sampleResult())
-        missing.missingWork = "no work"
+        missing.verdict.missingWork = "no work"
         shown.hasShownWork = true
         var search = sampleResult()
         for other in [missing, sampleResult()] { search.addCoverage(of: other) }
@@ -176,7 +176,7 @@ final class ScoreTests: XCTestCase {
     }
 
     func testTestThatStoppedAtHarmlessPrecursorKeepsItsPointsProvisionally() throws {
-        var result = sampleResult()
+        var result = sampleVerdict()
         findings[1](&result)
         let totals = try ofWatch([(Self.tests[1], result)], .standard)
         XCTAssertEqual(totals.total.earned, 8)
@@ -196,7 +196,7 @@ final class ScoreTests: XCTestCase {
     }
 
     func testTestEarnsNothingOnlyIfNoSeedShowsItsWork() throws {
-        var runs = Self.seeds.map { (test: Self.tests[0], result: sampleResult(seed: $0)) }
+        var runs = Self.seeds.map { (test: Self.tests[0], result: sampleVerdict(seed: $0)) }
         let profile = Profile(.standard, at: .fifth)
         for index in 0..<2 { runs[index].result.missingWork = "no server took a snapshot" }
         XCTAssertEqual(ofSwiftTest(runs, profile).total.earned, 3)

@@ -29,7 +29,7 @@ final class SeriesTests: XCTestCase {
     func testReachedCoverageMarkNeedsNoRetry() {
         let result = series { world, _ in world.mark("it happens").reach() }.run(seed: 1)
         XCTAssertEqual(runs.count, 1)
-        XCTAssertFalse(Report.passed([result], test: "T.C/test").contains("note"))
+        XCTAssertFalse(Report.passed([result.verdict], test: "T.C/test").contains("note"))
     }
 
     func testMissedCoverageMarkIsRetriedAndFirstRunIsReported() {
@@ -48,7 +48,7 @@ final class SeriesTests: XCTestCase {
         let result = series { world, _ in _ = world.mark("it happens") }.run(seed: 1)
         XCTAssertEqual(runs.count, 5)
         XCTAssertNil(result.failure)
-        XCTAssert(Report.passed([result], test: "T.C/test").hasSuffix("it happens"))
+        XCTAssert(Report.passed([result.verdict], test: "T.C/test").hasSuffix("it happens"))
     }
 
     func testMissedCoverageMarkRunsOnceIfRetriesAreDisabled() {

@@ -36,7 +36,7 @@ final class StepProgressTests: XCTestCase {
     private let tests = ["A", "B", "C", "D"].map { "Lab2ATests.T/test\($0)" }
 
     func testFirstFailureNamesTheStepAndItsCommand() {
-        var result = sampleResult(failure: LabFailure(.noLeader, message: "oops"))
+        var result = sampleVerdict(failure: LabFailure(.noLeader, message: "oops"))
         func notice(_ test: Int) -> String {
             FirstFailure.lines(about: result, of: tests[test], on: Self.page).joined(separator: "\n")
         }
@@ -63,7 +63,7 @@ final class StepProgressTests: XCTestCase {
 
     private func entry(_ test: String, _ kind: LabFailure.Kind?, points: Int = 1) -> Gradebook.Entry {
         var entry = Gradebook.Entry(test: test, points: points)
-        entry.add(sampleResult(failure: kind.map { LabFailure($0, message: "oops") }))
+        entry.add(sampleVerdict(failure: kind.map { LabFailure($0, message: "oops") }))
         return entry
     }
 
@@ -113,7 +113,7 @@ final class StepProgressTests: XCTestCase {
     }
 
     func testAStepIsNotDoneWhileATestLacksItsWork() {
-        var result = sampleResult(failure: nil)
+        var result = sampleVerdict(failure: nil)
         result.missingWork = "no snapshot"
         var idle = Gradebook.Entry(test: tests[3], points: 1)
         idle.add(result)
@@ -126,8 +126,8 @@ final class StepProgressTests: XCTestCase {
     }
 
     func testARequirementOfAnEarlierStepIsPointedOut() {
-        var result = sampleResult(failure: LabFailure(.votedTwice, message: "oops"))
-        result.citation = Citation(kind: "votedTwice", severity: .safety, requirement: "2A.10", sentence: nil)
+        var result = sampleVerdict(failure: LabFailure(.votedTwice, message: "oops"))
+        result.finding?.citation = Citation(kind: "votedTwice", severity: .safety, requirement: "2A.10", sentence: nil)
         var failed = Gradebook.Entry(test: tests[3], points: 1)
         failed.add(result)
         XCTAssert(summary([failed]).contains("\nRequirement 2A.10 is taught in step 2, vote.\nNext is step 4"))
@@ -159,7 +159,7 @@ final class StepProgressTests: XCTestCase {
     }
 
     func testAPartWhoseFirstStepPassesHasBeenStarted() {
-        var result = sampleResult(failure: LabFailure(.noLeader, message: "oops"))
+        var result = sampleVerdict(failure: LabFailure(.noLeader, message: "oops"))
         result.beginning = Beginning(part: "Lab 2A", fact: "nothing is sent", place: "", advice: "")
         var unwritten = Gradebook.Entry(test: tests[1], points: 1)
         unwritten.add(result)

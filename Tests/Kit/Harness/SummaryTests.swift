@@ -17,7 +17,7 @@ final class SummaryTests: XCTestCase {
     func testEveryFailedSeedIsCounted() {
         var entry = Gradebook.Entry(test: "Lab2ATests.A/testMixed", points: 1)
         for kind in [LabFailure.Kind.votedTwice, .noLeader, .noLeader, nil] {
-            entry.add(sampleResult(failure: kind.map { LabFailure($0, message: "oops") }))
+            entry.add(sampleVerdict(failure: kind.map { LabFailure($0, message: "oops") }))
         }
         book.entries.append(entry)
         XCTAssertEqual(summary().text?.contains("testMixed (1 of 4; 2 more failed otherwise)"), true)
@@ -27,12 +27,14 @@ final class SummaryTests: XCTestCase {
         record("Lab9ATests.A/testTimers", points: 1, failed: [1], kind: .tooSoon)
         record("Lab9ATests.B/testNew", points: 1, failed: [2], kind: .votedTwice)
         let points = "  Problem:     one\n               two\n  Check:       three"
-        book.entries[0].report = "the lesser report"
-        book.entries[1].report = "the report\n" + points + "\n  Term:        1"
+        book.entries[0].report = FailureReport(test: "the lesser", seed: 1, outcome: "report")
+        book.entries[1].report = FailureReport(
+            test: "the", seed: 2, outcome: "report",
+            evidence: (points + "\n  Term:        1").components(separatedBy: "\n"))
         let short = try XCTUnwrap(summary().text)
-        XCTAssert(short.contains("\n\nthe report\n" + points + "\n  Term:        1\n\nScore"), short)
+        XCTAssert(short.contains("\n\nthe report\n\n" + points + "\n  Term:        1\n\nScore"), short)
         XCTAssertFalse(short.contains("lesser"))
-        book.entries[1].report? += String(repeating: "\n    an event", count: 80)
+        book.entries[1].report?.evidence += Array(repeating: "    an event", count: 80)
         XCTAssertEqual(summary().text?.contains("again\n" + points + "\n\nScore"), true)
     }
 
@@ -166,9 +168,9 @@ final class SummaryTests: XCTestCase {
         let judge = Judge(test: test, rubric: .sample, profile: .standard)
         var entry = Gradebook.Entry(test: test, points: points, isMITs: judge.isMITs, position: judge.position)
         for seed in UInt64(1)...10 {
-            var result = sampleResult(
+            var result = sampleVerdict(
                 seed: seed, failure: failed.contains(seed) ? LabFailure(kind, message: "oops") : nil)
-            result.citation = result.failure.map(judge.cite)?.citation
+            result.finding = result.failure.map(judge.cite)
             if warned.contains(seed) { result.warnings = [judge.cite(LabFailure(.tooSoon, message: "oops"))] }
             result.beginning = beginning
             entry.add(result)

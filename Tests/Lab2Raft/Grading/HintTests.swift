@@ -11,11 +11,11 @@ final class HintTests: XCTestCase {
     /// Even a correct server can miss a request just after it starts, so a single miss produces no hint.
     func testRepeatedlyUnhandledRequestsProduceHint() {
         let once = runOnce(ServesNothing.self) { try await $0.agree(on: "abc", servers: 3, retry: false) }
-        XCTAssertEqual(once.hints, [])
+        XCTAssertEqual(once.evidence.hints, [])
         let result = runOnce(ServesNothing.self) { try await $0.agree(on: "abc", servers: 3, retry: true) }
         XCTAssertEqual(result.failure?.kind, .noAgreement)
         XCTAssertEqual(
-            result.hints,
+            result.evidence.hints,
             [
                 """
                 a server received CopyLog but has no handler for it, so the caller gets no reply. Call \
@@ -30,8 +30,8 @@ final class HintTests: XCTestCase {
             cluster.crash(2)
             throw LabFailure(.testError, message: "made up")
         }
-        XCTAssertEqual(result.hints.count, 2)
-        XCTAssert(result.hints[0].contains("when S1 crashed, no server had saved anything on its disk yet"))
+        XCTAssertEqual(result.evidence.hints.count, 2)
+        XCTAssert(result.evidence.hints[0].contains("when S1 crashed, no server had saved anything on its disk yet"))
     }
 
     func testCrashAfterSaveProducesNoHint() {
@@ -40,11 +40,11 @@ final class HintTests: XCTestCase {
             cluster.crash(1)
             throw LabFailure(.testError, message: "made up")
         }
-        XCTAssertEqual(result.hints, [])
+        XCTAssertEqual(result.evidence.hints, [])
     }
 
     func testPassingRunHasNoHints() {
-        XCTAssertEqual(runOnce(Good.self) { $0.crash(1) }.hints, [])
+        XCTAssertEqual(runOnce(Good.self) { $0.crash(1) }.evidence.hints, [])
     }
 }
 

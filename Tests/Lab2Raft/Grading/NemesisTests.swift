@@ -85,8 +85,8 @@ final class NemesisTests: XCTestCase {
             try await cluster.sleep(for: .seconds(1))
         }
         XCTAssertEqual(result.failure?.kind, .notRecovered)
-        XCTAssert(result.hints.contains { $0.contains("If S0 crashed right now") }, "\(result.hints)")
-        XCTAssertFalse(result.events.contains { $0.contains("crashes") }, "\(result.events)")
+        XCTAssert(result.evidence.hints.contains { $0.contains("If S0 crashed right now") }, "\(result.evidence.hints)")
+        XCTAssertFalse(result.evidence.events.contains { $0.contains("crashes") }, "\(result.evidence.events)")
     }
 
     func testPersistenceIsNotRequiredBeforeLab2C() {

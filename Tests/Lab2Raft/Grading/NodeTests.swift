@@ -176,7 +176,7 @@ final class NodeTests: XCTestCase {
         let result = runOnce(Scripted.self, seed: 1) { cluster in
             while cluster.status(of: 0)?.isLeader == false { try await cluster.sleep(for: .milliseconds(10)) }
         }
-        XCTAssert(result.options.contains("no clock drift"), "choose another seed", line: line)
+        XCTAssert(result.evidence.options.contains("no clock drift"), "choose another seed", line: line)
         XCTAssertNil(result.failure, line: line)
     }
 }

@@ -38,8 +38,8 @@ final class RecordTests: XCTestCase {
             let plain = run(seed: seed, isRecorded: false)
             XCTAssertEqual(recorded.digest, plain.digest, "seed \(seed)")
             XCTAssertEqual(recorded.steps, plain.steps, "seed \(seed)")
-            XCTAssertNotNil(recorded.record)
-            XCTAssertNil(plain.record)
+            XCTAssertNotNil(recorded.recording)
+            XCTAssertNil(plain.recording)
         }
     }
 

@@ -44,8 +44,8 @@ final class SeedTests: XCTestCase {
         let result = runOnce(Good.self, servers: 5, isUnreliable: true, seed: 3) { _ in }
         var faults = Faults(seed: 3)
         faults.isUnreliable = true
-        XCTAssertEqual(result.options, "5 servers, \(faults)")
-        XCTAssert(runOnce(Good.self) { _ in }.options.hasPrefix("3 servers, reliable network, messages take"))
+        XCTAssertEqual(result.evidence.options, "5 servers, \(faults)")
+        XCTAssert(runOnce(Good.self) { _ in }.evidence.options.hasPrefix("3 servers, reliable network, messages take"))
     }
 
     func testLatencyStaysInRangeChosenBySeed() {

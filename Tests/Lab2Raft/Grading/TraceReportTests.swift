@@ -96,7 +96,7 @@ final class TraceReportTests: XCTestCase {
     }
 
     func testPassingRunShowsNoEvents() {
-        XCTAssertEqual(runOnce(Greeter.self) { _ in }.events, [])
+        XCTAssertEqual(runOnce(Greeter.self) { _ in }.evidence.events, [])
     }
 
     private func lastEvents(about nodes: [Int], _ body: @escaping Body<Greeter>) -> [String] {
@@ -105,7 +105,7 @@ final class TraceReportTests: XCTestCase {
             throw LabFailure(.testError, nodes: nodes, message: "made up")
         }
         XCTAssertEqual(result.failure?.message, "made up")
-        return result.events
+        return result.evidence.events
     }
 }
 

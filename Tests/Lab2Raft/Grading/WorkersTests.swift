@@ -51,8 +51,8 @@ final class WorkersTests: XCTestCase {
 
     func testFailedSeedIsRerunToProduceReport() throws {
         let shared = try compareWithOneProcess("testLongRunFails")
-        // The report repeats seed 3, without and with a record.
-        XCTAssertEqual(shared.seedsRun, [1, 3, 3])
+        // The report repeats seed 3 with a record.
+        XCTAssertEqual(shared.seedsRun, [1, 3])
         XCTAssert(shared.child.output.contains("  Seeds:       1 of 7 failed: 0x3"), shared.child.output)
         try shared.child.assertEndsWithReplay(of: "testLongRunFails", seed: 3)
     }
@@ -75,7 +75,7 @@ final class WorkersTests: XCTestCase {
         let shared = try compareWithOneProcess(fixtures)
         // An added test's first seed and a second scenario run in the main process, as does the reported failure.
         // A short first run is made twice, to check determinism.
-        XCTAssertEqual(shared.seedsRun, [1, 1, 3, 3, 1] + (1...7) + [1, 1])
+        XCTAssertEqual(shared.seedsRun, [1, 1, 3, 1] + (1...7) + [1, 1])
     }
 
     func testWorkersMakeFailingRunsAcrossSpentBudgets() throws {

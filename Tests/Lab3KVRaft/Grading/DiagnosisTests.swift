@@ -37,9 +37,9 @@ final class DiagnosisTests: XCTestCase {
         with trait: FlatStoreTrait, says phrases: [String], line: UInt = #line, in chosen: Scenario<Flat>? = nil
     ) throws {
         FlatStoreTrait.current = trait
-        let result = (chosen ?? scenario { try await Self.retryAcrossRestart($0) }).run(seed: 1, isRecorded: true)
-        let diagnosis = try XCTUnwrap(result.diagnose?(), line: line)
-        let report = Report.failed([result], first: result, test: "T.C/m", diagnosis: diagnosis)
+        let scenario = chosen ?? scenario { try await Self.retryAcrossRestart($0) }
+        let result = scenario.run(seed: 1)
+        let report = FailureReport(of: result, test: "T.C/m", explanation: Explainer(of: scenario).explain(result)).text
         let words = report.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         for phrase in phrases { XCTAssert(words.contains(phrase), "\(phrase) is not in\n\(report)", line: line) }
         for name in ["AppendEntries", "votedFor"] { XCTAssertFalse(words.contains(name), report, line: line) }
@@ -50,7 +50,7 @@ final class DiagnosisTests: XCTestCase {
             for seed: UInt64 in 1...3 {
                 let result = scenario.run(seed: seed)
                 XCTAssertNil(result.failure)
-                XCTAssertEqual(try XCTUnwrap(scenario.diagnosis(of: result)).clues.map(\.fact), [])
+                XCTAssertEqual(try XCTUnwrap(Explainer(of: scenario).diagnosis(of: result)).clues.map(\.fact), [])
             }
         }
         try check(scenario { (cluster: KVCluster<KVServer, Clerk>) in try await Self.retryAcrossRestart(cluster) })
@@ -96,9 +96,11 @@ final class DiagnosisTests: XCTestCase {
 
     func testCrashOfTheReplayLeavesTheOrdinaryReport() throws {
         FlatStoreTrait.current = .hasDanglingReference
-        let result = scenario { (cluster: Flat) in try await cluster.makeClient().expect("a", at: "k") }.run(
-            seed: 1, isRecorded: true)
-        XCTAssertNil(try XCTUnwrap(result.diagnose)())
+        let scenario = scenario { (cluster: Flat) in try await cluster.makeClient().expect("a", at: "k") }
+        let result = scenario.run(seed: 1)
+        let explanation = Explainer(of: scenario).explain(result)
+        XCTAssertNil(explanation.diagnosis)
+        XCTAssertNotNil(explanation.causes)
         XCTAssertEqual(result.failure?.kind, .wrongValue)
     }
 }

@@ -78,7 +78,7 @@ final class UnfinishedWorkTests: XCTestCase {
         }
         let fixed = run(NeverBalances.self, ShardKV.self, at: .fifth) { try await $0.assignShardsOnce(to: 100, 101) }
         for result in [published, fixed] {
-            XCTAssertEqual(result.citation?.requirement, "4A.7")
+            XCTAssertEqual(result.finding?.citation.requirement, "4A.7")
             XCTAssertEqual(result.failure?.severity, .efficiency)
             XCTAssertEqual(result.failure?.message.contains("Group 101 owns 0 of the 10 shards"), true)
         }

@@ -40,7 +40,7 @@ package struct Game {
         scenario.checks = checks
         scenario.willStart = { player.join($0, in: $1) }
         var result = scenario.run(seed: start.seedNumber, isRecorded: isRecorded, choices: choices)
-        if result.failure?.kind == .gameOver { result.failure = nil }
+        if result.failure?.kind == .gameOver { result.verdict.finding = nil }
         return result
     }
 
@@ -74,7 +74,7 @@ package struct Game {
             if request?.wantsRecord == true {
                 let world = board.world
                 reply.record = record(
-                    RunResult(seed: start.seedNumber, failure: nil, world: world, cluster.figures, wall: .zero))
+                    RunResult(seed: start.seedNumber, finding: nil, world: world, cluster.figures, wall: .zero))
             }
             request = board.world.simulator.unwatched { answer(reply) }
             isAnswered = request.map { !continues(player, with: $0) } ?? true
@@ -126,7 +126,7 @@ package struct Game {
         header.line(.run, at: 0, on: nil) { line in
             line.append("version", .number(RecordWriter.version))
             let texts: [(StaticString, String)] = [
-                ("test", name), ("seed", start.seed), ("options", result.options), ("profile", start.profile),
+                ("test", name), ("seed", start.seed), ("options", result.evidence.options), ("profile", start.profile),
             ]
             for (key, text) in texts { line.append(key, .text(text)) }
         }

@@ -1,8 +1,5 @@
-import Diagnosis
-import Experiments
 import Foundation
 import LabKit
-import RunRecord
 import Simulation
 import XCTest
 
@@ -22,10 +19,7 @@ import XCTest
 open class LabTestCase: XCTestCase {
     /// How many scenarios the test has begun; most have one.
     private var scenarios = 0
-    /// Workers help with a test's first scenario only.
-    private var isShared: Bool { scenarios == 1 }
-
-    private var assertions: Assertions = Assertions()
+    private let assertions: Assertions = Assertions()
     /// Set if the profile or the course leaves the test out.
     private var omission: XCTSkip?
     private var namedRequirements: [String] = []
@@ -135,176 +129,21 @@ open class LabTestCase: XCTestCase {
     ) {
         assertions.isGrading = true
         defer { assertions.isGrading = false }
-        let test = testName
-        let environment = LabEnvironment.current
-        let rubric = (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric
-        if let path = environment.survey {
-            Scorekeeper.prepare()
-            return Survey.describe(test, in: "\(file)", declared: points, rubric: rubric, to: path)
-        }
-        if let host = playHost { return host.serve(rubric: rubric, series: makeSeries) }
-        var judge: Judge = Judge(test: test, rubric: rubric, profile: environment.profile)
-        judge.namedRequirements = namedRequirements
-        let mistake: LabFailure? = judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") }
-        let series: Series = mistake.map { Series(failingWith: $0, judge: judge) } ?? makeSeries(judge)
-        if let bench = ExperimentBench.current {
-            return bench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : series.run($0) }
-        }
-        let usual = rubric.points(of: TestName(test), declared: points, in: environment.profile)
-        let worth = TestName.isOwn(test) ? 0 : environment.course.points(of: TestName(test), usually: usual)
-        let excluder = usual == nil ? "the profile \(environment.profile.label)" : "the course"
-        guard worth != nil || runsWithoutPoints(test, excludedBy: excluder) else {
-            omission = XCTSkip("it is not in \(excluder)", file: file, line: line)
-            #if canImport(ObjectiveC)
-                print("\(TestName(test).method) is left out: it is not in \(excluder)")
-            #endif
-            return
-        }
-        grade(by: judge, points: worth ?? 0, source: SourceLine(file: "\(file)", line: Int(line))) { seed, isRecorded in
-            guard let script = environment.replay?.run.choices else {
-                return series.run(seed: seed, isRecorded: isRecorded)
-            }
-            let choices = ChoiceBook(seed: seed, plan: ChoicePlan(script: script), isKept: false)
-            return series.scenario(seed).run(seed: seed, isRecorded: isRecorded, choices: choices)
-        }
-    }
-
-    /// Whether to run a test that the profile or the course leaves out. It runs only if it was picked by name.
-    private func runsWithoutPoints(_ test: String, excludedBy excluder: String) -> Bool {
-        let environment = LabEnvironment.current
-        guard !environment.isWorker else { return false }
-        Scorekeeper.prepare()
-        if TestName.isExtra(test) { return !ExtraTests.isDropped(test) }
-        if environment.replay != nil || environment.order != nil || SelectedTests.isPickedByUser(test) { return true }
-        if ParallelRun.current?.leavesOutEverything(from: test) ?? true { ScoreObserver.excluder = excluder }
-        return false
-    }
-
-    /// The first seed runs twice to check determinism, unless it took more steps than this. Nondeterminism also shows
-    /// in the short tests, and repeating the long ones would be slow.
-    private static let maxStepsForRerun = 10_000
-
-    /// Runs one test over the seeds and reports.
-    /// - Parameters:
-    ///   - points: what the test is worth, if all its seeds pass.
-    ///   - run: runs a seed, with or without a record.
-    private func grade(
-        by judge: Judge, points: Int, source: SourceLine,
-        run: (_ seed: UInt64, _ isRecorded: Bool) -> RunResult
-    ) {
-        let test = judge.name
-        let environment = LabEnvironment.current
-        func runSeed(at index: Int) -> RunResult {
-            let seed = environment.seeds[index]
-            EventHistory.isKept = index < environment.reruns
-            defer { EventHistory.isKept = false }
-            var result = run(seed, environment.traces != nil)
-            result = assertions.applied(to: result)
-            guard index < environment.reruns, result.steps <= Self.maxStepsForRerun else { return result }
-            return result.compared(with: run(seed, false))
-        }
+        let source: SourceLine = SourceLine(file: "\(file)", line: Int(line))
+        let test: GradedTest = GradedTest(
+            name: testName, source: source, rubric: (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric,
+            declaredPoints: points, namedRequirements: namedRequirements, isShared: scenarios == 0,
+            assertions: assertions)
         scenarios += 1
-        // A worker returns no events for `LAB_EVENTS`, and an added test may assert on the effects of its scenario.
-        let firstShared: Int = environment.events != nil || judge.isAdded ? 1 : 0
-        if environment.isWorker {
-            if isShared { WorkerProcess.work(on: test, from: firstShared, run: runSeed) }
-            return
+        switch test.perform(measuring: cluster, series: makeSeries) {
+        case .done: break
+        case .failed(let text, let assertion): fail(text, at: assertion ?? source)
+        case .leftOut(let reason):
+            omission = XCTSkip(reason, file: file, line: line)
+            #if canImport(ObjectiveC)
+                print("\(TestName(testName).method) is left out: \(reason)")
+            #endif
         }
-        var scorekeeper = Scorekeeper(judge: judge, points: points, source: source)
-        defer { FatalEnding.testDidEnd() }
-        // A replay runs only its own test.
-        if let replay = environment.replay, replay.run.test != test { return }
-        let start: ContinuousClock.Instant = .now
-        let results = runSeeds(sharingFrom: firstShared, noting: &scorekeeper, runSeed)
-        let worst = results.compactMap(\.finding?.citation).min()
-        let summary = worst.flatMap { _ in TestCatalogue.summary(of: test, in: source.file) }
-        scorekeeper.testDidEnd()
-        // Keep the results in case a later XCTest assertion fails. The labs' own tests use no assertions, so they save
-        // the memory.
-        if judge.isAdded { assertions.didScore(results, in: scorekeeper) }
-        let failed: [RunResult] = results.filter { $0.failure != nil && $0.finding?.citation == worst }
-        if let worst, var first = failed.first(where: { $0.restOfTest?.finding != nil }) ?? failed.first {
-            if judge.isAdded, first.failure?.kind == .testError, worst.requirement == nil {
-                return fail("\n" + Report.broken(results, first: first, test: test), at: source)
-            }
-            if first.isFromWorker, scorekeeper.needsReport, let index = environment.seeds.firstIndex(of: first.seed) {
-                // A solution that is not deterministic may not fail again.
-                let repeated: RunResult = runSeed(at: index)
-                if repeated.finding?.citation == worst { first = repeated }
-            }
-            // Recording is slow, so only a failing seed runs again with a record. `labs grade` discards the reports.
-            let isExplained = first.beginning == nil && environment.order == nil && scorekeeper.needsReport
-            let again = isExplained ? run(first.seed, true) : nil
-            if let again { first.addRecord(of: again) }
-            first.picture = scorekeeper.drawPictures(of: results) { run($0, true) }
-            let leftOut = environment.seeds.count - results.count
-            first.record = nil
-            let diagnose: (@Sendable () -> ServiceDiagnosis?)? = isExplained ? first.diagnose : nil
-            let diagnosis: ServiceDiagnosis? = Report.isDeferred ? nil : diagnose?()
-            let isSameRun: Bool = again?.finding?.citation == worst && again?.digest == first.digest
-            let causes: Causes? = isSameRun && !Report.isStory(diagnosis) ? again?.causes() : nil
-            let describe: (ServiceDiagnosis?) -> String = { [first] in
-                Report.failed(
-                    results, first: first, leftOut: leftOut, test: test, description: summary, source: source,
-                    causes: causes, diagnosis: $0)
-            }
-            let report: String = describe(diagnosis)
-            if Report.isDeferred, scorekeeper.needsReport {
-                scorekeeper.keep(report)
-                if let diagnose { PendingReports.all[report] = { diagnose().map(describe) } }
-            }
-            let text: String = Report.isDeferred ? Report.line(for: first, among: results) : "\n" + report
-            fail(text, at: first.failure?.assertion ?? source)
-        } else {
-            if scorekeeper.needsFigures { print(Report.passed(results, test: test, elapsed: .now - start)) }
-            if environment.events != nil { print(Report.events(of: results[0], among: results.count)) }
-            if SelectedTests.filter == [test] { printWarnings(of: results, test: test, run: run) }
-            // A later test may crash the process, which would lose buffered output.
-            fflush(nil)
-        }
-    }
-
-    /// Reports each warning of a test in full, once.
-    private func printWarnings(
-        of results: [RunResult], test: String,
-        run: (_ seed: UInt64, _ isRecorded: Bool) -> RunResult
-    ) {
-        var shown: Set<Citation> = []
-        for result in results {
-            for citation in result.warnings.map(\.citation) where shown.insert(citation).inserted {
-                // Run the seed again, because the first run was not recorded and may have been in a worker process.
-                var again = run(result.seed, true)
-                guard let warning = again.warnings.first(where: { $0.citation == citation }) else { continue }
-                again.failure = warning.failure
-                again.citation = citation
-                again.warnings = []
-                print("\n" + Report.failed([], first: again, test: test, verb: "has a warning", causes: again.causes()))
-            }
-        }
-    }
-
-    /// Runs the seeds in order, until the `FailureBudget` is spent.
-    /// - Parameters:
-    ///   - firstShared: the index of the first seed that a worker may run.
-    ///   - run: runs the seed at an index.
-    private func runSeeds(
-        sharingFrom firstShared: Int, noting scorekeeper: inout Scorekeeper, _ run: (_ index: Int) -> RunResult
-    ) -> [RunResult] {
-        let environment = LabEnvironment.current
-        let test = testName
-        var results: [RunResult] = []
-        var failures = FailureBudget()
-        for (index, seed) in environment.seeds.enumerated() {
-            scorekeeper.runWillBegin(seed)
-            var result =
-                (isShared && index >= firstShared ? Workers.current.result(of: test, at: index) : nil) ?? run(index)
-            scorekeeper.note(result)
-            (result.record, result.history) = (nil, nil)
-            results.append(result)
-            if index == 0, isShared { Workers.current.start(after: test, first: result) }
-            if failures.isSpent(after: result) { break }
-        }
-        return results
     }
 
     /// `Target.Class/method`, the form that `swift test --filter` matches.

@@ -63,11 +63,13 @@ enum FatalEnding {
         limitMemory()
         let result = result(seed: SeedText.placeholder, of: nil, crash(by: nil))
         let path = LabEnvironment.current.results
-        let line = path == nil ? nil : try? ResultsFile.line(for: result, test: entry.test, points: entry.points)
+        let line =
+            path == nil ? nil : try? ResultsFile.line(for: result.verdict, test: entry.test, points: entry.points)
+        let report: FailureReport = FailureReport(of: result, test: entry.test, source: source)
         var crashed = entry
-        crashed.add(result)
+        crashed.add(result.verdict)
         fallback = FallbackReport(
-            notice: SeedText(text(of: result, entry.test, at: source), writing: LabEnvironment.name(ofSeed:)),
+            notice: SeedText(text(of: report, result.verdict, at: source), writing: LabEnvironment.name(ofSeed:)),
             resultsLine: SeedText(String(decoding: line ?? Data(), as: UTF8.self), writing: \.description),
             noteLine: SeedText(CrashNote.line(crashed), writing: \.description))
         isArmed.store(false, ordering: .sequentiallyConsistent)
@@ -181,31 +183,30 @@ enum FatalEnding {
     private static func result(seed: UInt64, of world: World?, _ failure: LabFailure) -> RunResult {
         var failure = failure
         if let world { failure.virtualTime = world.now.seconds }
+        let statistics: RunStatistics = RunStatistics(
+            virtualSeconds: failure.virtualTime, rpcs: world?.network.traffic.calls ?? 0,
+            bytes: world?.network.traffic.bytes ?? 0)
         return RunResult(
-            seed: seed, failure: failure, virtualSeconds: failure.virtualTime, servers: 0,
-            rpcs: world?.network.traffic.calls ?? 0, bytes: world?.network.traffic.bytes ?? 0, commits: 0, digest: "",
-            steps: 0, wallMilliseconds: 0, options: world?.faults.description ?? "the process ended",
-            names: world?.names ?? MachineNames(), hints: world?.hints ?? [], paper: "", beginning: nil,
-            events: world.map {
-                TraceReport.lastEvents(
-                    LabEnvironment.current.events, in: $0.simulator.trace, names: $0.names, about: failure.nodes)
-            } ?? [],
-            record: world?.recorder?.finish())
+            verdict: RunVerdict(seed: seed, finding: Judge.strict.cite(failure), statistics: statistics),
+            evidence: world.map { RunEvidence(of: failure, in: $0, seed: seed) }
+                ?? RunEvidence(seed: seed, options: "the process ended"),
+            recording: world?.recorder.map { Recording(record: $0.finish(), requestedVariables: requestedVariables) })
     }
 
-    private static func text(of result: RunResult, _ test: String, at source: SourceLine, isShort: Bool = false)
+    private static func text(
+        of report: FailureReport, _ verdict: RunVerdict, at source: SourceLine, isShort: Bool = false
+    )
         -> String
     {
         // Imitate XCTest's two failure lines, which editors and scripts parse, because XCTest cannot print them now.
-        let name = test.drop { $0 != "." }.dropFirst().replacing("/", with: ".")
+        let name = report.test.drop { $0 != "." }.dropFirst().replacing("/", with: ".")
         if isShort {
-            return "\(source.file):\(source.line): error: \(name) : failed - \(Report.line(for: result, among: []))\n"
+            return "\(source.file):\(source.line): error: \(name) : failed - \(Report.line(for: verdict, among: []))\n"
                 + "Test Case '\(name)' failed (0.0 seconds)\n"
         }
         let rest =
             successor?.hasTests == true ? "The other tests run in a new process; XCTest counts only those.\n" : ""
-        let report: String = Report.failed([result], first: result, test: test, source: source)
-        return "\n\(source.file):\(source.line): error: \(name) : \(report)\n"
+        return "\n\(source.file):\(source.line): error: \(name) : \(report.text)\n"
             + "Test Case '\(name)' failed (0.0 seconds)\n\(rest)"
     }
 
@@ -220,39 +221,40 @@ enum FatalEnding {
         let test = running.entry.test
         var result = result(seed: running.seed, of: world, failure)
         let name: String = RecordFiles.name(of: result, test)
-        result.requestedVariables = requestedVariables
-        result.backtrace = backtrace
-        result.backtrace?.save(as: name)
+        var explanation: Explanation = Explanation(backtrace: backtrace)
+        explanation.backtrace?.save(as: name)
         if let precursor {
-            result.failure?.message = "\(precursor.message) After that (\(precursor.kind.rawValue)), \(failure.message)"
-            result.failure?.question = precursor.question
+            result.verdict.finding?.failure.message =
+                "\(precursor.message) After that (\(precursor.kind.rawValue)), \(failure.message)"
+            result.verdict.finding?.failure.question = precursor.question
         }
         if running.isScored {
-            result.failure?.message += " This happened while the test's report was being made, so it costs no points."
+            result.verdict.finding?.failure.message +=
+                " This happened while the test's report was being made, so it costs no points."
         }
-        result.warnings = world?.findings.tolerated.map(running.judge.cite) ?? []
-        if failure.kind == .testError { result.citation = running.judge.cite(failure).citation }
+        result.verdict.warnings = world?.findings.tolerated.map(running.judge.cite) ?? []
+        if failure.kind == .testError { result.verdict.finding?.citation = running.judge.cite(failure).citation }
         // An earlier safety violation must still cap the score after a crash.
         let earlier: LabFailure? = precursor ?? earlierFailure(in: world)
         if let cause = earlier.map(running.judge.cite)?.citation, cause.severity == .safety {
-            result.citation = Citation(
+            result.verdict.finding?.citation = Citation(
                 kind: failure.kind.rawValue, severity: .safety, requirement: cause.requirement, sentence: cause.sentence
             )
         }
         var bytes = SignalSafeBytes()
         let isDeferred: Bool = Report.isDeferred && !running.isScored
-        if isDeferred {
-            running.entry.report = Report.failed([result], first: result, test: test, source: running.source)
-        }
-        bytes.replace(with: text(of: result, test, at: running.source, isShort: isDeferred).utf8)
+        let report: FailureReport = FailureReport(
+            of: result, test: test, source: running.source, explanation: explanation)
+        if isDeferred { running.entry.report = report }
+        bytes.replace(with: text(of: report, result.verdict, at: running.source, isShort: isDeferred).utf8)
         bytes.write(to: STDOUT_FILENO)
         if !running.isScored {
             _ = try? RecordFiles.save(result, of: test)
             if let path = LabEnvironment.current.results {
-                try? ResultsFile.append(result, test: test, points: running.entry.points, to: path)
+                try? ResultsFile.append(result.verdict, test: test, points: running.entry.points, to: path)
             }
-            if FirstFailure.isDue(in: running.entry) { FirstFailure.announce(result, of: test) }
-            running.entry.add(result)
+            if FirstFailure.isDue(in: running.entry) { FirstFailure.announce(result.verdict, of: test) }
+            running.entry.add(result.verdict)
             running.entry.wasStoppedEarly = isHurried && failure.kind == .blocked
             CrashNote.current?.append(running.entry)
         }

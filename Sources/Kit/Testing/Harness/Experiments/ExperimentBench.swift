@@ -6,16 +6,12 @@ import KitSupport
 /// outcome to standard error. One process runs many experiments, because starting it takes longer than most runs.
 ///
 /// If lab code crashes this process, `labs` starts another.
-struct ExperimentBench {
+enum ExperimentBench {
     /// The environment variable that selects this mode.
     static let variable = "LAB_EXPERIMENTS"
 
-    /// Nil if this process grades in the ordinary way.
-    static let current: ExperimentBench? =
-        ProcessInfo.processInfo.environment[variable] == "1" ? ExperimentBench() : nil
-
     /// Runs experiments until standard input is closed.
-    func serve(_ run: (Experiment) -> Outcome) {
+    static func serve(_ run: (Experiment) -> Outcome) {
         let orders = LineReader(.standardInput)
         var spent = clock()
         while let order = orders.next() {

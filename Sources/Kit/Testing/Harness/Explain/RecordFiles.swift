@@ -50,34 +50,34 @@ extension RunResult {
     /// The run's record, with the header line and the verdict line added.
     /// - Returns: lines of JSON; nil if the run was not recorded.
     package func fullRecord(of test: String) -> [UInt8]? {
-        guard let record else { return nil }
+        guard let recording else { return nil }
         let lines = RecordWriter()
         lines.line(.run, at: 0, on: nil) { line in
             line.append("version", .number(RecordWriter.version))
             line.append("test", .text(test))
-            line.append("seed", .text(LabEnvironment.name(ofSeed: seed)))
-            line.append("options", .text(options))
+            line.append("seed", .text(LabEnvironment.name(ofSeed: verdict.seed)))
+            line.append("options", .text(evidence.options))
             line.append("profile", .text(LabEnvironment.current.profile.label))
             line.append("kit", .text(RecordFiles.kit.description))
-            line.append("replay", .text(TestCommand.replay(test, seed: seed).line))
+            line.append("replay", .text(TestCommand.replay(test, seed: verdict.seed).line))
         }
-        lines.append(record)
-        lines.line(.verdict, at: nanoseconds(virtualSeconds), on: nil) { line in
+        lines.append(recording.record)
+        lines.line(.verdict, at: nanoseconds(self.virtualSeconds), on: nil) { line in
             line.append("passed", .flag(failure == nil))
-            line.append("digest", .text(digest))
+            line.append("digest", .text(verdict.digest))
             if let failure {
                 let numbers = causes().map { [("causes", $0.lines), ("violation", $0.violation)] } ?? []
                 var selection = numbers.map { ($0, RecordValue.list($1.map(RecordValue.number))) }
-                if let restOfTest { selection.append(("afterwards", .text(restOfTest.sentence))) }
-                if let later = restOfTest?.finding {
+                if let restOfTest = verdict.restOfTest { selection.append(("afterwards", .text(restOfTest.sentence))) }
+                if let later = verdict.restOfTest?.finding {
                     selection.append(("later", .fields(fields(of: later.failure, later.citation))))
                 }
-                if let variables { selection.append(("variables", variables.recordValue)) }
-                line.append("failure", .fields(fields(of: failure, finding?.citation) + selection))
+                if let variables = recording.variables { selection.append(("variables", variables.recordValue)) }
+                line.append("failure", .fields(fields(of: failure, verdict.finding?.citation) + selection))
             }
-            if let requestedVariables { line.append("variables", requestedVariables.recordValue) }
-            if !warnings.isEmpty {
-                line.append("warnings", .list(warnings.map { .fields(fields(of: $0.failure, $0.citation)) }))
+            if let requested = recording.requestedVariables { line.append("variables", requested.recordValue) }
+            if !verdict.warnings.isEmpty {
+                line.append("warnings", .list(verdict.warnings.map { .fields(fields(of: $0.failure, $0.citation)) }))
             }
         }
         return lines.bytes
@@ -86,7 +86,7 @@ extension RunResult {
     /// The events by which `whole` outlasts this run, as one line that only the timeline reads. It is empty if they
     /// would make the page too large.
     func sequelLine(from whole: RunResult) -> [UInt8] {
-        let lines: [[ArraySlice<UInt8>]] = [record, whole.record].map { ($0 ?? []).split(separator: 0x0a) }
+        let lines: [[ArraySlice<UInt8>]] = [self, whole].map { ($0.recording?.record ?? []).split(separator: 0x0a) }
         let common: Int = zip(lines[0], lines[1]).prefix { $0 == $1 }.count
         // A run that stops within a step can write that step's lines in another order.
         let last: Set<ArraySlice<UInt8>> = Set(lines[0][common...])
@@ -94,11 +94,14 @@ extension RunResult {
         return events.count > RunPage.longest / 2 ? [] : sequelStart + events + Array("]}\n".utf8)
     }
 
-    private var sequelStart: [UInt8] { Array(#"{"t":\#(nanoseconds(virtualSeconds)),"kind":"sequel","events":["#.utf8) }
+    private var sequelStart: [UInt8] {
+        Array(#"{"t":\#(nanoseconds(self.virtualSeconds)),"kind":"sequel","events":["#.utf8)
+    }
 
     /// The record without its `sequelLine`.
     private var recordUntilFailure: [UInt8]? {
-        guard let record, let end = record.dropLast().lastIndex(of: 0x0a) else { return record }
+        guard let record = recording?.record else { return nil }
+        guard let end = record.dropLast().lastIndex(of: 0x0a) else { return record }
         return record[(end + 1)...].starts(with: sequelStart) ? Array(record[...end]) : record
     }
 
@@ -124,11 +127,12 @@ extension RunResult {
             ("severity", .text(failure.severity.rawValue)), ("requirement", .optional(citation?.requirement)),
             ("requirementText", .optional(citation?.sentence)),
             ("since", .optional(failure.since.map { Int($0.nanoseconds) })),
-            ("on", .list(failure.nodes.map { .text(names[$0]) })),
+            ("on", .list(failure.nodes.map { .text(evidence.name(of: $0)) })),
             ("term", .optional(failure.term)), ("index", .optional(failure.index)),
             ("message", .text(failure.message)), ("question", .optional(failure.question)),
-            ("section", .optional(failure.section)), ("paper", .text(paper)),
-            ("hints", .list(hints.map(RecordValue.text))), ("picture", .list(failure.picture.map(RecordValue.text))),
+            ("section", .optional(failure.section)), ("paper", .text(evidence.paper)),
+            ("hints", .list(evidence.hints.map(RecordValue.text))),
+            ("picture", .list(failure.picture.map(RecordValue.text))),
             ("messages", .list(failure.evidence.messages.map(RecordValue.number))),
             ("operations", .list(failure.evidence.operations.map(RecordValue.number))),
         ]

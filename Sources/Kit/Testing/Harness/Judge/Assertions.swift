@@ -1,16 +1,16 @@
 import Foundation
 
 /// Makes failed XCTest assertions cost a test its points. By itself, XCTest would only print them.
-struct Assertions {
+final class Assertions {
     /// Whether `grade` is running. If so, an XCTest failure between two runs comes from the harness itself.
     var isGrading: Bool = false
     /// The first assertion that failed outside a scenario.
     private var outside: LabFailure?
     /// The scenarios that have been scored.
-    private var scored: [(scorekeeper: Scorekeeper, results: [RunResult])] = []
+    private var scored: [(scorekeeper: Scorekeeper, verdicts: [RunVerdict])] = []
 
     /// - Returns: whether XCTest should show the failure. Inside a run, the run's report does that.
-    mutating func didFail(_ description: String, at source: SourceLine) -> Bool {
+    func didFail(_ description: String, at source: SourceLine) -> Bool {
         let file: String = URL(fileURLWithPath: source.file).lastPathComponent
         let text: String = description.hasSuffix(" - ") ? String(description.dropLast(3)) : description
         var failure: LabFailure = LabFailure(.assertionFailed, message: "\(file):\(source.line): \(text)")
@@ -22,20 +22,20 @@ struct Assertions {
         }
         guard outside == nil else { return true }
         outside = failure
-        for (scorekeeper, results) in scored { scorekeeper.revise(results, to: results.map(applied)) }
+        for (scorekeeper, verdicts) in scored { scorekeeper.revise(verdicts, to: verdicts.map(applied)) }
         return true
     }
 
     /// An assertion outside the scenario fails every run.
-    func applied(to result: RunResult) -> RunResult {
-        var result: RunResult = result
-        if result.earnsPoints { result.restOfTest?.finding = outside.map(Judge.strict.cite) }
-        result.failure = result.failure ?? outside
-        return result
+    func applied(to verdict: RunVerdict) -> RunVerdict {
+        var verdict: RunVerdict = verdict
+        if verdict.earnsPoints { verdict.restOfTest?.finding = outside.map(Judge.strict.cite) }
+        verdict.finding = verdict.finding ?? outside.map(Judge.strict.cite)
+        return verdict
     }
 
-    mutating func didScore(_ results: [RunResult], in scorekeeper: Scorekeeper) {
-        scored.append((scorekeeper, results))
+    func didScore(_ verdicts: [RunVerdict], in scorekeeper: Scorekeeper) {
+        scored.append((scorekeeper, verdicts))
     }
 }
 

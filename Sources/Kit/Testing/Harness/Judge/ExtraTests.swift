@@ -11,7 +11,8 @@ enum ExtraTests {
     static func isDropped(_ test: String) -> Bool {
         guard isUngraded(test) else { return false }
         let environment: LabEnvironment = .current
-        if environment.survey != nil || environment.order != nil || environment.replay?.run.test == test {
+        if case .survey = environment.mode { return false }
+        if environment.order != nil || environment.replay?.run.test == test {
             return false
         }
         return ProcessInfo.processInfo.environment[TestName.extraVariable] != "1"

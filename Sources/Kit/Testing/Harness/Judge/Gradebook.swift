@@ -22,7 +22,7 @@ struct Gradebook: Sendable {
         /// The test's position in its lab's requirements; nil if they do not name it.
         var position: Int?
         /// The report of its failure, if the summary may have to show it.
-        var report: String?
+        var report: FailureReport?
         /// Whether it blocked the thread, and was stopped sooner than grading would stop it.
         var wasStoppedEarly: Bool = false
         /// Whether its worst failure cites a general requirement, although narrower ones cover that kind of failure.
@@ -48,33 +48,36 @@ struct Gradebook: Sendable {
         /// The failure to fix first; nil if the test passed.
         var worst: Occurrences? { failures.min { $0.citation < $1.citation } }
 
-        mutating func add(_ result: RunResult) {
+        mutating func add(_ verdict: RunVerdict) {
             tally.add(
-                failure: result.finding?.citation, cause: result.restOfTest?.finding?.citation,
-                keepsPoints: result.earnsPoints,
-                laterHarm: result.restOfTest == nil ? nil : result.harm?.rawValue, missingWork: result.missingWork)
-            if let finding = result.finding {
-                beginning = failures.isEmpty || beginning == result.beginning ? result.beginning : nil
-                Self.count(finding.citation, of: result, in: &failures)
+                failure: verdict.finding?.citation, cause: verdict.restOfTest?.finding?.citation,
+                keepsPoints: verdict.earnsPoints,
+                laterHarm: verdict.restOfTest == nil ? nil : verdict.harm?.rawValue, missingWork: verdict.missingWork)
+            if let finding = verdict.finding {
+                beginning = failures.isEmpty || beginning == verdict.beginning ? verdict.beginning : nil
+                Self.count(finding.citation, of: verdict, in: &failures)
                 let isAccident: Bool = ["crashed", "blocked"].contains(finding.failure.kind.rawValue)
                 if isAccident, accident == nil { accident = finding.failure.message }
             }
-            for citation in result.warnings.map(\.citation).uniqued() {
-                Self.count(citation, of: result, in: &warnings)
+            for citation in verdict.warnings.map(\.citation).uniqued() {
+                Self.count(citation, of: verdict, in: &warnings)
             }
         }
 
-        private static func count(_ citation: Citation, of result: RunResult, in list: inout [Occurrences]) {
+        private static func count(_ citation: Citation, of verdict: RunVerdict, in list: inout [Occurrences]) {
             guard let index = list.firstIndex(where: { $0.citation == citation }) else {
-                return list.append(Occurrences(citation: citation, runs: 1, seed: result.seed, steps: result.steps))
+                return list.append(
+                    Occurrences(citation: citation, runs: 1, seed: verdict.seed, steps: verdict.statistics.steps))
             }
             list[index].runs += 1
             // A warning keeps its first seed.
-            guard result.failure != nil, result.steps < list[index].steps, citation == result.finding?.citation else {
+            guard verdict.failure != nil, verdict.statistics.steps < list[index].steps,
+                citation == verdict.finding?.citation
+            else {
                 return
             }
-            list[index].seed = result.seed
-            list[index].steps = result.steps
+            list[index].seed = verdict.seed
+            list[index].steps = verdict.statistics.steps
         }
     }
 

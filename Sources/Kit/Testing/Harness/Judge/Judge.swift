@@ -110,22 +110,3 @@ package struct Judge: Sendable {
         return Finding(failure, breaking: requirement)
     }
 }
-
-/// A failure with the requirement that it breaks.
-package struct Finding: Sendable {
-    package let failure: LabFailure
-    package let citation: Citation
-
-    init(_ failure: LabFailure, _ citation: Citation) {
-        self.failure = failure
-        self.citation = citation
-    }
-
-    init(_ failure: LabFailure, breaking requirement: Requirement?) {
-        self.init(
-            failure,
-            Citation(
-                kind: failure.kind.rawValue, severity: failure.severity, requirement: requirement?.number,
-                sentence: requirement?.sentence))
-    }
-}

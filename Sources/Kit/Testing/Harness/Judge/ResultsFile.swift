@@ -20,8 +20,8 @@ enum ResultsFile {
     }
 
     /// Appends one result in a single write, because parallel test processes may share the file.
-    package static func append(_ result: RunResult, test: String, points: Int, to path: String) throws {
-        try append(line(for: result, test: test, points: points), to: path)
+    package static func append(_ verdict: RunVerdict, test: String, points: Int, to path: String) throws {
+        try append(line(for: verdict, test: test, points: points), to: path)
     }
 
     /// Appends a line about a violation in a run that has no result yet. Only `labs grade` gets such lines.
@@ -43,16 +43,16 @@ enum ResultsFile {
     }
 
     /// One result as a line of JSON, with its newline.
-    package static func line(for result: RunResult, test: String, points: Int) throws -> Data {
-        var failure: ResultLine.Failure? = result.finding.map(ResultLine.Failure.init)
-        failure?.afterwards = result.restOfTest?.sentence
-        failure?.keepsPoints = result.restOfTest?.keepsPoints
-        failure?.cause = result.restOfTest?.finding?.citation
-        failure?.harm = result.harm?.rawValue
+    package static func line(for verdict: RunVerdict, test: String, points: Int) throws -> Data {
+        var failure: ResultLine.Failure? = verdict.finding.map(ResultLine.Failure.init)
+        failure?.afterwards = verdict.restOfTest?.sentence
+        failure?.keepsPoints = verdict.restOfTest?.keepsPoints
+        failure?.cause = verdict.restOfTest?.finding?.citation
+        failure?.harm = verdict.harm?.rawValue
         var line: ResultLine = ResultLine(
-            figuresOf: result, test: test, points: points, failure: failure,
-            proof: result.earnsPoints ? LabEnvironment.current.order?.proof(of: test, seed: result.seed) : nil)
-        line.warnings = result.warnings.isEmpty ? nil : result.warnings.map(ResultLine.Failure.init)
+            figuresOf: verdict, test: test, points: points, failure: failure,
+            proof: verdict.earnsPoints ? LabEnvironment.current.order?.proof(of: test, seed: verdict.seed) : nil)
+        line.warnings = verdict.warnings.isEmpty ? nil : verdict.warnings.map(ResultLine.Failure.init)
         line.profile = LabEnvironment.current.profile.label
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
@@ -61,14 +61,16 @@ enum ResultsFile {
 }
 
 extension ResultLine {
-    init(figuresOf result: RunResult, test: String, points: Int, failure: Failure? = nil, proof: String? = nil) {
+    init(figuresOf verdict: RunVerdict, test: String, points: Int, failure: Failure? = nil, proof: String? = nil) {
         self.init(
-            test: test, seed: result.seed, passed: result.failure == nil, points: points,
-            virtualSeconds: result.virtualSeconds, servers: result.servers, rpcs: result.rpcs, bytes: result.bytes,
-            commits: result.commits, digest: result.digest, wallMilliseconds: result.wallMilliseconds,
+            test: test, seed: verdict.seed, passed: verdict.failure == nil, points: points,
+            virtualSeconds: verdict.statistics.virtualSeconds, servers: verdict.statistics.servers,
+            rpcs: verdict.statistics.rpcs, bytes: verdict.statistics.bytes,
+            commits: verdict.statistics.commits, digest: verdict.digest,
+            wallMilliseconds: verdict.statistics.wallMilliseconds,
             failure: failure, proof: proof)
-        marks = result.marks.isEmpty ? nil : result.marks
-        missingWork = result.missingWork
+        marks = verdict.marks.isEmpty ? nil : verdict.marks
+        missingWork = verdict.missingWork
     }
 }
 

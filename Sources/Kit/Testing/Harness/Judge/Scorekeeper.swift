@@ -59,22 +59,21 @@ struct Scorekeeper {
     mutating func note(_ result: RunResult) {
         if result.failure != nil, FirstFailure.isDue(in: entry) {
             progress.end()
-            FirstFailure.announce(result, of: test)
+            FirstFailure.announce(result.verdict, of: test)
         }
-        entry.add(result)
+        entry.add(result.verdict)
         entry.isUnspecific = entry.worst.map { judge.isUnspecific($0.citation) } ?? false
         let environment = LabEnvironment.current
-        do {
-            try RecordFiles.save(result, of: test)
-        } catch {
-            XCTFail("LAB_TRACE=\(environment.traces ?? "") can no longer be written: \(error)")
-        }
+        write(to: "LAB_TRACE=\(environment.traces ?? "")") { try RecordFiles.save(result, of: test) }
         guard let path = environment.results else { return }
-        do {
-            try ResultsFile.append(result, test: test, points: entry.points, to: path)
-        } catch {
-            XCTFail("LAB_RESULTS=\(path) can no longer be written: \(error)")
+        write(to: "LAB_RESULTS=\(path)") {
+            try ResultsFile.append(result.verdict, test: test, points: entry.points, to: path)
         }
+    }
+
+    /// Fails the test if a file that the user has asked for cannot be written.
+    func write(to destination: String, _ body: () throws -> Void) {
+        do { try body() } catch { XCTFail("\(destination) can no longer be written: \(error)") }
     }
 
     func testDidEnd() {
@@ -104,7 +103,7 @@ struct Scorekeeper {
     }
 
     /// Keeps the report of a test that has ended, for the summary.
-    func keep(_ report: String) { update { $0.report = report } }
+    func keep(_ report: FailureReport) { update { $0.report = report } }
 
     private func update(_ change: (inout Gradebook.Entry) -> Void) {
         var entries: [Gradebook.Entry] = Gradebook.current.withLock { $0.entries }
@@ -114,10 +113,10 @@ struct Scorekeeper {
     }
 
     /// Corrects the score of a test that has ended. Each run that no longer passes gets a second line of results.
-    func revise(_ results: [RunResult], to revised: [RunResult]) {
+    func revise(_ verdicts: [RunVerdict], to revised: [RunVerdict]) {
         var corrected: Gradebook.Entry = Gradebook.Entry(
             test: test, points: entry.points, isMITs: entry.isMITs, position: entry.position)
-        for (old, new) in zip(results, revised) {
+        for (old, new) in zip(verdicts, revised) {
             corrected.add(new)
             guard old.earnsPoints, let path = LabEnvironment.current.results else { continue }
             LabEnvironment.demand { try ResultsFile.append(new, test: test, points: entry.points, to: path) }
@@ -127,77 +126,10 @@ struct Scorekeeper {
             entry = corrected
         }
     }
-
-    // MARK: - Timelines
-
-    /// The most timelines that are drawn for one test.
-    private static let mostPictures = 10
-
-    /// Repeats the failed runs with a record and draws their timelines, if `LAB_PICTURES` is set.
-    /// - Returns: the path of the first timeline.
-    func drawPictures(of results: [RunResult], run: (_ seed: UInt64) -> RunResult) -> String? {
-        guard let folder = LabEnvironment.current.pictures else { return nil }
-        do {
-            let failed = results.filter { $0.failure != nil }.prefix(Self.mostPictures)
-            let files = try failed.map { result in
-                let again: RunResult = run(result.seed)
-                var result: RunResult = result.isFromWorker ? again : result
-                result.addRecord(of: again)
-                return try RecordFiles.draw(result, of: test, in: folder)
-            }
-            return files.first
-        } catch {
-            XCTFail("LAB_PICTURES=\(folder) can no longer be written: \(error)")
-            return nil
-        }
-    }
 }
 
 extension TestName {
     /// Whether a student wrote this test, which then stays out of the score. Package.swift names the targets of such
     /// tests `Own<Lab>Tests`.
     static func isOwn(_ test: String) -> Bool { test.hasPrefix("Own") && LabName(startOf: test.dropFirst(3)) != nil }
-}
-
-/// Shows a slow test's progress on standard error: in one changing line on a terminal, and otherwise in a new line
-/// every ten seconds.
-private struct Progress {
-    private let name: String
-    private let seeds: Int
-    private let start = ContinuousClock.now
-    private var count = 0
-    private var last: ContinuousClock.Instant
-    private var isShown = false
-
-    private static let isOnTerminal = isatty(STDERR_FILENO) == 1
-    /// How long a test runs before its progress is shown.
-    private static let patience = isOnTerminal ? Duration.seconds(2) : .seconds(10)
-    private static let interval = isOnTerminal ? Duration.milliseconds(250) : .seconds(10)
-
-    init(of test: String, seeds: Int) {
-        name = test.split(separator: "/").last.map(String.init) ?? test
-        self.seeds = seeds
-        last = start
-    }
-
-    /// Call this before each seed's run.
-    mutating func willRun(_ seed: UInt64) {
-        count += 1
-        let now = ContinuousClock.now
-        guard now - start >= Self.patience, now - last >= Self.interval else { return }
-        last = now
-        isShown = true
-        let seconds = (now - start) / .seconds(1)
-        let text = "\(name): seed \(LabEnvironment.name(ofSeed: seed)), \(count) of \(seeds), after \(Int(seconds)) s"
-        Self.write(Self.isOnTerminal ? "\r\(text)\u{1b}[K" : text + "\n")
-    }
-
-    /// Erases the progress line from the terminal.
-    func end() {
-        if isShown, Self.isOnTerminal { Self.write("\r\u{1b}[K") }
-    }
-
-    private static func write(_ text: String) {
-        FileHandle.standardError.write(Data(text.utf8))
-    }
 }

@@ -9,21 +9,21 @@ enum FirstFailure {
             && Gradebook.current.withLock { $0.entries.allSatisfy(\.failures.isEmpty) }
     }
 
-    static func announce(_ result: RunResult, of test: String) {
+    static func announce(_ verdict: RunVerdict, of test: String) {
         PromptOutput.write(
-            ([""] + lines(about: result, of: test, on: LabPage.of(test)) + ["", ""]).joined(separator: "\n"))
+            ([""] + lines(about: verdict, of: test, on: LabPage.of(test)) + ["", ""]).joined(separator: "\n"))
     }
 
-    static func lines(about result: RunResult, of test: String, on page: LabPage?) -> [String] {
-        guard let finding = result.finding else { return [] }
-        var facts: [(String, String)] = [("Problem", result.beginning?.sentence ?? finding.failure.message)]
-        if result.beginning == nil, let question = finding.failure.question { facts.append(("Check", question)) }
-        var (subject, command): (String, TestCommand) = ("seed", .replay(test, seed: result.seed))
-        if let page, let (step, sentence) = step(of: test, on: page, after: result) {
+    static func lines(about verdict: RunVerdict, of test: String, on page: LabPage?) -> [String] {
+        guard let finding = verdict.finding else { return [] }
+        var facts: [(String, String)] = [("Problem", verdict.beginning?.sentence ?? finding.failure.message)]
+        if verdict.beginning == nil, let question = finding.failure.question { facts.append(("Check", question)) }
+        var (subject, command): (String, TestCommand) = ("seed", .replay(test, seed: verdict.seed))
+        if let page, let (step, sentence) = step(of: test, on: page, after: verdict) {
             facts.append(("Step", sentence))
             if StepSelection.number == nil, let own = page.command(for: step) { (subject, command) = ("step", own) }
         }
-        return ["First failure: \(TestName(test).method), with seed \(LabEnvironment.name(ofSeed: result.seed))"]
+        return ["First failure: \(TestName(test).method), with seed \(LabEnvironment.name(ofSeed: verdict.seed))"]
             + facts.flatMap { Report.paragraph($0.0, $0.1.plain) }
             + [
                 "  A report follows the last test. To get it sooner, press Ctrl-C and run only this \(subject):",
@@ -31,16 +31,16 @@ enum FirstFailure {
             ]
     }
 
-    private static func step(of test: String, on page: LabPage, after result: RunResult) -> (LabPage.Step, String)? {
+    private static func step(of test: String, on page: LabPage, after verdict: RunVerdict) -> (LabPage.Step, String)? {
         func name(_ step: LabPage.Step) -> String { "step \(step.number), \(step.title)" }
         guard let own = page.step(of: test), let first = page.steps.first(where: { $0.position(of: test) != nil })
         else { return nil }
-        if result.beginning != nil { return (first, "This test is first run in \(name(first)).") }
+        if verdict.beginning != nil { return (first, "This test is first run in \(name(first)).") }
         // A step can run a test that still fails, before the tests of the steps in between.
         let remark: String? =
             first.number < own.number && StepSelection.number == nil
             ? "It fails until then, so if you are at an earlier step, wait for the report."
-            : page.reminder(of: result.finding?.citation.requirement, violatedIn: test)
+            : page.reminder(of: verdict.finding?.citation.requirement, violatedIn: test)
         return (own, "This test belongs to \(name(own)). \(remark ?? "")")
     }
 }

@@ -9,17 +9,17 @@ extension Report {
     }
 
     /// A failure in one line.
-    static func line(for first: RunResult, among results: [RunResult]) -> String {
+    static func line(for first: RunVerdict, among verdicts: [RunVerdict]) -> String {
         guard let finding = first.finding else { return "" }
         let cited: String = [finding.citation.severity.rawValue, finding.citation.requirement].compactMap(\.self)
             .joined(separator: ", ")
-        let failures: Int = results.count { $0.failure != nil }
-        let share: String = failures < results.count ? " with \(failures) of \(results.count) seeds" : ""
+        let failures: Int = verdicts.count { $0.failure != nil }
+        let share: String = failures < verdicts.count ? " with \(failures) of \(verdicts.count) seeds" : ""
         let message: String = (first.beginning?.fact ?? finding.failure.message).plain
         let words: String = message.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         let lines: [String] = ColumnText.wrapped(words, to: 120)
         let text: String = (lines.first ?? "") + (lines.count > 1 ? " ..." : "")
-        let isPaid: Bool = results.allSatisfy(\.earnsPoints) && results.contains { $0.missingWork == nil }
+        let isPaid: Bool = verdicts.allSatisfy(\.earnsPoints) && verdicts.contains { $0.missingWork == nil }
         let cost: String = isPaid ? " (The test keeps its points.)" : ""
         return "\(finding.failure.kind.rawValue) (\(cited))\(share): \(text)\(cost)"
     }

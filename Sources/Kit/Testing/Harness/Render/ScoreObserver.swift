@@ -11,7 +11,6 @@ final class ScoreObserver: NSObject, XCTestObservation {
 
     func testBundleDidFinish(_ testBundle: Bundle) {
         Workers.current.end()
-        PendingReports.completeShownReport()
         if ScoreRelay.current == nil { Self.printScore(isOver: true) }
         // XCTest does not know about the test that crashed the process before this one.
         if CrashNote.inherited != nil { exit(1) }

@@ -38,7 +38,7 @@ struct Summary {
 
     /// Nil if there is nothing to say.
     var text: String? {
-        let report: [String] = progress.focus?.report?.components(separatedBy: "\n") ?? []
+        let report: [String] = progress.focus?.report?.lines ?? []
         guard !entries.isEmpty else { return report.isEmpty ? nil : ([""] + report).joined(separator: "\n") }
         let failures = groups { $0.beginning == nil ? [$0.worst].compactMap(\.self) : [] }
         let warnings = groups { $0.beginning == nil ? $0.warnings : [] }

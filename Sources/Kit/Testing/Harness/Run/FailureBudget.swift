@@ -22,12 +22,12 @@ struct FailureBudget: BitwiseCopyable {
 
     /// Counts a run.
     /// - Returns: whether to skip the remaining seeds.
-    mutating func isSpent(after result: RunResult) -> Bool {
+    mutating func isSpent(after verdict: RunVerdict) -> Bool {
         // A non-fatal finding does not count, because another seed may reveal a more serious failure.
-        guard result.wasEnded, !(isScoring && result.earnsPoints) else { return false }
-        steps = steps + result.steps
+        guard verdict.wasEnded, !(isScoring && verdict.earnsPoints) else { return false }
+        steps = steps + verdict.statistics.steps
         failures = failures + 1
-        isUnsafe = isUnsafe || result.finding?.citation.severity == .safety
+        isUnsafe = isUnsafe || verdict.finding?.citation.severity == .safety
         guard let mostFailures else { return steps >= Self.mostSteps }
         return failures >= mostFailures && (!looksForHarm || isUnsafe || steps >= Self.mostSteps)
     }

@@ -27,8 +27,8 @@ struct LabEnvironment: Sendable {
     package let reruns: Int
     /// How many processes may make runs at once.
     package let jobs: Int
-    /// Whether this process only makes runs for its parent.
-    let isWorker: Bool
+    let mode: ProcessMode
+    var isWorker: Bool { if case .worker = mode { true } else { false } }
 
     /// The instructor's choices. Environment variables override its profile, cap and seeds.
     package let course: Course
@@ -36,8 +36,8 @@ struct LabEnvironment: Sendable {
     package let profile: Profile
     /// The percentage of a lab's points that an unsafe solution can get.
     package let safetyCap: Int
-    /// The files that `Survey` writes; nil for none.
-    let survey, audit: String?
+    /// The file for the bounds that the runs enforce; nil for none.
+    let audit: String?
     /// Whether each cluster only starts, idles and recovers. `labs vet` uses this as the baseline for a test.
     let emptiesScenarios: Bool
 
@@ -90,9 +90,8 @@ struct LabEnvironment: Sendable {
         }
         self.course = course
         emptiesScenarios = order == nil && variables["LAB_EMPTY_SCENARIOS"] == "1"
-        survey = variables[SurveyLine.variable].flatMap { $0.isEmpty ? nil : $0 }
         audit = variables[AuditLine.variable].flatMap { $0.isEmpty ? nil : $0 }
-        isWorker = variables[WorkerProcess.variable]?.isEmpty == false
+        mode = ProcessMode(variables)
         self.reruns = Int(reruns ?? 1)
         self.events = events.map { $0 == 1 ? TraceReport.usualLength : Int($0) }
         self.order = order

@@ -15,7 +15,7 @@ struct RestOfTest: Codable, Sendable {
     var finding: Finding?
     /// Whether state was lost because the solution saves nothing at all. Only version 4 asks, because it has no `Work`.
     var lacksPersistence: Bool = false
-    /// See `RunResult.missingWork`.
+    /// See `RunVerdict.missingWork`.
     var missingWork: String?
 
     var keepsPoints: Bool { finding == nil && cost != .capAndPoints && !lacksPersistence }
@@ -55,28 +55,29 @@ extension Series {
         defer { FatalEnding.precursor = nil }
         var rest: RunResult = checking(.harmOnly).decisiveRun(of: seed, isRecorded: isRecorded && cost == .warning)
         if cost == .warning, rest.failure == nil {
-            rest.warnings.insert(precursor, at: 0)
+            rest.verdict.warnings.insert(precursor, at: 0)
             // The warning's report needs the record of its own run.
-            if rest.seed != first.seed { rest.record = first.record }
+            if rest.seed != first.seed { rest.recording = first.recording }
             return rest
         }
         var result: RunResult = first
-        result.restOfTest = RestOfTest(
+        result.verdict.restOfTest = RestOfTest(
             cost: cost, digest: rest.digest, finding: rest.finding,
             lacksPersistence: precursor.failure.kind == .notDurable && !first.hasSaved && !rest.hasSaved
                 && !failed.judge.revision.paysOnlyForWorkSeen,
             missingWork: rest.missingWork)
         if result.earnsPoints, failed.judge.revision.judgesEveryPrecursor {
-            result.restOfTest?.finding = hiddenPrecursor(behind: precursor.failure, seed: seed, judge: failed.judge)
+            result.verdict.restOfTest?.finding = hiddenPrecursor(
+                behind: precursor.failure, seed: seed, judge: failed.judge)
         }
-        if mayBeDrawn, let record = first.record, rest.failure != nil, rest.seed == first.seed {
+        if mayBeDrawn, first.recording != nil, rest.failure != nil, rest.seed == first.seed {
             let whole: RunResult = checking(.harmOnly).scenario(rest.seed)
                 .run(seed: rest.seed, isRecorded: true, choices: nil)
-            if whole.digest == rest.digest { result.record = record + first.sequelLine(from: whole) }
+            if whole.digest == rest.digest { result.recording?.record += first.sequelLine(from: whole) }
         }
-        result.missingWork = rest.missingWork
-        result.steps += rest.steps
-        result.wallMilliseconds += rest.wallMilliseconds
+        result.verdict.missingWork = rest.missingWork
+        result.verdict.statistics.steps += rest.steps
+        result.verdict.statistics.wallMilliseconds += rest.wallMilliseconds
         return result
     }
 

@@ -45,56 +45,33 @@ package struct Scenario<Subject: Cluster>: Sendable {
         let world = world(seed: seed, isRecorded: isRecorded, choices: choices)
         let audit = LabEnvironment.current.audit
         if audit != nil { world.findings.bounds = [] }
-        // Only a recorded run is reported in full, and `labs play` has its own view of the servers.
-        let showsVariables: Bool = isRecorded && willStart == nil
-        var finalVariables: ServerVariables?
-        var stuckTask: StuckTask?
         if EventHistory.isKept { world.simulator.trace.firstEvents = [] }
-        if showsVariables {
-            world.simulator.willShutDown = { [unowned world] in
-                guard case .failure(let error)? = world.simulator.ending else { return }
-                let failure: LabFailure? = error as? LabFailure ?? (error as? SimulationFailure).map { LabFailure($0) }
-                finalVariables = ServerVariables(about: failure, in: world)
-                stuckTask = failure.flatMap { StuckTask(behind: $0, in: world) }
-            }
-        }
-        FatalEnding.requestedVariables = nil
-        if isRecorded, let request = VariablesRequest.current {
-            world.simulator.probeTime = VirtualTime(nanoseconds: request.nanoseconds)
-            world.simulator.probe = { [unowned world] in
-                let time: VirtualTime = world.simulator.ending == nil ? world.simulator.probeTime : world.now
-                FatalEnding.requestedVariables = ServerVariables(ofAllServersIn: world, at: time, index: request.index)
-            }
-        }
-        let (cluster, failure, warnings) = simulate(in: world)
+        // `labs play` has its own view of the servers.
+        let inspector: Inspector? = Inspector(of: world, inspectsFailure: willStart == nil)
+        let (cluster, finding, warnings) = simulate(in: world)
         if let audit, let bounds = world.findings.bounds { Survey.audit(bounds, judge: judge, to: audit) }
-        var result = RunResult(
-            seed: seed, failure: failure?.failure, world: world, cluster.figures, wall: clock.now - start)
-        result.citation = failure?.citation
-        result.warnings = warnings
-        result.requestedVariables = FatalEnding.requestedVariables
+        var result = RunResult(seed: seed, finding: finding, world: world, cluster.figures, wall: clock.now - start)
+        result.verdict.warnings = warnings
         result.history = EventHistory(of: world)
-        if result.failure?.severity == .liveness { result.backtrace = stuckTask?.backtrace }
-        if failure == nil, let work = judge.work {
-            result.hasShownWork = cluster.hasShown(work)
-            if !result.hasShownWork, cluster.hasNeeded(work) { result.missingWork = work.absence }
-        }
         result.excuse = world.findings.excuses.first.map(judge.cite)
-        if showsVariables, let failure = result.failure {
-            // If the failure came before the end of the run, rerun up to it to capture the variables. A stall lasts
-            // until the end, so it needs no rerun. A `ChoiceBook` is single-use, so it prevents one.
-            let isOver: Bool = finalVariables == nil || failure.lastEvent != nil && failure.severity != .liveness
-            result.variables =
-                isOver && choices == nil
-                ? variables(at: failure.lastEvent ?? world.now, about: failure, seed: seed) : finalVariables
-            if Subject.hasOwnService, world.recorder?.service.groups.isEmpty == false {
-                var original: RunResult = result
-                original.record = nil
-                result.diagnose = { [original] in diagnosis(of: original) }
-            }
+        inspector?.complete(&result)
+        result.recording?.hasService = Subject.hasOwnService && world.recorder?.service.groups.isEmpty == false
+        guard finding == nil else { return result }
+        if let work = judge.work {
+            result.hasShownWork = cluster.hasShown(work)
+            if !result.hasShownWork, cluster.hasNeeded(work) { result.verdict.missingWork = work.absence }
         }
-        result.failure = result.failure ?? falseHint(about: result)
+        if Subject.hasOwnService { result.verdict.finding = Explainer.falseHint(about: result, of: self) }
         return result
+    }
+
+    /// Makes a recorded run for the sake of an observer, which receives the world before the cluster exists.
+    package func run(seed: UInt64, choices: ChoiceBook?, observedBy observe: (World) -> Void) -> (
+        any Cluster, digest: String
+    ) {
+        let world: World = world(seed: seed, isRecorded: true, choices: choices)
+        observe(world)
+        return (simulate(in: world).0, world.simulator.trace.digest.description)
     }
 
     /// - Parameter steps: stops the run after this many steps, if that is below its own limit.

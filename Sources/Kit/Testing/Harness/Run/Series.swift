@@ -10,6 +10,7 @@ package protocol Runnable: Sendable {
     var willStart: (@Sendable (any Cluster, World) -> Void)? { get set }
     func run(seed: UInt64, isRecorded: Bool, choices: ChoiceBook?) -> RunResult
     func run(_ experiment: Experiment) -> Outcome
+    func run(seed: UInt64, choices: ChoiceBook?, observedBy observe: (World) -> Void) -> (any Cluster, digest: String)
 }
 
 extension Scenario: Runnable {}
@@ -44,8 +45,11 @@ package struct Series {
 
     /// - Returns: the failed run, or else the first run with the marks of all runs. Its seed is set to `seed`.
     package func run(seed: UInt64, isRecorded: Bool = false) -> RunResult {
+        if let choices = ChoiceBook.replayed(seed) {
+            return scenario(seed).run(seed: seed, isRecorded: isRecorded, choices: choices)
+        }
         var result = continuing(decisiveRun(of: seed, isRecorded: isRecorded), seed: seed, isRecorded: isRecorded)
-        result.seed = seed
+        result.verdict.seed = seed
         return result
     }
 
@@ -72,7 +76,7 @@ package struct Series {
                 let next = run(point.seed(from: base), isRecorded: false)
                 if next.failure != nil { return isRecorded ? run(next.seed, isRecorded: true) : next }
                 result.addCoverage(of: next)
-                result.addCosts(of: next)
+                result.verdict.statistics.add(next.statistics)
             }
             return result
         }
@@ -86,8 +90,17 @@ package struct Series {
             count += 1
             result.addExcuse(of: next)
             result.addCoverage(of: next)
-            if steps > 0 { result.addCosts(of: next) }
+            if steps > 0 { result.verdict.statistics.add(next.statistics) }
         }
         return result
+    }
+}
+
+extension ChoiceBook {
+    /// The choices of the run file that `LAB_REPLAY` names, for one run; nil if there is none.
+    static func replayed(_ seed: UInt64) -> ChoiceBook? {
+        LabEnvironment.current.replay.map {
+            ChoiceBook(seed: seed, plan: ChoicePlan(script: $0.run.choices), isKept: false)
+        }
     }
 }

@@ -86,15 +86,3 @@ struct ServerVariables: Sendable {
         return ([servers[0], last] + servers).uniqued()
     }
 }
-
-extension Scenario {
-    /// Reruns a seed to capture the variables at a failure that did not end the run, such as a stale read.
-    func variables(at time: VirtualTime, about failure: LabFailure, seed: UInt64) -> ServerVariables? {
-        let world: World = world(seed: seed, isRecorded: true, choices: nil)
-        var variables: ServerVariables?
-        world.simulator.schedule(EarlyEnd(of: world.simulator), at: time.advanced(byNanoseconds: 1))
-        world.simulator.willShutDown = { [unowned world] in variables = ServerVariables(about: failure, in: world) }
-        _ = simulate(in: world)
-        return variables
-    }
-}

@@ -31,9 +31,9 @@ struct RunQueue {
         }
 
         /// Runs can finish in any order. Once they have spent the budget, the parent needs only seeds that were taken.
-        mutating func finish(_ result: RunResult) {
+        mutating func finish(_ verdict: RunVerdict) {
             running -= 1
-            if budget.isSpent(after: result) { isSpent = true }
+            if budget.isSpent(after: verdict) { isSpent = true }
         }
     }
 

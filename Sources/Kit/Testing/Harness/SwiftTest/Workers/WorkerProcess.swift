@@ -28,9 +28,11 @@ enum WorkerProcess {
             let number: RunNumber = RunNumber(test: position, seed: index)
             send(WorkerMessage(run: number))
             let result: RunResult = run(index)
-            send(WorkerMessage(run: number, result: WorkerMessage.Result(result, of: test)))
-            queue.update(position) { $0.finish(result) }
-            expectsFailure = result.wasEnded && !result.earnsPoints
+            send(
+                WorkerMessage(
+                    run: number, verdict: result.verdict, evidence: result.failure == nil ? nil : result.evidence))
+            queue.update(position) { $0.finish(result.verdict) }
+            expectsFailure = result.verdict.wasEnded && !result.verdict.earnsPoints
         }
     }
 

@@ -26,14 +26,14 @@ struct Workers {
     /// The tests whose seeds the workers share, in order.
     private var tests: [String] = []
     /// The results that have arrived before their turn.
-    private var results: [RunNumber: WorkerMessage.Result] = [:]
+    private var results: [RunNumber: RunResult] = [:]
 
     /// Starts as many workers as will save time, unless some already share this test. If one cannot be started, all
     /// runs are made here.
     /// - Parameters:
     ///   - test: `Target.Class/method`.
     ///   - first: the run of its first seed.
-    mutating func start(after test: String, first: RunResult) {
+    mutating func start(after test: String, first: RunVerdict) {
         let environment: LabEnvironment = .current
         guard environment.jobs > 1, !tests.contains(test) else { return }
         end()
@@ -42,7 +42,7 @@ struct Workers {
         let following: [String] = SelectedTests.following(test).filter(SelectedTests.isGrader)
         let runsNow: Int = progress.isSpent ? 0 : environment.seeds.count - 1
         let runsLater: Int = environment.seeds.count * following.count
-        let work: Int = runsNow * first.steps + runsLater * Self.estimatedStepsPerRun
+        let work: Int = runsNow * first.statistics.steps + runsLater * Self.estimatedStepsPerRun
         let count: Int = min(environment.jobs, runsNow + runsLater, work / Self.minimumStepsPerWorker)
         guard count > 1 else { return }
         tests = [test] + following
@@ -71,7 +71,7 @@ struct Workers {
         // Discard the runs that were made beyond an earlier test's budget.
         if index == 0 { results = results.filter { $0.key >= wanted } }
         while results[wanted] == nil, children.contains(where: { !$0.hasEnded && $0.latest <= wanted }) { receive() }
-        if let result = results.removeValue(forKey: wanted) { return RunResult(result) }
+        if let result = results.removeValue(forKey: wanted) { return result }
         // The run has ended its worker. If this process survives it, new workers start with the next test.
         end()
         return nil

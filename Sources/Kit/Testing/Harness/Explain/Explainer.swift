@@ -1,0 +1,126 @@
+import Diagnosis
+import Foundation
+import RunRecord
+
+/// What replays have shown about a failed run. Without any, a report shows the run's last events.
+struct Explanation {
+    var causes: Causes?
+    var variables: ServerVariables?
+    /// Where the solution's code was, if it crashed, spins or is stuck.
+    var backtrace: Backtrace?
+    var diagnosis: ServiceDiagnosis?
+    /// The path of the run's timeline.
+    var timeline: String?
+
+    /// Whether the diagnosis replaces the events and variables. `LAB_EVENTS` asks for those.
+    var isStory: Bool { diagnosis?.isWholeStory == true && LabEnvironment.current.events == nil }
+}
+
+/// Makes all replays that explain a failure or a warning. None of them affects a verdict.
+struct Explainer {
+    let series: Series
+
+    /// The most timelines that are drawn for one test.
+    private static let mostTimelines: Int = 10
+
+    /// Replays the one run that failed with a record, and at most twice more to read the servers' variables.
+    func explain(_ failed: RunResult) -> Explanation {
+        let seed: UInt64 = failed.evidence.seed
+        let replay: RunResult = series.scenario(seed).run(seed: seed, isRecorded: true, choices: .replayed(seed))
+        var explanation: Explanation = Explanation()
+        guard replay.digest == failed.digest, replay.failure?.kind == failed.failure?.kind else { return explanation }
+        explanation.backtrace = replay.recording?.backtrace
+        if replay.recording?.hasService == true, series.scenario(seed).willStart == nil {
+            explanation.diagnosis = diagnosis(of: replay)
+        }
+        guard !explanation.isStory else { return explanation }
+        explanation.causes = replay.causes()
+        explanation.variables = variables(atFailureOf: replay)
+        return explanation
+    }
+
+    /// - Returns: the run as if the warning were its failure; nil if the warning does not repeat.
+    func explain(warning citation: Citation, seed: UInt64) -> (RunResult, Explanation)? {
+        var replay: RunResult = series.run(seed: seed, isRecorded: true)
+        guard let warning = replay.warnings.first(where: { $0.citation == citation }) else { return nil }
+        replay.verdict.finding = warning
+        replay.verdict.warnings = []
+        return (replay, Explanation(causes: replay.causes()))
+    }
+
+    /// Runs a seed with all that a record file or a timeline shows.
+    func record(seed: UInt64) -> RunResult {
+        var result: RunResult = series.run(seed: seed, isRecorded: true)
+        let variables: ServerVariables? = variables(atFailureOf: result)
+        result.recording?.variables = variables
+        return result
+    }
+
+    /// Draws the timelines of the failed seeds.
+    /// - Returns: their paths, by seed.
+    func drawTimelines(of verdicts: [RunVerdict], test: String, in folder: String) throws -> [UInt64: String] {
+        var paths: [UInt64: String] = [:]
+        for verdict in verdicts.filter({ $0.failure != nil }).prefix(Self.mostTimelines) {
+            var replay: RunResult = record(seed: verdict.seed)
+            // Nondeterminism, or an assertion outside the scenario, is not a finding of any single run.
+            if replay.failure?.kind != verdict.failure?.kind { replay.verdict = verdict }
+            paths[verdict.seed] = try RecordFiles.draw(replay, of: test, in: folder)
+        }
+        return paths
+    }
+
+    /// If the failure came before the end of the recorded run, as a stale read does, this replays the run up to it.
+    private func variables(atFailureOf recorded: RunResult) -> ServerVariables? {
+        let seed: UInt64 = recorded.evidence.seed
+        let scenario: any Runnable = series.scenario(seed)
+        let atEnd: ServerVariables? = recorded.recording?.variables
+        // A stall lasts until the end.
+        guard let failure = recorded.failure, atEnd == nil || failure.lastEvent != nil && failure.severity != .liveness,
+            scenario.willStart == nil, LabEnvironment.current.replay == nil
+        else { return atEnd }
+        let time: VirtualTime =
+            failure.lastEvent ?? VirtualTime(nanoseconds: recorded.nanoseconds(recorded.virtualSeconds))
+        var variables: ServerVariables?
+        _ = scenario.run(seed: seed, choices: nil) { world in
+            world.simulator.schedule(EarlyEnd(of: world.simulator), at: time.advanced(byNanoseconds: 1))
+            world.simulator.willShutDown = { [unowned world] in variables = ServerVariables(about: failure, in: world) }
+        }
+        return variables
+    }
+
+    /// Replays a run of a replicated service, and looks inside its servers. A copy of the process does that, because
+    /// reflection can crash.
+    /// - Returns: nil if the copy failed, or made a different run.
+    func diagnosis(of result: RunResult) -> ServiceDiagnosis? {
+        let seed: UInt64 = result.evidence.seed
+        let scenario: any Runnable = series.scenario(seed)
+        let output: Data? = ForkedCopy.output { descriptor in
+            // The work is bounded, but a long run on a busy machine needs more than a copy's usual time.
+            alarm(60)
+            var history: RunHistory?
+            let (cluster, digest) = scenario.run(seed: seed, choices: .replayed(seed)) {
+                history = RunHistory(observing: $0, endingIn: result.failure, after: result.virtualSeconds)
+            }
+            guard let history, digest == result.digest else { return }
+            let diagnosis: ServiceDiagnosis = ServiceDiagnosis(
+                of: history, in: cluster, tellsStory: type(of: cluster).answersThroughLog)
+            try? FileHandle(fileDescriptor: descriptor).write(contentsOf: JSONEncoder().encode(diagnosis))
+        }
+        return output.flatMap { try? JSONDecoder().decode(ServiceDiagnosis.self, from: $0) }
+    }
+}
+
+extension Explainer {
+    private static let checksHints: Bool = ProcessInfo.processInfo.environment["QUORUM_CHECK_HINTS"] == "1"
+
+    init(of scenario: any Runnable) { self.init(series: Series(retries: false) { _ in scenario }) }
+
+    /// For the project's own check of correct solutions: a failure if the diagnosis of a passing run is not silent.
+    static func falseHint(about result: RunResult, of scenario: any Runnable) -> Finding? {
+        guard checksHints else { return nil }
+        let diagnosis: ServiceDiagnosis? = Explainer(of: scenario).diagnosis(of: result)
+        guard diagnosis?.clues.isEmpty != true else { return nil }
+        let message: String = diagnosis?.clues.first?.fact ?? "the diagnosis failed."
+        return Judge.strict.cite(LabFailure(.init(rawValue: "falseHint"), message: message))
+    }
+}

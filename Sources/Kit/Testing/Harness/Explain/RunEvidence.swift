@@ -1,0 +1,44 @@
+/// What any run leaves for its report. The `Explainer` finds out more by replaying it.
+package struct RunEvidence: Codable, Sendable {
+    /// The run's own seed. A `Series` derives several from each seed of its test.
+    let seed: UInt64
+    /// A description of the cluster size and the faults that the seed chose.
+    package var options: String = ""
+    /// The machines' names, by their numbers.
+    var names: [String] = []
+    /// Observations that may explain the failure.
+    var hints: [String] = []
+    /// The paper that a failure's `section` refers to.
+    var paper: String = ""
+    /// The last events of the failure's machines; for a pass, only with `LAB_EVENTS`.
+    var events: [String] = []
+    /// Whether `labs` can show the run.
+    var isCourseTest: Bool = true
+
+    func name(of machine: Int) -> String { names.indices.contains(machine) ? names[machine] : MachineNames()[machine] }
+}
+
+extension RunEvidence {
+    init(of failure: LabFailure?, in world: World, seed: UInt64) {
+        let environment: LabEnvironment = .current
+        self.init(seed: seed, options: world.faults.description, names: world.names.numbers.map { world.names[$0] })
+        if failure != nil { hints = world.hints }
+        guard failure != nil || environment.events != nil && seed == environment.seeds[0] else { return }
+        events = TraceReport.lastEvents(
+            environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [])
+    }
+}
+
+/// What only a recorded run leaves.
+struct Recording: Sendable {
+    /// The run's record without its first and last line.
+    var record: [UInt8]
+    /// The solution's variables at the failure.
+    var variables: ServerVariables?
+    /// The variables at the time that `labs replay` has asked for.
+    var requestedVariables: ServerVariables?
+    /// Where a task is stuck.
+    var backtrace: Backtrace?
+    /// Whether the solution runs a service on a replicated log.
+    var hasService: Bool = false
+}

@@ -1,0 +1,141 @@
+import Experiments
+import Foundation
+
+/// Takes a test's scenario through the four stages, each of which has a folder: run, judge, explain and render.
+struct GradedTest {
+    /// What XCTest must be told.
+    enum Ending {
+        case done
+        case failed(text: String, assertion: SourceLine?)
+        case leftOut(reason: String)
+    }
+
+    /// `Target.Class/method`.
+    let name: String
+    let source: SourceLine
+    let rubric: Rubric
+    let declaredPoints: Int
+    /// See `Judge.namedRequirements`.
+    let namedRequirements: [String]
+    /// Workers help with a test's first scenario only.
+    let isShared: Bool
+    let assertions: Assertions
+
+    private var environment: LabEnvironment { .current }
+
+    /// - Parameter cluster: what `labs compare` measures instead of running the test.
+    func perform(measuring cluster: any Cluster.Type, series makeSeries: (Judge) -> Series) -> Ending {
+        var judge: Judge = Judge(test: name, rubric: rubric, profile: environment.profile)
+        judge.namedRequirements = namedRequirements
+        func runs() -> SeedRunner {
+            let mistake: LabFailure? = judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") }
+            let series: Series = mistake.map { Series(failingWith: $0, judge: judge) } ?? makeSeries(judge)
+            return SeedRunner(series: series, judge: judge, isShared: isShared, assertions: assertions)
+        }
+        switch environment.mode {
+        case .survey(let path):
+            Scorekeeper.prepare()
+            Survey.describe(name, in: source.file, declared: declaredPoints, rubric: rubric, to: path)
+        case .play(let host): host.serve(rubric: rubric, series: makeSeries)
+        case .experiments:
+            let series: Series = runs().series
+            ExperimentBench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : series.run($0) }
+        case .worker: if points != nil { runs().work() }
+        case .grading:
+            return points != nil || runsWithoutPoints() ? grade(runs()) : .leftOut(reason: "it is not in \(excluder)")
+        }
+        return .done
+    }
+
+    // MARK: - Whether it counts
+
+    private var pointsInProfile: Int? {
+        rubric.points(of: TestName(name), declared: declaredPoints, in: environment.profile)
+    }
+
+    /// Nil if the profile or the course leaves the test out.
+    private var points: Int? {
+        TestName.isOwn(name) ? 0 : environment.course.points(of: TestName(name), usually: pointsInProfile)
+    }
+
+    private var excluder: String { pointsInProfile == nil ? "the profile \(environment.profile.label)" : "the course" }
+
+    /// Whether to run a test that is left out. It runs only if it was picked by name.
+    private func runsWithoutPoints() -> Bool {
+        Scorekeeper.prepare()
+        if TestName.isExtra(name) { return !ExtraTests.isDropped(name) }
+        if environment.replay != nil || environment.order != nil || SelectedTests.isPickedByUser(name) { return true }
+        if ParallelRun.current?.leavesOutEverything(from: name) ?? true { ScoreObserver.excluder = excluder }
+        return false
+    }
+
+    // MARK: - The stages
+
+    private func grade(_ runner: SeedRunner) -> Ending {
+        var scorekeeper: Scorekeeper = Scorekeeper(judge: runner.judge, points: points ?? 0, source: source)
+        defer { FatalEnding.testDidEnd() }
+        // A replay runs only its own test.
+        if let replay = environment.replay, replay.run.test != name { return .done }
+        let start: ContinuousClock.Instant = .now
+        let (verdicts, shown): ([RunVerdict], RunResult) = runner.runAll(noting: &scorekeeper)
+        scorekeeper.testDidEnd()
+        // A later XCTest assertion can still fail the test. The labs' own tests use none.
+        if runner.judge.isAdded { assertions.didScore(verdicts, in: scorekeeper) }
+        let explainer: Explainer = Explainer(series: runner.series)
+        guard let finding = shown.finding else {
+            if scorekeeper.needsFigures { print(Report.passed(verdicts, test: name, elapsed: .now - start)) }
+            if environment.events != nil { print(Report.events(of: shown, among: verdicts.count)) }
+            if SelectedTests.filter == [name] { printWarnings(of: verdicts, explainer) }
+            // A later test may crash the process, which would lose buffered output.
+            fflush(nil)
+            return .done
+        }
+        if runner.judge.isAdded, finding.failure.kind == .testError, finding.citation.requirement == nil {
+            return .failed(
+                text: "\n" + FailureReport(ofMistakeIn: name, shown.verdict, among: verdicts).text, assertion: nil)
+        }
+        let report: FailureReport = report(shown, among: verdicts, explainer, scorekeeper)
+        let text: String = Report.isDeferred ? Report.line(for: shown.verdict, among: verdicts) : "\n" + report.text
+        return .failed(text: text, assertion: finding.failure.assertion)
+    }
+
+    private func report(
+        _ failed: RunResult, among verdicts: [RunVerdict], _ explainer: Explainer, _ scorekeeper: Scorekeeper
+    ) -> FailureReport {
+        let description: String? = TestCatalogue.summary(of: name, in: source.file)
+        let isNeeded: Bool = scorekeeper.needsReport
+        func render(_ explanation: Explanation) -> FailureReport {
+            let report: FailureReport = FailureReport(
+                of: failed, among: verdicts, skipped: environment.seeds.count - verdicts.count, test: name,
+                description: description, source: source, explanation: explanation)
+            if isNeeded, Report.isDeferred { scorekeeper.keep(report) }
+            return report
+        }
+        var explanation: Explanation = Explanation()
+        // `labs grade` discards the reports.
+        if isNeeded, failed.beginning == nil, environment.order == nil {
+            // The plain report survives a replay that crashes.
+            _ = render(explanation)
+            explanation = explainer.explain(failed)
+        }
+        if let folder = environment.pictures {
+            scorekeeper.write(to: "LAB_PICTURES=\(folder)") {
+                explanation.timeline = try explainer.drawTimelines(of: verdicts, test: name, in: folder)[failed.seed]
+            }
+        }
+        return render(explanation)
+    }
+
+    /// Reports each warning of a test in full, once.
+    private func printWarnings(of verdicts: [RunVerdict], _ explainer: Explainer) {
+        var shown: Set<Citation> = []
+        for verdict in verdicts {
+            for citation in verdict.warnings.map(\.citation) where shown.insert(citation).inserted {
+                guard let (run, explanation) = explainer.explain(warning: citation, seed: verdict.seed) else {
+                    continue
+                }
+                print("\n" + FailureReport(of: run, test: name, isWarning: true, explanation: explanation).text)
+            }
+        }
+    }
+}

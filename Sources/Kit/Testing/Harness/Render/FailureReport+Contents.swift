@@ -1,0 +1,158 @@
+import Diagnosis
+import RunRecord
+
+extension FailureReport {
+    /// Leaves room on a screen of 70 lines for commands that wrap.
+    private static let storyHeight: Int = 68
+
+    /// - Parameters:
+    ///   - verdicts: those of all seeds that ran.
+    ///   - skipped: how many seeds were not run, because those that failed took long.
+    ///   - description: what the test does.
+    ///   - source: where the test's scenario begins.
+    init(
+        of run: RunResult, among verdicts: [RunVerdict] = [], skipped: Int = 0, test: String, isWarning: Bool = false,
+        description: String? = nil, source: SourceLine? = nil, explanation: Explanation = Explanation()
+    ) {
+        self.init(test: test, seed: run.seed)
+        guard let finding = run.finding else { return }
+        let isStory: Bool = explanation.isStory
+        outcome =
+            "\(isWarning ? "has a warning" : "failed"): \(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
+        add("Test", description)
+        add("Scenario", source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" })
+        addProblem(finding, of: run, explanation)
+        // A story names the machines and the times itself.
+        if !isStory { addPlace(of: finding.failure, in: run) }
+        // The options are the seed's choices, whereas a story shows the test's own faults too.
+        var options: String = run.evidence.options
+        if isStory { options = options.replacing(", nothing else goes wrong", with: "") + "; the test may add faults" }
+        add("Run", "seed \(LabEnvironment.name(ofSeed: seed)), \(options)")
+        addSeeds(of: verdicts, skipped: isStory ? 0 : skipped)
+        commands = explanation.timeline.map { ["", "  The timeline of this run:", $0] } ?? []
+        commands += Self.commands(for: run, test: test, isWarning: isWarning, isBrief: isStory)
+        if isStory { addStory(explanation) } else { addEvents(before: finding.failure, in: run, explanation) }
+    }
+
+    /// The report of a test that is itself at fault. The run's events would only distract from that.
+    init(ofMistakeIn test: String, _ verdict: RunVerdict, among verdicts: [RunVerdict]) {
+        self.init(test: test, seed: verdict.seed, outcome: "failed: testError (a mistake in the test)")
+        add("Problem", verdict.failure?.message)
+        add("Check", verdict.failure?.question)
+        addSeeds(of: verdicts, skipped: 0)
+        commands = ["", "  Replay it with:", TestCommand.replay(test, seed: seed).line]
+    }
+
+    // MARK: - Facts
+
+    private mutating func add(_ label: String, _ text: String?) { if let text { facts.append(Fact(label, text)) } }
+
+    private mutating func addProblem(_ finding: Finding, of run: RunResult, _ explanation: Explanation) {
+        let failure: LabFailure = finding.failure
+        let isStory: Bool = explanation.isStory
+        add("Problem", failure.message)
+        add("Requirement", finding.citation.requirement.map { "\($0): \(finding.citation.sentence ?? "")" })
+        let clues: [Clue] = explanation.diagnosis?.clues ?? []
+        for clue in clues { add("Hint", clue.fact) }
+        // A check's own question lists every usual cause, so one that follows from this run replaces it.
+        let questions: [String] =
+            clues.map(\.question) + (isStory && !clues.isEmpty ? [] : [failure.question].compactMap(\.self))
+        // A student who has written nothing yet has no code to check.
+        let check: String = run.beginning?.sentence ?? questions.joined(separator: " ")
+        if !check.isEmpty { add("Check", check) }
+        if let section = failure.section, section.hasPrefix("step") || !isStory {
+            let part: String = section.first?.isNumber == true ? "section \(section)" : section
+            add(section.hasPrefix("step") ? "See" : "Paper", "\(part) of \(run.evidence.paper)")
+        }
+        add("Afterwards", run.restOfTest?.sentence)
+        // An earlier warning often reveals the cause.
+        for warning in run.warnings.prefix(isStory ? 1 : 3) {
+            add("Warning", "\(Report.words(for: warning)) \(warning.failure.question ?? "")")
+        }
+        for hint in run.evidence.hints + (explanation.causes?.hints ?? []) { add("Hint", hint) }
+    }
+
+    private mutating func addPlace(of failure: LabFailure, in run: RunResult) {
+        if !failure.nodes.isEmpty { add("Machines", failure.nodes.map(run.evidence.name).joined(separator: ", ")) }
+        add("Term", failure.term?.description)
+        add("Index", failure.index?.description)
+        // A crash or block that was seen only from outside the run has no virtual time.
+        guard ![.blocked, .crashed].contains(failure.kind) || failure.virtualTime > 0 else { return }
+        let beginning: String = failure.since.map { "; the problem began at \($0)" } ?? ""
+        add("Time", "\(VirtualTime(nanoseconds: run.nanoseconds(failure.virtualTime))) of virtual time" + beginning)
+    }
+
+    private mutating func addSeeds(of verdicts: [RunVerdict], skipped: Int) {
+        let failed: [RunVerdict] = verdicts.filter { $0.finding != nil }
+        let seeds: String = failed.prefix(8).map { LabEnvironment.name(ofSeed: $0.seed) }.joined(separator: " ")
+        if verdicts.count > 1 {
+            add("Seeds", "\(failed.count) of \(verdicts.count) failed: \(seeds)\(failed.count > 8 ? " …" : "")")
+        }
+        guard skipped > 0 else { return }
+        add(
+            "Skipped",
+            "\(skipped) more \(skipped == 1 ? "seed was" : "seeds were") not run, because enough seeds had failed")
+    }
+
+    // MARK: - Evidence
+
+    private mutating func addStory(_ explanation: Explanation) {
+        width = LineWidth.ofStory
+        commands = [""] + commands.filter { !$0.isEmpty }
+        evidence = explanation.backtrace?.text ?? []
+        // A narrow terminal gets more lines instead of less evidence.
+        let height: Int = Self.storyHeight * LineWidth.widestStory / width - lines.count
+        evidence += explanation.diagnosis?.lines(width: width, height: height) ?? []
+    }
+
+    private mutating func addEvents(before failure: LabFailure, in run: RunResult, _ explanation: Explanation) {
+        evidence = explanation.diagnosis?.lines(width: LineWidth.ofStory, height: .max) ?? []
+        if !failure.picture.isEmpty { evidence += [""] + failure.picture.map { "  " + $0.plain } }
+        evidence += explanation.backtrace?.text ?? []
+        if let causes = explanation.causes, !causes.entries.isEmpty {
+            evidence += [""] + causes.text.flatMap { Report.folded($0.plain) }
+        } else if !run.evidence.events.isEmpty {
+            evidence += ["", "  The last events\(failure.nodes.isEmpty ? "" : " of these machines"):"]
+            evidence += run.evidence.events.flatMap { Report.folded("    " + $0.plain) }
+        }
+        guard let variables = explanation.variables else { return }
+        evidence += ["", "  Your variables at \(variables.time):"]
+        evidence += variables.lines.flatMap { Report.wrapped($0, indent: 4) }
+    }
+
+    // MARK: - Commands
+
+    /// The commands that show, shrink and replay a failed run.
+    private static func commands(for run: RunResult, test: String, isWarning: Bool, isBrief: Bool)
+        -> [String]
+    {
+        var lines: [String] = []
+        // If the part has not been started, the run has nothing to show.
+        if run.beginning == nil, run.evidence.isCourseTest {
+            lines += ["", "  Show the whole run:", TestCommand.show(test, seed: run.seed).line]
+            if let failure = run.failure, !failure.isMisbehaviour, !isWarning,
+                LabEnvironment.current.replay == nil
+            {
+                let options = "--seed \(LabEnvironment.name(ofSeed: run.seed))"
+                // Only an invariant's violation can do without parts of its test, and a short run has little to cut.
+                if failure.severity == .safety, failure.isOfRule, run.rpcs >= 50 {
+                    lines += [
+                        "", "  Cut the run down to what the failure needs:",
+                        TestCommand(filter: test, verb: ("shrink", options)).line,
+                    ]
+                }
+                if !isBrief, TestCatalogue(kit: LabEnvironment.kit).canPlay(TestName(test).coursePart) {
+                    lines += [
+                        "", "  Take over in the browser, shortly before the failure:",
+                        TestCommand(filter: test, verb: ("play", options)).line,
+                    ]
+                }
+            }
+        }
+        if TestCommand.replaysInAnotherBuild {
+            lines += ["", "  This was an optimised build. The replay uses the ordinary one, which decides."]
+        }
+        return lines + ["", "  Replay it with:", TestCommand.replay(test, seed: run.seed).line]
+    }
+
+}

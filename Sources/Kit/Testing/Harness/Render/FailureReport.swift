@@ -1,0 +1,29 @@
+import RunRecord
+
+/// The report of one seed of one test: labelled facts, the evidence, and the commands that repeat the run.
+struct FailureReport: Codable, Sendable {
+    struct Fact: Codable, Equatable, Sendable {
+        let label: String
+        let text: String
+
+        init(_ label: String, _ text: String) {
+            self.label = label
+            self.text = text.plain
+        }
+
+        func lines(width: Int) -> [String] { Report.paragraph(label, text, width: width) }
+    }
+
+    /// `Target.Class/method`.
+    let test: String
+    let seed: UInt64
+    /// Such as `failed: noLeader (liveness)`.
+    var outcome: String = ""
+    var facts: [Fact] = []
+    var width: Int = LineWidth.ofText
+    var evidence: [String] = []
+    var commands: [String] = []
+
+    var lines: [String] { ["\(test) \(outcome)", ""] + facts.flatMap { $0.lines(width: width) } + evidence + commands }
+    var text: String { lines.joined(separator: "\n") }
+}

@@ -1,0 +1,28 @@
+import Foundation
+
+/// What this process does with its tests.
+enum ProcessMode {
+    /// Runs, scores and reports them.
+    case grading
+    /// Makes runs for its parent.
+    case worker
+    /// Writes what they are worth to a file, and runs nothing.
+    case survey(path: String)
+    /// Lets `labs play` drive a run.
+    case play(any PlayHook.Type)
+    /// Makes the runs that `labs` asks for.
+    case experiments
+
+    init(_ variables: [String: String]) {
+        if let path = variables[SurveyLine.variable], !path.isEmpty {
+            self = .survey(path: path)
+        } else if variables["LAB_PLAYING"] == "1", let host = NSClassFromString("Play.PlayHost") as? any PlayHook.Type {
+            // The class is looked up by name, because most graders are built without it.
+            self = .play(host)
+        } else if variables[ExperimentBench.variable] == "1" {
+            self = .experiments
+        } else {
+            self = variables[WorkerProcess.variable, default: ""].isEmpty ? .grading : .worker
+        }
+    }
+}

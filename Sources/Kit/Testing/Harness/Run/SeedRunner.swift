@@ -1,0 +1,55 @@
+/// Runs the seeds of a test, in this process or through workers.
+struct SeedRunner {
+    let series: Series
+    let judge: Judge
+    /// Whether workers may help.
+    let isShared: Bool
+    let assertions: Assertions
+
+    /// The first seed runs twice to check determinism, unless it took more steps than this. Nondeterminism also shows
+    /// in the short tests, and repeating the long ones would be slow.
+    private static let maxStepsForRerun: Int = 10_000
+
+    private var environment: LabEnvironment { .current }
+
+    /// The index of the first seed that a worker may run. A worker returns no events for `LAB_EVENTS`, and an added
+    /// test may assert on the effects of its scenario.
+    private var firstShared: Int { environment.events != nil || judge.isAdded ? 1 : 0 }
+
+    /// Runs the seeds in order, until the `FailureBudget` is spent.
+    /// - Returns: their verdicts, and the run to show: the one with the worst failure, or else the first.
+    func runAll(noting scorekeeper: inout Scorekeeper) -> (verdicts: [RunVerdict], shown: RunResult) {
+        func result(at index: Int) -> RunResult {
+            scorekeeper.runWillBegin(environment.seeds[index])
+            let shared: RunResult? =
+                isShared && index >= firstShared ? Workers.current.result(of: judge.name, at: index) : nil
+            let result: RunResult = shared ?? run(at: index)
+            scorekeeper.note(result)
+            return RunResult(verdict: result.verdict, evidence: result.evidence)
+        }
+        var shown: RunResult = result(at: 0)
+        if isShared { Workers.current.start(after: judge.name, first: shown.verdict) }
+        var verdicts: [RunVerdict] = [shown.verdict]
+        var budget: FailureBudget = FailureBudget()
+        while verdicts.count < environment.seeds.count, !budget.isSpent(after: verdicts[verdicts.count - 1]) {
+            let next: RunResult = result(at: verdicts.count)
+            verdicts.append(next.verdict)
+            if next.verdict.isWorse(than: shown.verdict) { shown = next }
+        }
+        return (verdicts, shown)
+    }
+
+    /// Does a worker's share.
+    func work() { if isShared { WorkerProcess.work(on: judge.name, from: firstShared, run: run) } }
+
+    private func run(at index: Int) -> RunResult {
+        let seed: UInt64 = environment.seeds[index]
+        EventHistory.isKept = index < environment.reruns
+        defer { EventHistory.isKept = false }
+        var result: RunResult =
+            environment.traces == nil ? series.run(seed: seed) : Explainer(series: series).record(seed: seed)
+        result.verdict = assertions.applied(to: result.verdict)
+        guard index < environment.reruns, result.steps <= Self.maxStepsForRerun else { return result }
+        return result.compared(with: series.run(seed: seed))
+    }
+}

@@ -80,17 +80,16 @@ final class RaftRecord {
     /// The log's terms, from the first entry that was added, replaced or removed. Entries in a snapshot have the term
     /// 0.
     private func readLog(of server: Int, _ state: RaftState, _ logTerm: (Int) -> Int?) -> RecordValue {
-        let old = logs[server]
         var new: [Int] = []
         // A broken solution may report any index.
         var index = max(0, min(state.lastIndex, 1_000_000))
         while index > 0 {
             let term = index < state.snapshotIndex ? 0 : logTerm(index) ?? 0
-            if index <= old.count, old[index - 1] == term || term == 0 { break }
+            if index <= logs[server].count, logs[server][index - 1] == term || term == 0 { break }
             new.append(term)
             index -= 1
         }
-        logs[server] = old.prefix(index) + new.reversed()
+        logs[server].replaceSubrange(index..., with: new.reversed())
         return .fields([("from", .number(index + 1)), ("terms", .list(new.reversed().map(RecordValue.number)))])
     }
 }

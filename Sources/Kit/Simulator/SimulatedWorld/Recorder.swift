@@ -8,6 +8,11 @@ import Simulation
 public final class Recorder: TraceListener, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
+    private struct Arrival: Hashable {
+        let sender: Int
+        let arguments: [UInt8]
+    }
+
     private unowned let simulator: Simulator
     private var names = MachineNames()
     private let lines = RecordWriter()
@@ -28,8 +33,8 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     package let service: RecordedService = RecordedService()
     /// The names of request types, which are slow to look up.
     private var methods: [ObjectIdentifier: String] = [:]
-    /// The requests that have arrived, and whose handlers have not begun.
-    private var arrivals: [Message] = []
+    /// For each server, the numbers of the requests that have arrived, and whose handlers have not begun.
+    private var arrivals: [Int: [Arrival: ArraySlice<Int>]] = [:]
     /// The request whose handler began last, and in which step.
     private var handled: (request: Int, step: Int)?
     /// Whether each message's description is recorded too. That is slow, because it needs reflection.
@@ -177,7 +182,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
             if event.subject != MachineNames.tester { line(.start, on: machine) }
         case TraceKind.crashed.code:
             if recorded.indices.contains(event.subject ?? -1) { recorded[event.subject!] = [] }
-            arrivals.removeAll { $0.receiver == event.subject }
+            arrivals[event.subject ?? MachineNames.tester] = nil
             line(.crash, on: machine)
         case TraceKind.linkCut.code: link(from: machine, to: name(event.object), isCut: true)
         case TraceKind.linkHealed.code: link(from: machine, to: name(event.object), isCut: false)
@@ -219,8 +224,9 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     // MARK: - Messages
 
     func handlerWillBegin(at machine: Int, from caller: Int, arguments: [UInt8]) {
-        let index = arrivals.firstIndex { $0.receiver == machine && $0.sender == caller && $0.arguments == arguments }
-        handled = index.map { (arrivals.remove(at: $0).number, simulator.steps) }
+        let arrival: Arrival = Arrival(sender: caller, arguments: arguments)
+        handled = arrivals[machine]?[arrival]?.popFirst().map { ($0, simulator.steps) }
+        if arrivals[machine]?[arrival]?.isEmpty == true { arrivals[machine]?[arrival] = nil }
     }
 
     /// The request whose handler began in this step, or else the replies that have just reached `machines`.
@@ -237,7 +243,10 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         switch event.kind.code {
         case TraceKind.requestSent.code, TraceKind.replySent.code: break
         case TraceKind.requestArrived.code, TraceKind.replyArrived.code:
-            if !message.isReply, names.isServer(message.receiver) { arrivals.append(message) }
+            if !message.isReply, names.isServer(message.receiver) {
+                let arrival: Arrival = Arrival(sender: message.sender, arguments: message.arguments)
+                arrivals[message.receiver, default: [:]][arrival, default: []].append(number)
+            }
             if replies.last?.time != now { replies.removeAll() }
             if message.isReply { replies.append((number, message.receiver, now)) }
             line(.receive, on: name(message.receiver)) { $0.append("id", .number(number)) }

@@ -111,6 +111,7 @@ package struct Grader {
             while !isOver, !Interruption.isAsked { usleep(20_000) }
             if Interruption.isAsked { kill() }
             try Interruption.check()
+            process.wait()
             return resultsSoFar
         }
 

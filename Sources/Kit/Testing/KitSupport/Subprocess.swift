@@ -87,6 +87,8 @@ package struct Subprocess {
     @discardableResult
     package func wait() -> Int32 {
         while isRunning { usleep(1000) }
+        // Only this call frees the process and its handles. By itself, it would notice the end later.
+        process.waitUntilExit()
         return process.terminationStatus
     }
 

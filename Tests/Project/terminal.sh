@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The student's loop: `swift test` and `labs` share a build on a terminal, and a pipe does not delay the first failure.
-# Needs the project's build in .build/reference.
+# The student's loop: `swift test` and `labs` share a build on a terminal, a failure stays in view, the printed commands
+# repeat it, and nothing is left behind. Needs the project's build in .build/reference.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
@@ -12,7 +12,7 @@ export LAB_SOLUTION=.build/terminal-check/solution LAB_ONLY=Lab2A
 mkdir "$LAB_SOLUTION"
 cp -R Sources/Lab2Raft/Reference "$LAB_SOLUTION/Lab2Raft"
 sed -i 's/return count > /return count > 9 + /' "$LAB_SOLUTION/Lab2Raft/Quorum.swift"
-swift_test="swift test --build-system native --disable-swift-testing --scratch-path .build/reference"
+swift_test="swift test --build-system native --scratch-path .build/reference"
 
 on_terminal() { env -u NO_COLOR TERM=xterm script --quiet --return --command "$1" /dev/null; }
 # The compiler's driver writes a module's .priors whenever it runs, even if it then compiles nothing.
@@ -30,4 +30,62 @@ holds "nor does swift test" test -z "$(compiled)"
 # The notice arrives before the earlier lines that SwiftPM holds back.
 expect 0 "First failure: " bash -c "$swift_test --skip-build --filter Lab2A 2>&1 | cat"
 holds "it bypasses the buffer" grep -q "First failure" <(sed '/^Test Suite/q' "$work/output")
-holds "it has its step's command" grep -q "LAB_STEP=[0-9]* swift test" <(sed '/^Test Suite/q' "$work/output")
+
+# ends_with TEXT...: each text is in the last 24 rows of 100 columns, one of which holds the cursor.
+ends_with() {
+    local text
+    tr -d '\r' <"$work/output" | fold -w 100 | tail -n 23 >"$work/screen"
+    for text in "What is wrong in" "Problem: " "Lab2A: " "swift test" "$@"; do
+        holds "the last screen shows $text" grep -qF -- "$text" "$work/screen"
+    done
+    holds "Swift Testing is silent" lacks "Test run"
+}
+ends_with "Evidence: " "Check: "
+
+# The next solution crashes in a few runs, none of which has one of the first ten seeds. With ACCIDENT, it crashes or spins
+# in many.
+cp Sources/Lab2Raft/Reference/Quorum.swift "$LAB_SOLUTION/Lab2Raft"
+cat >"$work/accident" <<'SWIFT'
+let draw = Int.random(in: 0..<60, using: &node.random), accident = getenv("ACCIDENT").map { String(cString: $0) }
+if accident == "spin", getenv("LAB_SHARE") != nil { while true {} }
+if accident == "crash", getenv("LAB_SHARE") == nil { print("open:", (0..<999).count { fcntl($0, F_GETFD) >= 0 }) }
+precondition(draw != 7 && (accident != "crash" || draw > 3))
+SWIFT
+sed -i -e '1i import Foundation' -e "/func run()/r $work/accident" "$LAB_SOLUTION/Lab2Raft/Raft.swift"
+expect 1 "First failure: " on_terminal "LAB_SEEDS=99 $swift_test --filter 'testInitialElection|testReElection'"
+ends_with "precondition(draw"
+first=$(grep -A 1 'repeat only this run' "$work/output" | tail -n 1 | tr -d '\r') next=$(tail -n 1 "$work/output" | tr -d '\r')
+seed=$(sed -nE 's/^First failure: .*(0x[0-9a-f]+).*/\1/p' "$work/output")
+holds "the seed is not a usual one" test $((seed)) -gt 10
+problem=$(grep '^What is wrong' "$work/screen")
+expect 1 "What is wrong in testInitialElection, with seed $seed" bash -c "$first --skip-build"
+ends_with "precondition(draw"
+holds "the first command runs one seed" grep -q "with 1 seed" "$work/screen"
+expect 1 "$problem" bash -c "$next --skip-build"
+
+program=$PWD/.build/reference/debug/QuorumPackageTests.xctest
+tests=$("$program" --list-tests | grep '^Lab2ATests.ElectionTests' | paste -s -d ,)
+for jobs in 1 16; do
+    expect 1 "Score, " env ACCIDENT=crash LAB_SEEDS=99 LAB_JOBS=$jobs "$program" "$tests"
+    sed -n '/^Failures, /,$p' "$work/output" >"$work/summary-$jobs"
+done
+holds "sixteen jobs end as one does" cmp "$work"/summary-{1,16}
+# The number of open descriptors in each test's first run, before it has workers.
+mapfile -t open < <(awk '/^Test Case .* started/ { is_first = 1 } /^open: / && is_first { print $2; is_first = 0 }' "$work/output")
+holds "no descriptor survives a crash" test "${open[2]}" -eq "${open[0]}"
+
+# eventually COMMAND...: the command succeeds within two minutes.
+eventually() { for _ in $(seq 600); do if "$@"; then return; else sleep 0.2; fi; done; false; }
+workers() { grep -lsz "^SPINS_FOR=$$\$" /proc/[0-9]*/environ || true; }
+has_processes() { [ "$(workers | wc -l)" -eq "$1" ]; }
+spin="echo \$\$ >$work/parent; exec env SPINS_FOR=$$ ACCIDENT=spin LAB_WATCHDOG=200 LAB_SEEDS=99 LAB_JOBS=2 $program $tests"
+on_terminal "$spin" >"$work/output" &
+holds "a slow test says what it is doing" eventually grep -q "^Still in test.* running seed" "$work/output"
+holds "two workers spin" eventually has_processes 3
+kill -9 "$(cat "$work/parent")"
+holds "they end with their parent" eventually has_processes 0
+
+# SwiftPM reports every test that it has started as passed, unless its process fails.
+LAB_ONLY=Lab2B LAB_SEEDS=1 $swift_test --parallel --xunit-output "$work/tests.xml" --filter 'Lab2B.*testCo(unt|mmand)' || true
+holds "the XML lists the test that ran" grep -q testCount "$work/tests.xml"
+holds "but no extra test" test -z "$(grep AsExtra "$work/tests.xml")"

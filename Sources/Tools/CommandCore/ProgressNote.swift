@@ -64,7 +64,12 @@ package final class ProgressNote: @unchecked Sendable {
         lock.withLock {
             guard timer != nil else { return }
             isShown = true
-            FileHandle.standardError.write(Data("\r\(text) … \(Int(-start.timeIntervalSinceNow)) s\u{1b}[K".utf8))
+            // A line that wraps cannot be replaced.
+            var size: winsize = winsize()
+            let width: Int =
+                ioctl(STDERR_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : 80
+            let time: String = " … \(Int(-start.timeIntervalSinceNow)) s"
+            FileHandle.standardError.write(Data("\r\(text.prefix(max(0, width - 1 - time.count)))\(time)\u{1b}[K".utf8))
         }
     }
 

@@ -86,6 +86,27 @@ package struct SwiftBuild {
         /// The output of SwiftPM.
         package let lines: [String]
 
+        /// The first few distinct errors, each with the line of code that the compiler points at.
+        package var diagnostics: [String] {
+            var seen: Set<String> = []
+            let starts: [Int] = lines.indices.filter {
+                lines[$0].hasPrefix("/") && lines[$0].contains(" error: ") && seen.insert(lines[$0]).inserted
+            }
+            guard !starts.isEmpty else { return errors }
+            let shown: [String] = starts.prefix(4).flatMap { start -> [String] in
+                let excerpt: ArraySlice<String> = lines[(start + 1)...].prefix {
+                    $0.contains("|") && !$0.hasPrefix("/")
+                }
+                guard let mark = excerpt.dropFirst().firstIndex(where: { $0.contains("- error: ") }) else {
+                    return [lines[start]]
+                }
+                return [
+                    lines[start], lines[mark - 1], lines[mark].components(separatedBy: "- error: ")[0].dropLast() + "^",
+                ]
+            }
+            return shown + (starts.count > 4 ? ["... and \(starts.count - 4) more"] : [])
+        }
+
         /// Why it failed: the first errors, or else the end of the output.
         package var errors: [String] {
             let errors = lines.filter { $0.contains("error:") }.prefix(20)

@@ -115,13 +115,8 @@ final class Game {
             try compare(with: play(state.moves[...]))
             try go(to: target)
         } catch {
-            // Drop duplicates, because the compiler prints each error several times. Drop the heading too, because the
-            // page has its own.
-            var seen: Set<Substring> = ["The graders do not build:"]
-            state.buildErrors = sentence(for: error).split(separator: "\n")
-                .filter { !$0.contains("emit-module command failed") && !$0.contains("`- error") }
-                .filter { seen.insert($0).inserted }
-                .joined(separator: "\n")
+            // The page has its own heading.
+            state.buildErrors = String(sentence(for: error).trimmingPrefix("The code does not compile:\n"))
         }
     }
 

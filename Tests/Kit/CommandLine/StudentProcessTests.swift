@@ -229,7 +229,8 @@ final class StudentProcessTests: ProcessTestCase {
         XCTAssertEqual(chmod("\(folder)/mock.xctest", 0o755), 0)
         try write("", to: "Labs/Saved.swift")
         let watch = try start(
-            [tools, "watch", "Lab2A", "--graders", "\(folder)/mock.xctest"], environment: ["QUORUM_KIT": folder])
+            [tools, "watch", "Lab2A", "--graders", "\(folder)/mock.xctest"],
+            environment: ["QUORUM_KIT": folder, "LAB_SEEDS": "7"])
         defer { watch.interrupt() }
         func wait(for text: String, times: Int, in file: String) throws {
             let deadline = Date() + 120
@@ -239,12 +240,35 @@ final class StudentProcessTests: ProcessTestCase {
         }
         try wait(for: "failed: the report", times: 1, in: "output")
         try write("", to: "Labs/Another.swift")
-        try wait(for: "seeds=10", times: 2, in: "calls")
+        try wait(for: "seeds=7", times: 2, in: "calls")
         try wait(for: "failed: the report", times: 2, in: "output")
         XCTAssertEqual(
             try contents(of: "calls").split(separator: "\n"),
-            ["seed= seeds=1", "seed= seeds=10", "seed=2 seeds=", "seed=2 seeds=", "seed= seeds=1", "seed= seeds=10"])
+            ["seed= seeds=1", "seed= seeds=7", "seed=2 seeds=", "seed=2 seeds=", "seed= seeds=1", "seed= seeds=7"])
     }
+
+    #if os(Linux)
+        func testWatchKeepsNoDescriptorOfAnEarlierRound() throws {
+            try write("#!/bin/sh\necho Lab2ATests.T/testA\n", to: "mock.xctest")
+            XCTAssertEqual(chmod("\(folder)/mock.xctest", 0o755), 0)
+            try write("", to: "Labs/0.swift")
+            let watch = try start(
+                [tools, "watch", "Lab2A", "--graders", "\(folder)/mock.xctest"], environment: ["QUORUM_KIT": folder])
+            defer { watch.interrupt() }
+            let deadline = Date() + 300
+            let counts = try (1...8).map { round in
+                while try contents(of: "output").components(separatedBy: "next save").count <= round, Date() < deadline
+                {
+                    usleep(50_000)
+                }
+                let open = try FileManager.default.contentsOfDirectory(atPath: "/proc/\(watch.processIdentifier)/fd")
+                try write("", to: "Labs/\(round).swift")
+                return open.count
+            }
+            // A count can include a file that is about to be closed.
+            XCTAssertLessThan(counts[7], counts[0] + 7, "\(counts)")
+        }
+    #endif
 
     func testBashCompletesCommandsOptionsAndLabs() throws {
         try write(try expect([labs, "completion", "bash"], 0), to: "completion.sh")

@@ -15,7 +15,7 @@ final class ExtraTestTests: XCTestCase {
 
     func testAWiderFilterDoesNotNameIt() {
         func isNamed(_ selection: [String], _ filter: String) -> Bool {
-            ExtraTests.isNamed(extra, by: selection, command: ["/bin/swift-test", "--filter", filter])
+            ExtraTests.isNamed(extra, by: selection, among: [], command: ["/bin/swift-test", "--filter", filter])
         }
         XCTAssertFalse(isNamed([], ""))
         XCTAssertFalse(isNamed(["Lab2BTests.T"], "T"))
@@ -23,6 +23,13 @@ final class ExtraTestTests: XCTestCase {
         XCTAssert(isNamed([extra], "AsExtra"))
         XCTAssert(isNamed(["Lab2ATests.T/testOne", extra], "Lab2A|AsExtra"))
         XCTAssert(isNamed([usual, extra], "Lab2B|testOneAsExtra"))
+        XCTAssert(isNamed([usual, extra], "testExtra|Lab2B.*AsExtra"))
+    }
+
+    func testAListNamesItUnlessThatHoldsItsWholeClass() {
+        let all: [String] = [usual, extra, "Lab2BTests.T/testOther"]
+        XCTAssert(ExtraTests.isNamed(extra, by: [usual, extra], among: all, command: ["sh"]))
+        XCTAssertFalse(ExtraTests.isNamed(extra, by: all, among: all, command: ["sh"]))
     }
 
     func testOnlyAFullScoreMentionsThoseThatHaveNotRun() {

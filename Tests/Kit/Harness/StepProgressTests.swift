@@ -41,10 +41,23 @@ final class StepProgressTests: XCTestCase {
             FirstFailure.lines(about: result, of: tests[test], on: Self.page).joined(separator: "\n")
         }
         XCTAssert(notice(0).contains("belongs to step 2, vote.\n"), notice(0))
-        XCTAssert(notice(0).contains("LAB_STEP=2 swift test"), notice(0))
-        XCTAssert(notice(1).contains("It fails until then"), notice(1))
-        result.beginning = .election
-        XCTAssert(notice(1).contains("LAB_STEP=1 swift test"), notice(1))
+        XCTAssert(notice(0).hasSuffix(TestCommand.replay(tests[0], seed: 0x2a).line), notice(0))
+        XCTAssert(notice(1).contains("at an earlier step"), notice(1))
+        for kind in [LabFailure.Kind.crashed, .votedTwice] {
+            result = sampleVerdict(failure: LabFailure(kind, message: "oops"))
+            XCTAssertFalse(notice(1).contains("earlier"), notice(1))
+            XCTAssertEqual(words(progress("B", ["B": kind], step: 1)), "Next, fix this failure in step 1, begin:")
+        }
+    }
+
+    func testAnUntouchedSkeletonIsSentToTheFirstStep() {
+        var verdict = sampleVerdict(failure: LabFailure(.noLeader, message: "oops"))
+        verdict.beginning = .election
+        var entries = tests.map { Gradebook.Entry(test: $0, points: 1) }
+        for index in entries.indices { entries[index].add(verdict) }
+        let progress = StepProgress(entries: entries) { _ in Self.page }
+        XCTAssertEqual(progress.focus?.test, tests[1])
+        XCTAssertEqual(words(progress), "Next is step 1, begin:")
     }
 
     func testSpecificFailurePrecedesAGeneralOneUnlessTheFirstTestFails() {
@@ -63,7 +76,7 @@ final class StepProgressTests: XCTestCase {
 
     private func entry(_ test: String, _ kind: LabFailure.Kind?, points: Int = 1) -> Gradebook.Entry {
         var entry = Gradebook.Entry(test: test, points: points)
-        entry.add(sampleVerdict(failure: kind.map { LabFailure($0, message: "oops") }))
+        entry.add(sampleVerdict(seed: 1, failure: kind.map { LabFailure($0, message: "oops") }))
         return entry
     }
 
@@ -196,6 +209,10 @@ final class StepProgressTests: XCTestCase {
             let page = try XCTUnwrap(LabPage.of(names[0]))
             XCTAssertEqual(names.filter { page.step(of: $0) == nil }, names.filter(TestName.isExtra))
             XCTAssertEqual(names.compactMap(page.step).min { $0.number < $1.number }.flatMap(page.part), part)
+            for name in names {
+                let filter = page.step(of: name).flatMap { page.command(for: $0, including: name) }?.filter
+                XCTAssertEqual(filter ?? part, part, name)
+            }
             XCTAssertEqual(page.steps.map(\.number), Array(1...page.steps.count))
             let text = try String(contentsOfFile: "\(LabEnvironment.kit)/\(page.path)", encoding: .utf8)
             for step in page.steps where !step.names.isEmpty {

@@ -23,19 +23,34 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(summary().text?.contains("testMixed (1 of 4; 2 more failed otherwise)"), true)
     }
 
-    func testOnlyOneReportIsShownAndALongOneIsRecapped() throws {
-        record("Lab9ATests.A/testTimers", points: 1, failed: [1], kind: .tooSoon)
-        record("Lab9ATests.B/testNew", points: 1, failed: [2], kind: .votedTwice)
-        let points = "  Problem:     one\n               two\n  Check:       three"
-        book.entries[0].report = FailureReport(test: "the lesser", seed: 1, outcome: "report")
-        book.entries[1].report = FailureReport(
-            test: "the", seed: 2, outcome: "report",
-            evidence: (points + "\n  Term:        1").components(separatedBy: "\n"))
-        let short = try XCTUnwrap(summary().text)
-        XCTAssert(short.contains("\n\nthe report\n\n" + points + "\n  Term:        1\n\nScore"), short)
-        XCTAssertFalse(short.contains("lesser"))
-        book.entries[1].report?.evidence += Array(repeating: "    an event", count: 80)
-        XCTAssertEqual(summary().text?.contains("again\n" + points + "\n\nScore"), true)
+    func testTheLastScreenHoldsTheProblemAndNothingIsLost() throws {
+        for (parts, words) in [(1, 3), (1, 400), (3, 60), (20, 3), (20, 400)] {
+            book = Gradebook()
+            record("Lab2ATests.B/testNew", points: 1, failed: [2], kind: .votedTwice)
+            for part in 0..<parts { record("Part\(part).A/testOne", points: 1, failed: [1], kind: .crashed) }
+            let texts = ["problem", "question", "hint"].map { name in (0..<words).map { "\(name)\($0)." } }
+            let joined = texts.map { $0.joined(separator: " ") }
+            let run = sampleResult(
+                seed: 2, failure: LabFailure(.votedTwice, message: joined[0], question: joined[1]), hints: [joined[2]],
+                events: (0..<80).map { "event\($0)." })
+            book.entries[0].report = FailureReport(of: run, test: book.entries[0].test)
+            book.entries[1].report = FailureReport(test: "the lesser report", seed: 1)
+            let text = try XCTUnwrap(summary().text)
+            var rows = 0
+            let screen = text.components(separatedBy: "\n").reversed().prefix {
+                rows += max(1, ($0.count + 99) / 100)
+                return rows <= 22
+            }.joined()
+            for piece in [
+                "testNew, with seed 0x2", "problem0.", "question0.", "event79.", "Lab2A: 0 of 1", "LAB_SEED=0x2",
+            ] {
+                XCTAssert(screen.contains(piece), "\(piece) is not at the end of \(text)")
+            }
+            for piece in texts.compactMap(\.last) + ["event0."] + (0..<parts).map({ "Part\($0): 0 of" }) {
+                XCTAssertEqual(text.components(separatedBy: piece).count, 2, piece)
+            }
+            XCTAssertFalse(text.contains("lesser"))
+        }
     }
 
     func testFullPointsLeadToTheStaticCheck() {
@@ -77,7 +92,7 @@ final class SummaryTests: XCTestCase {
               Lab9A loses 10 points in 2 tests: 9A.1 (noLeader).
               Lab9A loses 1 point in 1 test: 9A.10 (votedTwice).
               Lab9A loses 1 point in 1 test: 9A.2 (tooSoon).
-            Next, replay the shortest run of testNew:
+            Next, fix it and replay testNew:
             \(TestCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
             """)
     }

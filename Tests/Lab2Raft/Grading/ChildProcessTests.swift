@@ -40,12 +40,11 @@ final class ChildProcessTests: XCTestCase {
         XCTAssertEqual(child.status, 1)
         let replay = TestCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
         let score = """
-            \(replay)
 
             Score, with 2 seeds for each test (profile standard 5)
               GradingRaftTests: 4 of 8 points, 1 of 2 tests
               GradingRaftTests loses 4 points in 1 test: 2A.1 (noLeader).
-            Next, replay the shortest run of testFails:
+            Next, fix it and replay testFails:
             \(replay)
 
             """
@@ -96,6 +95,23 @@ final class ChildProcessTests: XCTestCase {
             XCTAssert(child.output.contains("testDivergentRuns failed: nondeterminism"), child.output)
             try child.assertEndsWithReplay(of: "testDivergentRuns", seed: 1)
         }
+    }
+
+    func testAFailureThatDoesNotRepeatSaysSo() throws {
+        let child = try Child("testDivergentRunsFail", ["LAB_SEED": "1", "LAB_RERUNS": "0"])
+        XCTAssert(child.output.contains("  Note:        The same seed gave another run"), child.output)
+        XCTAssertFalse(try Child("testFails", ["LAB_SEED": "1"]).output.contains("Note:"))
+    }
+
+    func testOneSeedPrintsOnceOrLabelsTheRepetition() throws {
+        func printed(by fixture: String) throws -> [Substring] {
+            try Child(fixture, ["LAB_SEED": "3"]).output.split(separator: "\n")
+                .filter { $0.hasPrefix("runs") || $0.hasPrefix("---") }
+        }
+        for fixture in ["testShortRun", "testLongRunFails"] { XCTAssertEqual(try printed(by: fixture), ["runs 3"]) }
+        XCTAssertEqual(
+            try printed(by: "testLongRunHasPrecursorAndSlip"),
+            ["runs 3", "--- The same seed again, continuing past votedTwice ---", "runs 3"])
     }
 
     func testRemainingSeedsAreSkippedAfterSlowFailure() throws {
@@ -245,6 +261,13 @@ final class ChildFixtures: LabTestCase {
 
     func testDivergentRuns() {
         unchecked(SystemDice.self) { try await $0.sleep(for: .seconds(1)) }
+    }
+
+    func testDivergentRunsFail() {
+        unchecked(SystemDice.self) {
+            try await $0.sleep(for: .seconds(1))
+            throw LabFailure(.noLeader, message: "nobody leads")
+        }
     }
 
     func testLivelock() {

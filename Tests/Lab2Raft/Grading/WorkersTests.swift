@@ -49,10 +49,9 @@ final class WorkersTests: XCTestCase {
         XCTAssert(shared.child.output.contains("0 commits, 7 seeds"), shared.child.output)
     }
 
-    func testFailedSeedIsRerunToProduceReport() throws {
+    func testAWorkersFailureGetsTheSameReport() throws {
         let shared = try compareWithOneProcess("testLongRunFails")
-        // The report repeats seed 3 with a record.
-        XCTAssertEqual(shared.seedsRun, [1, 3])
+        XCTAssertEqual(shared.seedsRun, [1])
         XCTAssert(shared.child.output.contains("  Seeds:       1 of 7 failed: 0x3"), shared.child.output)
         try shared.child.assertEndsWithReplay(of: "testLongRunFails", seed: 3)
     }
@@ -66,16 +65,15 @@ final class WorkersTests: XCTestCase {
     func testSecondScenarioDoesNotReuseResultsOfFirst() throws {
         let shared = try compareWithOneProcess("testLongRunThenFailingRun")
         XCTAssertEqual(shared.child.status, 1)
-        XCTAssertEqual(shared.seedsRun, [1] + (1...7) + [3])
+        XCTAssertEqual(shared.seedsRun, [1] + (1...7))
     }
 
     func testDifferentTestsRunAtOnce() throws {
         let tests = ["testLongRun", "testLongRunFails", "testLongRunThenFailingRun", "testShortRun"]
         let fixtures = tests.joined(separator: ",GradingRaftTests.ChildFixtures/")
         let shared = try compareWithOneProcess(fixtures)
-        // An added test's first seed and a second scenario run in the main process, as does the reported failure.
-        // A short first run is made twice, to check determinism.
-        XCTAssertEqual(shared.seedsRun, [1, 1, 3, 1] + (1...7) + [1, 1])
+        // An added test's first seed and a second scenario run in the main process.
+        XCTAssertEqual(shared.seedsRun, [1, 1, 1] + (1...7) + [1])
     }
 
     func testWorkersMakeFailingRunsAcrossSpentBudgets() throws {

@@ -101,6 +101,7 @@ final class DiagnosisTests: XCTestCase {
         let explanation = Explainer(of: scenario).explain(result)
         XCTAssertNil(explanation.diagnosis)
         XCTAssertNotNil(explanation.causes)
+        XCTAssertEqual(explanation.note?.contains("crashed or took too long"), true)
         XCTAssertEqual(result.failure?.kind, .wrongValue)
     }
 }

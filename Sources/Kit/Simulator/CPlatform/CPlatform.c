@@ -18,6 +18,8 @@
 #include <mach/mach.h>
 #elif defined(__linux__) && !defined(QUORUM_PORTABLE)
 #define HAS_PROC
+#include <signal.h>
+#include <sys/prctl.h>
 #include <sys/syscall.h>
 #endif
 
@@ -50,6 +52,8 @@ unsigned long long quorum_parent_start_time(void) {
     return scan_stat("/proc", getppid(), format, &time) ? time : 0;
 }
 
+void quorum_exit_with_parent(void) { prctl(PR_SET_PDEATHSIG, SIGKILL); }
+
 #else
 
 bool quorum_is_portable(void) { return true; }
@@ -65,6 +69,16 @@ char *quorum_copy_program_path(const char *name) {
 }
 
 unsigned long long quorum_parent_start_time(void) { return 0; }
+
+static void *wait_for_end_of(void *parent) {
+    while (getppid() == (pid_t)(intptr_t)parent) usleep(200000);
+    _exit(0);
+}
+
+void quorum_exit_with_parent(void) {
+    pthread_t thread;
+    pthread_create(&thread, NULL, wait_for_end_of, (void *)(intptr_t)getppid());
+}
 
 #endif
 

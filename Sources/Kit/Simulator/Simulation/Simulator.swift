@@ -46,6 +46,8 @@ public final class Simulator: @unchecked Sendable {
     /// Called once, after the last step at or before `probeTime`. It must not affect the run.
     package var probe: (() -> Void)?
     package var probeTime: VirtualTime = VirtualTime(nanoseconds: .max)
+    /// Called after every few hundred steps, to show progress. It must not affect the run.
+    package var didProgress: (() -> Void)?
     /// Lets `labs play` drive the run. While this is set, no event fires by itself, and the run outlasts its body. The
     /// closure is called whenever no job is ready, and must eventually stop the run or clear this property.
     package var director: (() -> Void)?
@@ -331,6 +333,7 @@ public final class Simulator: @unchecked Sendable {
         if isAlive, ending == nil, isIsolated || isDidStepRequested || !machine.isRunning {
             didStep?(machine, isIsolated)
         }
+        if steps & 255 == 0, ending == nil { didProgress?() }
     }
 
     func run(_ work: Work, on machine: Machine, isIsolated: Bool) {
@@ -417,6 +420,7 @@ public final class Simulator: @unchecked Sendable {
         statics?.reset()
         didStep = nil
         didRunOut = nil
+        didProgress = nil
         director = nil
     }
 

@@ -1,6 +1,6 @@
 // The swiftbuild build system makes one program, `<Target>-test-runner`, for each test target, and `swift test` runs
 // them all, one after the other. This file lets them print one score together (see ScoreRelay.swift). It is C because
-// it must also act in a runner that runs no grader. Under the native build system it does nothing.
+// it must also act in a runner that runs no grader.
 
 #include "CTestRunner.h"
 
@@ -46,7 +46,7 @@ __attribute__((constructor)) static void join_the_other_runners(int argc, char *
     const char *slash = strrchr(argv[0], '/');
     const char *target = slash == NULL ? argv[0] : slash + 1;
     const char *end = strstr(target, suffix);
-    if (end == NULL || !quorum_is_child_of_swift_test()) return;
+    if (!quorum_is_child_of_swift_test()) return;
 
     // Runners without a test to run end silently, or their reports would push the score off the screen.
     if (has_argument(argv, "swift-testing")) {
@@ -55,9 +55,10 @@ __attribute__((constructor)) static void join_the_other_runners(int argc, char *
         sscanf(target, "%*3[LabMIT]%*[0-9]%*1[A-Z]Tests%n", &length);
         sscanf(target, "MIT1Tests%n", &length);
         if (target + length == end) _exit(EX_UNAVAILABLE);
+        if (!has_argument(argv, "--list-tests")) quorum_silence_empty_run();
         return;
     }
-    if (argc > 1 && argv[1][0] == '-') return;
+    if (end == NULL || (argc > 1 && argv[1][0] == '-')) return;
     if (argc > 1 && !names_target(argv[1], target, (size_t)(end - target))) _exit(0);
 
     setenv("LAB_TEST_TARGETS", (const char *)targets, 1);

@@ -111,7 +111,8 @@ static bool check_entry_of_tests(const char *path) {
     return false;
 }
 
-__attribute__((constructor)) static void check_places_of_tests(void) {
+// It runs before `quorum_silence_empty_run` gives the process another parent.
+__attribute__((constructor(200))) static void check_places_of_tests(void) {
     if (!quorum_is_child_of_swift_test()) return;
     char *start = getcwd(NULL, 0);
     if (start != NULL && chdir(root) == 0) {

@@ -24,6 +24,15 @@ package struct ServiceDiagnosis: Codable, Sendable {
         isWholeStory = true
     }
 
+    /// The one item to show if there is room for no more.
+    package var excerpt: String? {
+        let items: [Section.Item] = sections.flatMap(\.items)
+        let item: Section.Item? =
+            items.first { $0.mark == "*" } ?? items.first { $0.mark == ">" }
+            ?? items.first { $0.importance == .essential }
+        return item?.lines(width: 10_000).joined(separator: ";").dropFirst(4).description
+    }
+
     /// - Parameter height: the number of lines, which only essential items may exceed.
     package func lines(width: Int, height: Int) -> [String] {
         var sections: [Section] = sections

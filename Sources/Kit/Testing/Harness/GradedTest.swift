@@ -40,7 +40,7 @@ struct GradedTest {
         case .experiments:
             let series: Series = runs().series
             ExperimentBench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : series.run($0) }
-        case .worker: if points != nil { runs().work() }
+        case .worker: if points != nil || TestName.isExtra(name) { runs().work() }
         case .grading:
             return points != nil || runsWithoutPoints() ? grade(runs()) : .leftOut(reason: "it is not in \(excluder)")
         }
@@ -73,7 +73,11 @@ struct GradedTest {
 
     private func grade(_ runner: SeedRunner) -> Ending {
         var scorekeeper: Scorekeeper = Scorekeeper(judge: runner.judge, points: points ?? 0, source: source)
-        defer { FatalEnding.testDidEnd() }
+        Progress.testWillBegin(name)
+        defer {
+            Progress.testDidEnd()
+            FatalEnding.testDidEnd()
+        }
         // A replay runs only its own test.
         if let replay = environment.replay, replay.run.test != name { return .done }
         let start: ContinuousClock.Instant = .now
@@ -91,8 +95,9 @@ struct GradedTest {
             return .done
         }
         if runner.judge.isAdded, finding.failure.kind == .testError, finding.citation.requirement == nil {
-            return .failed(
-                text: "\n" + FailureReport(ofMistakeIn: name, shown.verdict, among: verdicts).text, assertion: nil)
+            let report: FailureReport = FailureReport(ofMistakeIn: name, shown.verdict, among: verdicts)
+            if scorekeeper.needsReport { scorekeeper.keep(report, isPrinted: true) }
+            return .failed(text: "\n" + report.text, assertion: nil)
         }
         let report: FailureReport = report(shown, among: verdicts, explainer, scorekeeper)
         let text: String = Report.isDeferred ? Report.line(for: shown.verdict, among: verdicts) : "\n" + report.text
@@ -108,14 +113,14 @@ struct GradedTest {
             let report: FailureReport = FailureReport(
                 of: failed, among: verdicts, skipped: environment.seeds.count - verdicts.count, test: name,
                 description: description, source: source, explanation: explanation)
-            if isNeeded, Report.isDeferred { scorekeeper.keep(report) }
+            if isNeeded { scorekeeper.keep(report, isPrinted: !Report.isDeferred) }
             return report
         }
         var explanation: Explanation = Explanation()
-        // `labs grade` discards the reports.
-        if isNeeded, failed.beginning == nil, environment.order == nil {
+        if isNeeded, failed.beginning == nil {
             // The plain report survives a replay that crashes.
             _ = render(explanation)
+            Progress.willReplay(failed)
             explanation = explainer.explain(failed)
         }
         if let folder = environment.pictures {

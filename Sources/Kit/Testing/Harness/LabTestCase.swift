@@ -51,6 +51,7 @@ open class LabTestCase: XCTestCase {
                 // Throw the `XCTSkip` here, because the test method may not be declared `throws`.
                 if let omission = (test as? LabTestCase)?.omission { throw omission }
             }
+            TestListing.answerIfAsked
             StepSelection.apply()
             StepOrder.add(self)
         }

@@ -102,7 +102,7 @@ extension Command {
             """,
         options: [
             Option("--with DIR", "Compare with this solution (default: the reference, which a student release lacks)."),
-            Option("--seeds N", "Run this many seeds (default 10)."),
+            Option("--seeds N", "Run this many seeds (default: as many as swift test)."),
             Option("--show REQUIREMENT", "Only print the reference's code for a requirement, such as 2B.5."),
             Option("--seed S", "Compare the two runs of this seed."),
             Option("--html OUT", "Write a page (with --seed, the default is compare.html)."),
@@ -121,7 +121,7 @@ extension Command {
             It then shows what swift test ends with: one report, the score and the next step. Ctrl-C ends it.
             """,
         options: [
-            Option("--seeds N", "Run this many seeds (default 10)."),
+            Option("--seeds N", "Run this many seeds (default: as many as swift test)."),
             .graders,
         ],
         statuses: "0 all tests passed at the end, 1 some did not, 2 wrong usage.")

@@ -157,11 +157,7 @@ struct CompareOptions {
         guard shown == nil || (seed ?? html ?? json) == nil else {
             throw CommandError("--show only prints code: leave out --seed, --html and --json.", status: 2)
         }
-        let text = try arguments.option("--seeds") ?? "\(Course.current.seeds ?? 10)"
-        guard let seeds = Int(text), (1...10_000).contains(seeds) else {
-            throw CommandError("--seeds \(text) is not a number of seeds; write a number from 1 to 10000.", status: 2)
-        }
-        self.seeds = seeds
+        seeds = try arguments.seedCount()
         let words = try arguments.rest()
         guard words.count == 1 else {
             throw CommandError("name one lab, such as Lab2, or with --seed one test.", status: 2)

@@ -162,7 +162,7 @@ enum TestBundle {
             subject: subject, package: Kit.root, scratch: scratch, isRelease: isRelease, environment: environment)
         let outcome = try build.run(note)
         guard outcome.isBuilt else {
-            throw CommandError("the graders do not build:\n\(outcome.errors.joined(separator: "\n"))", status: 3)
+            throw CommandError("the code does not compile:\n\(outcome.diagnostics.joined(separator: "\n"))", status: 3)
         }
         return build
     }

@@ -4,10 +4,7 @@ import GradePolicy
 /// `labs watch`: reruns the tests whenever a file of the solution is saved, and ends as `swift test` does.
 /// - Returns: the exit status after Ctrl-C: 0 if all tests passed in the last run, otherwise 1.
 func watch(_ arguments: inout Arguments) throws -> Int32 {
-    let text = try arguments.option("--seeds") ?? "\(Course.current.seeds ?? 10)"
-    guard let seeds = Int(text), (1...10_000).contains(seeds) else {
-        throw CommandError("--seeds \(text) is not a number of seeds; write a number from 1 to 10000.", status: 2)
-    }
+    let seeds: Int = try arguments.seedCount()
     let graders = try arguments.option("--graders")
     let words = try arguments.rest()
     guard words.count == 1, LabName(words[0]) != nil else {

@@ -21,8 +21,8 @@ struct WatchRound {
 
     private func run(_ tests: [String], seeds: Int, on screen: inout WatchScreen) throws -> Ending {
         screen.beginPass(seeds: seeds)
-        return try run(tests, ["LAB_SEEDS": "\(seeds)"]) { results in
-            screen.add(results)
+        return try run(tests, ["LAB_SEEDS": "\(seeds)"]) { results, progress in
+            screen.add(results, progress: progress)
             if !screen.showsReport, let failed = results.first(where: { !$0.passed }) {
                 try replay(failed, on: &screen)
             }
@@ -32,14 +32,18 @@ struct WatchRound {
     /// Repeats one run, and shows its report if it fails. A test that runs alone prints that at once.
     private func replay(_ failed: ResultLine, on screen: inout WatchScreen) throws {
         screen.willReplay(failed)
-        let ending: Ending = try run([failed.test], ["LAB_SEED": "\(failed.seed)"]) { _ in }
+        let ending: Ending = try run([failed.test], ["LAB_SEED": "\(failed.seed)"]) { _, progress in
+            screen.showDelay(progress)
+        }
         screen.didReplay(report: ending.hasPassed ? nil : ending.output.report(of: failed.test))
     }
 
-    private func run(_ tests: [String], _ seeds: [String: String], receive: ([ResultLine]) throws -> Void) throws
+    private func run(
+        _ tests: [String], _ seeds: [String: String], receive: ([ResultLine], _ progress: [String]) throws -> Void
+    ) throws
         -> Ending
     {
-        var environment: [String: String] = ["LAB_SEED": "", "LAB_REPLAY": ""].merging(seeds) { $1 }
+        var environment: [String: String] = ["LAB_SEED": "", "LAB_SEEDS": "", "LAB_REPLAY": ""].merging(seeds) { $1 }
         // `Grader` would override these two.
         for name in ["LAB_JOBS", "LAB_STEP"] { environment[name] = ProcessInfo.processInfo.environment[name] ?? "" }
         let folder: TemporaryFolder = try TemporaryFolder()
@@ -48,11 +52,19 @@ struct WatchRound {
         defer { run.giveUp() }
         var offset: Int = 0
         var isOver: Bool = false
+        let reader: LineReader = LineReader(try FileHandle(forReadingFrom: folder.url(of: "log")))
         while !isOver {
             guard isCurrent() else { throw Interruption.Notice() }
             usleep(100_000)
             isOver = run.isOver
-            try receive(run.results(from: &offset))
+            let printed: [String] = sequence(state: reader) { $0.readOnce() }.joined().map {
+                String(decoding: $0, as: UTF8.self)
+            }
+            try receive(
+                run.results(from: &offset),
+                printed.filter {
+                    [ReportText.progressPrefix, ReportText.situationPrefix].contains(where: $0.hasPrefix)
+                })
         }
         let log: Data = try Data(contentsOf: folder.url(of: "log"))
         return (WatchOutput(String(decoding: log, as: UTF8.self)), run.status == 0)
@@ -63,7 +75,7 @@ struct WatchRound {
 private struct WatchOutput {
     private let lines: [String]
 
-    init(_ text: String) { lines = text.components(separatedBy: "\n") }
+    init(_ text: String) { lines = text.trimmingCharacters(in: .newlines).components(separatedBy: "\n") }
 
     /// - Parameter isAlone: whether there was only one test, which prints its report before the summary.
     func summary(isAlone: Bool) -> [String] {
@@ -74,11 +86,10 @@ private struct WatchOutput {
     func report(of test: String) -> [String] {
         let report: ArraySlice<String> = lines.drop { !$0.contains("\(test) failed: ") }.prefix { !isOfXCTest($0) }
         guard !report.isEmpty else { return summary(isAlone: true) }
-        let step: ArraySlice<String> = lines.drop { !$0.hasPrefix("Score, ") }.dropFirst().drop { $0.hasPrefix(" ") }
-        // The top of a report scrolls away.
-        let mainPoints: [String] = ReportText.mainPoints(of: Array(report))
-        let repeated: [String] = Terminal.isOutput ? ["", "\(TestName(test).method) fails"] + mainPoints : []
-        return Array(report) + repeated + [""] + step
+        let ending: ArraySlice<String> = lines.drop { !$0.hasPrefix(ReportText.problemHeading) }
+        let problem: ArraySlice<String> = ending.prefix { !$0.hasPrefix("Score, ") }
+        let next: ArraySlice<String> = ending.dropFirst(problem.count + 1).drop { $0.hasPrefix(" ") }
+        return Array(report) + [""] + problem + next
     }
 
     private func isOfXCTest(_ line: String) -> Bool {

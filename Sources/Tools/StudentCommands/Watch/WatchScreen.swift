@@ -55,11 +55,19 @@ struct WatchScreen {
     mutating func beginPass(seeds: Int) { pass = (seeds, []) }
 
     /// Called while a pass runs, with any new results.
-    mutating func add(_ results: [ResultLine]) {
+    mutating func add(_ results: [ResultLine], progress: [String]) {
+        showDelay(progress)
         pass.tests.formUnion(results.map(\.test))
         failed.formUnion(results.filter { !$0.passed }.map(\.test))
         let tests: String = counted(pass.tests.count, "test")
         showProgress("\(failed.count) failed; now testing with \(counted(pass.seeds, "seed")), \(tests) so far ...")
+    }
+
+    /// Passes on what the graders say about a slow test, unless that would push a report out of view.
+    func showDelay(_ progress: [String]) {
+        guard Terminal.isOutput, !showsReport, !progress.isEmpty else { return }
+        showProgress("")
+        for line in progress { print(Terminal.folded(line)) }
     }
 
     /// The tests are over.

@@ -13,6 +13,8 @@ package struct Causes: Sendable {
         package let isEvidence: Bool
         /// Whether calls or returns of the clients involved are omitted just before this entry.
         let followsGap: Bool
+        /// How many similar steps it stands for.
+        let count: Int
     }
 
     /// The selected steps, in chronological order.
@@ -56,7 +58,8 @@ package struct Causes: Sendable {
             return Entry(
                 cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation && !isAnomaly,
                 isEvidence: selector.evidence.contains(index) || isViolation && isAnomaly,
-                followsGap: selector.omitsOperation(between: previous, and: index))
+                followsGap: selector.omitsOperation(between: previous, and: index),
+                count: selector.repeats[index]?.0 ?? 1)
         }
         lines = chosen.flatMap { steps[$0].lines }.sorted()
         violation = selector.violation.flatMap { steps[$0].lines }.sorted()
@@ -90,6 +93,15 @@ package struct Causes: Sendable {
             if !entry.consequences.isEmpty { lines.append("                  => " + Self.clipped(entry.consequences)) }
         }
         return lines
+    }
+
+    /// The violating step, or else the latest evidence, or else the step that repeats most.
+    package var excerpt: String? {
+        let repeated: [Entry] = entries.filter { $0.count > 2 }.sorted { $0.count < $1.count }
+        let entry: Entry? =
+            entries.last(where: \.isViolation) ?? entries.last(where: \.isEvidence)
+            ?? repeated.last { !$0.consequences.isEmpty } ?? repeated.last ?? entries.last
+        return entry.map { Self.clipped($0.cause) + ($0.consequences.isEmpty ? "" : " => " + $0.consequences) }
     }
 
     /// Shortens the text of a large message, such as one with a whole shard. `labs replay` shows the rest.

@@ -1,10 +1,9 @@
-/// Reads the text of a failure report.
+/// The words by which `labs watch` finds its way in the graders' output.
 package enum ReportText {
-    /// The paragraphs of a report that say what happened and what to check.
-    package static func mainPoints(of report: [String]) -> [String] {
-        ["  Problem: ", "  Hint: ", "  Check: "].flatMap { label -> [String] in
-            let rest: ArraySlice<String> = report.drop { !$0.hasPrefix(label) }
-            return Array(rest.prefix(1) + rest.dropFirst().prefix { $0.hasPrefix("   ") })
-        }
-    }
+    /// Begins the last screen of a failed run.
+    package static let problemHeading: String = "What is wrong in"
+    /// Begins the first line about a test that takes long.
+    package static let progressPrefix: String = "Still in "
+    /// Begins the second.
+    package static let situationPrefix: String = "  In that run, "
 }

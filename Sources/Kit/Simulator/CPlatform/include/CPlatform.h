@@ -36,6 +36,9 @@ int quorum_copy_interrupted_stack(uintptr_t *_Nonnull addresses, int capacity);
 /// - Parameter stops: whether the thread stays interrupted for good. A thread that was asleep would wake otherwise.
 int quorum_sample_stack(uintptr_t *_Nonnull addresses, int capacity, bool stops);
 
+/// Makes this process end when its parent does, whatever it is doing then. Call it once.
+void quorum_exit_with_parent(void);
+
 /// Makes allocations fail beyond this many bytes, unless a lower limit applies. 0 restores the earlier limit.
 void quorum_limit_memory(uint64_t bytes);
 

@@ -6,6 +6,10 @@
 /// Whether `swift test` started this process. Not defined on the portable path.
 bool quorum_is_child_of_swift_test(void);
 
+/// Continues in a child process, whose output is dropped if Swift Testing finds no test. Not defined on the portable
+/// path.
+void quorum_silence_empty_run(void);
+
 /// Defined in Swift, by `ScoreRelay`. Called when a test runner that `swift test` started exits.
 void quorum_test_runner_will_exit(void);
 

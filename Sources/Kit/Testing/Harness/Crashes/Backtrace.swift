@@ -75,11 +75,16 @@ struct Backtrace: Sendable {
     /// Whether the stack was deeper than anything but endless recursion makes it.
     var isCutOff: Bool { frames.count >= Self.mostCalls }
 
-    /// For example ` at Log.swift:12`; empty if no line is known.
-    var location: String {
-        let line: Frame? = isCutOff ? own.first { frame in own.count { $0.place == frame.place } > 1 } : nil
-        return (line ?? own.first).map { " at \($0.file.split(separator: "/").last ?? ""):\($0.line)" } ?? ""
+    /// The student's most telling line. After endless recursion, it is one that repeats.
+    private var main: Frame? {
+        (isCutOff ? own.first { frame in own.count { $0.place == frame.place } > 1 } : nil) ?? own.first
     }
+
+    /// For example ` at Log.swift:12`; empty if no line is known.
+    var location: String { main.map { " at \($0.file.split(separator: "/").last ?? ""):\($0.line)" } ?? "" }
+
+    /// That line's place and its code.
+    var mainLine: String? { main.map { "\($0.place): \($0.code.prefix(120))" } }
 
     /// Writes all calls to a file beside the test program.
     mutating func save(as name: String) {

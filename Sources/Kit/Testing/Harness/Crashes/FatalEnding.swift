@@ -78,7 +78,7 @@ enum FatalEnding {
     }
 
     /// Without a limit, the system would kill the process without a report, or freeze. Grading has its own limit.
-    static func limitMemory() {
+    private static func limitMemory() {
         guard LabEnvironment.current.order == nil else { return }
         quorum_limit_memory(max(4 << 30, ProcessInfo.processInfo.physicalMemory / 2))
     }
@@ -245,7 +245,8 @@ enum FatalEnding {
         let isDeferred: Bool = Report.isDeferred && !running.isScored
         let report: FailureReport = FailureReport(
             of: result, test: test, source: running.source, explanation: explanation)
-        if isDeferred { running.entry.report = report }
+        running.entry.report = report
+        running.entry.report?.isPrinted = !isDeferred
         bytes.replace(with: text(of: report, result.verdict, at: running.source, isShort: isDeferred).utf8)
         bytes.write(to: STDOUT_FILENO)
         if !running.isScored {
@@ -258,7 +259,7 @@ enum FatalEnding {
             running.entry.wasStoppedEarly = isHurried && failure.kind == .blocked
             CrashNote.current?.append(running.entry)
         }
-        Workers.current.end()
+        Workers.current.kill()
         guard let successor, !successor.hasTests else { return }
         if !running.isScored { Gradebook.current.withLock { $0.entries.append(running.entry) } }
         if ScoreRelay.current == nil { ScoreObserver.printScore(isOver: true) } else { testRunnerWillExit() }
@@ -267,6 +268,8 @@ enum FatalEnding {
     // MARK: - A blocked thread
 
     private static let reportBlocked: @Sendable (Int?) -> Void = { machine in
+        RunOutput.restore()
+        RunOutput.printKept()
         fflush(nil)
         let samples: [[UInt]] = Backtrace.samples(ofThreadThatIsAsleep: Watchdog.isThreadAsleep)
         // The copy lacks the blocked thread, so the world cannot change while it is inspected.
@@ -308,6 +311,7 @@ enum FatalEnding {
     private static func handleCrash(by signal: Int32) {
         let isOutOfMemory: Bool = errno == ENOMEM
         Watchdog.runDidCrash()
+        RunOutput.restore()
         guard isArmed.exchange(false, ordering: .sequentiallyConsistent) else { return passOn(signal) }
         // Swift's own traps never interrupt the allocator, so the locks that `fork` takes are free.
         let safeFork = ForkedCopy.forkInHandler ?? (signal == SIGILL || signal == SIGTRAP ? ForkedCopy.fork : nil)
@@ -337,6 +341,7 @@ enum FatalEnding {
 
     private static func reportCrashInFull(signal: Int32, isOutOfMemory: Bool) {
         // Flush buffered output first, because the report bypasses the buffer.
+        RunOutput.printKept()
         fflush(nil)
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }
         let backtrace: Backtrace = Symbolizer.program == nil ? Backtrace([]) : .ofInterruptedCode()

@@ -12,6 +12,9 @@ enum ForkedCopy {
     static let fork: Fork? = function("fork")
     static let forkInHandler: Fork? = quorum_is_portable() ? nil : function("_Fork")
 
+    /// Whether this process is such a copy.
+    nonisolated(unsafe) private(set) static var isCurrent: Bool = false
+
     private static func function(_ name: String) -> Fork? {
         dlsym(dlopen(nil, RTLD_NOW), name).map { unsafeBitCast($0, to: Fork.self) }
     }
@@ -43,6 +46,8 @@ enum ForkedCopy {
     }
 
     private static func finish(with body: () -> Void) -> Never {
+        isCurrent = true
+        if !quorum_is_portable() { quorum_exit_with_parent() }
         // Exit on a crash, because dying from the signal could write a core file.
         for number in crashSignals { handle(number) { _ in _exit(1) } }
         quorum_limit_memory(0)

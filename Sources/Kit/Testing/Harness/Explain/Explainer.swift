@@ -9,6 +9,8 @@ struct Explanation {
     /// Where the solution's code was, if it crashed, spins or is stuck.
     var backtrace: Backtrace?
     var diagnosis: ServiceDiagnosis?
+    /// Why the report shows less than usual.
+    var note: String?
     /// The path of the run's timeline.
     var timeline: String?
 
@@ -23,15 +25,31 @@ struct Explainer {
     /// The most timelines that are drawn for one test.
     private static let mostTimelines: Int = 10
 
+    private static let unrepeatable: String = """
+        The same seed gave another run, so a replay may not fail. Look for Int.random without 'using: &node.random', \
+        Date() and other real clocks.
+        """
+    private static let undiagnosed: String = "The replay that follows your variables crashed or took too long."
+
     /// Replays the one run that failed with a record, and at most twice more to read the servers' variables.
     func explain(_ failed: RunResult) -> Explanation {
+        guard failed.failure?.kind != .nondeterminism else { return Explanation() }
         let seed: UInt64 = failed.evidence.seed
-        let replay: RunResult = series.scenario(seed).run(seed: seed, isRecorded: true, choices: .replayed(seed))
+        let replay: RunResult = RunOutput.discarding {
+            series.scenario(seed).run(seed: seed, isRecorded: true, choices: .replayed(seed))
+        }
         var explanation: Explanation = Explanation()
-        guard replay.digest == failed.digest, replay.failure?.kind == failed.failure?.kind else { return explanation }
+        guard replay.digest == failed.digest, replay.failure?.kind == failed.failure?.kind else {
+            // An assertion outside the scenario is not part of any run.
+            if replay.digest != failed.digest || failed.failure?.assertion == nil {
+                explanation.note = Self.unrepeatable
+            }
+            return explanation
+        }
         explanation.backtrace = replay.recording?.backtrace
         if replay.recording?.hasService == true, series.scenario(seed).willStart == nil {
             explanation.diagnosis = diagnosis(of: replay)
+            if explanation.diagnosis == nil { explanation.note = Self.undiagnosed }
         }
         guard !explanation.isStory else { return explanation }
         explanation.causes = replay.causes()
@@ -41,7 +59,7 @@ struct Explainer {
 
     /// - Returns: the run as if the warning were its failure; nil if the warning does not repeat.
     func explain(warning citation: Citation, seed: UInt64) -> (RunResult, Explanation)? {
-        var replay: RunResult = series.run(seed: seed, isRecorded: true)
+        var replay: RunResult = RunOutput.discarding { series.run(seed: seed, isRecorded: true) }
         guard let warning = replay.warnings.first(where: { $0.citation == citation }) else { return nil }
         replay.verdict.finding = warning
         replay.verdict.warnings = []
@@ -61,7 +79,7 @@ struct Explainer {
     func drawTimelines(of verdicts: [RunVerdict], test: String, in folder: String) throws -> [UInt64: String] {
         var paths: [UInt64: String] = [:]
         for verdict in verdicts.filter({ $0.failure != nil }).prefix(Self.mostTimelines) {
-            var replay: RunResult = record(seed: verdict.seed)
+            var replay: RunResult = RunOutput.discarding { record(seed: verdict.seed) }
             // Nondeterminism, or an assertion outside the scenario, is not a finding of any single run.
             if replay.failure?.kind != verdict.failure?.kind { replay.verdict = verdict }
             paths[verdict.seed] = try RecordFiles.draw(replay, of: test, in: folder)
@@ -81,10 +99,11 @@ struct Explainer {
         let time: VirtualTime =
             failure.lastEvent ?? VirtualTime(nanoseconds: recorded.nanoseconds(recorded.virtualSeconds))
         var variables: ServerVariables?
-        _ = scenario.run(seed: seed, choices: nil) { world in
+        func stopAtFailure(_ world: World) {
             world.simulator.schedule(EarlyEnd(of: world.simulator), at: time.advanced(byNanoseconds: 1))
             world.simulator.willShutDown = { [unowned world] in variables = ServerVariables(about: failure, in: world) }
         }
+        _ = RunOutput.discarding { scenario.run(seed: seed, choices: nil, observedBy: stopAtFailure) }
         return variables
     }
 
@@ -96,7 +115,7 @@ struct Explainer {
         let scenario: any Runnable = series.scenario(seed)
         let output: Data? = ForkedCopy.output { descriptor in
             // The work is bounded, but a long run on a busy machine needs more than a copy's usual time.
-            alarm(60)
+            alarm(60 + UInt32(4 * result.wallMilliseconds / 1000))
             var history: RunHistory?
             let (cluster, digest) = scenario.run(seed: seed, choices: .replayed(seed)) {
                 history = RunHistory(observing: $0, endingIn: result.failure, after: result.virtualSeconds)

@@ -57,3 +57,8 @@ extension Finding: Codable {
         self.init(failure, fields.citation)
     }
 }
+
+extension Citation {
+    /// Whether code that is merely unfinished can fail like this. A crash or a safety violation is always a mistake.
+    var canBeExpected: Bool { severity != .safety && !LabFailure(.init(rawValue: kind), message: "").isMisbehaviour }
+}

@@ -3,11 +3,10 @@ import KitSupport
 import Simulation
 import XCTest
 
-/// A test's bookkeeping: it shows progress, stores each run's result, and prepares the report for a crash of the
+/// A test's bookkeeping: it stores each run's result, and prepares the report for a crash of the
 /// process. It does not affect any run.
 struct Scorekeeper {
     private var entry: Gradebook.Entry
-    private var progress: Progress
     private let judge: Judge
     /// Where the entry will be in the gradebook.
     private let index: Int = Gradebook.current.withLock { $0.entries.count }
@@ -19,7 +18,6 @@ struct Scorekeeper {
         Self.prepare()
         self.judge = judge
         entry = Gradebook.Entry(test: judge.name, points: points, isMITs: judge.isMITs, position: judge.position)
-        progress = Progress(of: judge.name, seeds: LabEnvironment.current.seeds.count)
         FatalEnding.testWillBegin(entry, judge: judge, source: source)
         ScoreRelay.current?.save(Gradebook.current.withLock { $0.entries }, isFinished: false)
     }
@@ -50,15 +48,13 @@ struct Scorekeeper {
     }
 
     /// Call this before each seed's run.
-    mutating func runWillBegin(_ seed: UInt64) {
-        progress.willRun(seed)
+    func runWillBegin(_ seed: UInt64) {
         FatalEnding.runWillBegin(seed, after: entry)
     }
 
     /// Adds a run's result to the test's entry, and to the files that the environment asks for.
     mutating func note(_ result: RunResult) {
         if result.failure != nil, FirstFailure.isDue(in: entry) {
-            progress.end()
             FirstFailure.announce(result.verdict, of: test)
         }
         entry.add(result.verdict)
@@ -77,7 +73,6 @@ struct Scorekeeper {
     }
 
     func testDidEnd() {
-        progress.end()
         FatalEnding.runsDidEnd()
         Gradebook.current.withLock { $0.entries.append(entry) }
         CrashNote.current?.append(entry)
@@ -85,7 +80,8 @@ struct Scorekeeper {
 
     /// Whether the report of this test, which has failed, is printed now or may be shown by the summary.
     var needsReport: Bool {
-        if Self.isOutputDiscarded { return false }
+        // `labs grade` discards the reports.
+        if Self.isOutputDiscarded || LabEnvironment.current.order != nil { return false }
         return !Report.isDeferred || StepProgress(entries: Gradebook.current.withLock { $0.entries }).needsLatestReport
     }
 
@@ -103,7 +99,12 @@ struct Scorekeeper {
     }
 
     /// Keeps the report of a test that has ended, for the summary.
-    func keep(_ report: FailureReport) { update { $0.report = report } }
+    func keep(_ report: FailureReport, isPrinted: Bool) {
+        update {
+            $0.report = report
+            $0.report?.isPrinted = isPrinted
+        }
+    }
 
     private func update(_ change: (inout Gradebook.Entry) -> Void) {
         var entries: [Gradebook.Entry] = Gradebook.current.withLock { $0.entries }

@@ -18,7 +18,8 @@ extension FailureReport {
         guard let finding = run.finding else { return }
         let isStory: Bool = explanation.isStory
         outcome =
-            "\(isWarning ? "has a warning" : "failed"): \(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
+            (isWarning ? "has a warning" : "failed")
+            + ": \(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
         add("Test", description)
         add("Scenario", source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" })
         addProblem(finding, of: run, explanation)
@@ -31,6 +32,7 @@ extension FailureReport {
         addSeeds(of: verdicts, skipped: isStory ? 0 : skipped)
         commands = explanation.timeline.map { ["", "  The timeline of this run:", $0] } ?? []
         commands += Self.commands(for: run, test: test, isWarning: isWarning, isBrief: isStory)
+        if run.beginning == nil { excerpt = Self.excerpt(of: run, explanation) }
         if isStory { addStory(explanation) } else { addEvents(before: finding.failure, in: run, explanation) }
     }
 
@@ -51,6 +53,7 @@ extension FailureReport {
         let failure: LabFailure = finding.failure
         let isStory: Bool = explanation.isStory
         add("Problem", failure.message)
+        add("Note", explanation.note)
         add("Requirement", finding.citation.requirement.map { "\($0): \(finding.citation.sentence ?? "")" })
         let clues: [Clue] = explanation.diagnosis?.clues ?? []
         for clue in clues { add("Hint", clue.fact) }
@@ -95,6 +98,15 @@ extension FailureReport {
     }
 
     // MARK: - Evidence
+
+    private static func excerpt(of run: RunResult, _ explanation: Explanation) -> Fact? {
+        if let line = explanation.backtrace?.mainLine { return Fact("Your code", line) }
+        if let failure = run.failure, failure.kind == .nondeterminism, !failure.picture.isEmpty {
+            return Fact("Evidence", failure.picture.suffix(2).joined(separator: "; "))
+        }
+        let text: String? = explanation.isStory ? explanation.diagnosis?.excerpt : explanation.causes?.excerpt
+        return text.map { Fact("Evidence", $0) } ?? run.evidence.events.last.map { Fact("Last event", $0) }
+    }
 
     private mutating func addStory(_ explanation: Explanation) {
         width = LineWidth.ofStory

@@ -23,6 +23,16 @@ struct FailureReport: Codable, Sendable {
     var width: Int = LineWidth.ofText
     var evidence: [String] = []
     var commands: [String] = []
+    /// The most telling part of the evidence, for the last screen.
+    var excerpt: Fact?
+    /// Whether the test has printed all of it, as a test that runs alone does for editors.
+    var isPrinted: Bool = false
+
+    /// What the last screen shows.
+    var mainFacts: [Fact] {
+        func first(_ label: String) -> Fact? { facts.first { $0.label == label } }
+        return [first("Problem"), first("Note"), first("Hint"), excerpt, first("Check")].compactMap(\.self)
+    }
 
     var lines: [String] { ["\(test) \(outcome)", ""] + facts.flatMap { $0.lines(width: width) } + evidence + commands }
     var text: String { lines.joined(separator: "\n") }

@@ -18,29 +18,24 @@ enum FirstFailure {
         guard let finding = verdict.finding else { return [] }
         var facts: [(String, String)] = [("Problem", verdict.beginning?.sentence ?? finding.failure.message)]
         if verdict.beginning == nil, let question = finding.failure.question { facts.append(("Check", question)) }
-        var (subject, command): (String, TestCommand) = ("seed", .replay(test, seed: verdict.seed))
-        if let page, let (step, sentence) = step(of: test, on: page, after: verdict) {
-            facts.append(("Step", sentence))
-            if StepSelection.number == nil, let own = page.command(for: step) { (subject, command) = ("step", own) }
-        }
+        if let step = page.flatMap({ step(of: test, on: $0, after: verdict) }) { facts.append(("Step", step)) }
         return ["First failure: \(TestName(test).method), with seed \(LabEnvironment.name(ofSeed: verdict.seed))"]
             + facts.flatMap { Report.paragraph($0.0, $0.1.plain) }
             + [
-                "  A report follows the last test. To get it sooner, press Ctrl-C and run only this \(subject):",
-                command.line,
+                "  A report follows the last test. To get it sooner, press Ctrl-C and repeat only this run:",
+                TestCommand.replay(test, seed: verdict.seed).line,
             ]
     }
 
-    private static func step(of test: String, on page: LabPage, after verdict: RunVerdict) -> (LabPage.Step, String)? {
+    private static func step(of test: String, on page: LabPage, after verdict: RunVerdict) -> String? {
         func name(_ step: LabPage.Step) -> String { "step \(step.number), \(step.title)" }
-        guard let own = page.step(of: test), let first = page.steps.first(where: { $0.position(of: test) != nil })
-        else { return nil }
-        if verdict.beginning != nil { return (first, "This test is first run in \(name(first)).") }
+        guard let own = page.step(of: test), let first = page.firstStep(running: test) else { return nil }
+        if verdict.beginning != nil { return "This test is first run in \(name(first))." }
         // A step can run a test that still fails, before the tests of the steps in between.
         let remark: String? =
-            first.number < own.number && StepSelection.number == nil
-            ? "It fails until then, so if you are at an earlier step, wait for the report."
+            first.number < own.number && StepSelection.number == nil && verdict.finding?.citation.canBeExpected == true
+            ? "If you are at an earlier step, it may fail until then, so wait for the report."
             : page.reminder(of: verdict.finding?.citation.requirement, violatedIn: test)
-        return (own, "This test belongs to \(name(own)). \(remark ?? "")")
+        return "This test belongs to \(name(own)). \(remark ?? "")"
     }
 }

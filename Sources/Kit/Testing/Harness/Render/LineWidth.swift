@@ -12,17 +12,22 @@ enum LineWidth {
     static let widestStory: Int = 120
     static let ofStory: Int = max(narrowest, min(widestStory, ofTerminal ?? widestStory))
 
-    /// The width of the terminal on which the tests were started; nil if there is none. SwiftPM pipes the tests'
-    /// output, so their own standard output is not that terminal.
-    static let ofTerminal: Int? = {
-        if let chosen = ProcessInfo.processInfo.environment["COLUMNS"].flatMap({ Int($0) }), chosen > 0 {
-            return chosen
-        }
-        let terminal = open("/dev/tty", O_RDONLY | O_NOCTTY)
+    /// Nil if there is no terminal.
+    static let ofTerminal: Int? =
+        [ProcessInfo.processInfo.environment["COLUMNS"].flatMap { Int($0) }, Terminal.columns].compactMap(\.self).first
+    { $0 > 0 }
+}
+
+/// The terminal on which the tests were started. SwiftPM pipes their output, so it is not their standard output.
+enum Terminal {
+    static var exists: Bool { columns != nil }
+
+    /// Zero if the terminal does not know its width.
+    fileprivate static let columns: Int? = {
+        let terminal: Int32 = open("/dev/tty", O_RDONLY | O_NOCTTY)
         guard terminal >= 0 else { return nil }
         defer { close(terminal) }
-        var size = winsize()
-        guard ioctl(terminal, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
-        return Int(size.ws_col)
+        var size: winsize = winsize()
+        return ioctl(terminal, UInt(TIOCGWINSZ), &size) == 0 ? Int(size.ws_col) : 0
     }()
 }

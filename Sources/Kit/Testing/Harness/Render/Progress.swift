@@ -1,44 +1,103 @@
 import Foundation
+import RunRecord
+import Synchronization
 
-/// Shows a slow test's progress on standard error: in one changing line on a terminal, and otherwise in a new line
-/// every ten seconds.
-struct Progress {
-    private let name: String
-    private let seeds: Int
-    private let start = ContinuousClock.now
-    private var count = 0
-    private var last: ContinuousClock.Instant
-    private var isShown = false
-
-    private static let isOnTerminal = isatty(STDERR_FILENO) == 1
-    /// How long a test runs before its progress is shown.
-    private static let patience = isOnTerminal ? Duration.seconds(2) : .seconds(10)
-    private static let interval = isOnTerminal ? Duration.milliseconds(250) : .seconds(10)
-
-    init(of test: String, seeds: Int) {
-        name = test.split(separator: "/").last.map(String.init) ?? test
-        self.seeds = seeds
-        last = start
+/// Says on standard error what a slow test is doing. On a terminal, a thread does so even in the middle of a run.
+/// Elsewhere, it happens only between runs. Nothing here affects a run.
+enum Progress {
+    private struct State {
+        let test: Substring
+        let start: ContinuousClock.Instant = .now
+        var due: ContinuousClock.Instant
+        var activity: String = ""
+        var situation: String?
     }
 
-    /// Call this before each seed's run.
-    mutating func willRun(_ seed: UInt64) {
-        count += 1
-        let now = ContinuousClock.now
-        guard now - start >= Self.patience, now - last >= Self.interval else { return }
-        last = now
-        isShown = true
-        let seconds = (now - start) / .seconds(1)
-        let text = "\(name): seed \(LabEnvironment.name(ofSeed: seed)), \(count) of \(seeds), after \(Int(seconds)) s"
-        Self.write(Self.isOnTerminal ? "\r\(text)\u{1b}[K" : text + "\n")
+    /// Nil between tests. A forked copy must not take this lock, which the thread may have held.
+    private static let state: Mutex<State?> = Mutex(nil)
+    private static let interval: Duration = .seconds(10)
+    /// Receives a sentence about the current run now and then. Nil unless somebody is waiting for that run.
+    nonisolated(unsafe) private static var listener: ((String) -> Void)?
+
+    private static let thread: Void = Thread.detachNewThread {
+        while true {
+            Thread.sleep(forTimeInterval: 0.25)
+            showIfDue()
+        }
     }
 
-    /// Erases the progress line from the terminal.
-    func end() {
-        if isShown, Self.isOnTerminal { Self.write("\r\u{1b}[K") }
+    static func testWillBegin(_ test: String) {
+        let due: ContinuousClock.Instant = .now + (Terminal.exists ? .seconds(5) : interval)
+        state.withLock { $0 = State(test: TestName(test).method, due: due) }
+        if Terminal.exists, LabEnvironment.current.order == nil { thread }
     }
 
-    private static func write(_ text: String) {
-        FileHandle.standardError.write(Data(text.utf8))
+    static func testDidEnd() { state.withLock { $0 = nil } }
+
+    static func willRunSeed(at index: Int) {
+        let seeds: [UInt64] = LabEnvironment.current.seeds
+        begin("running seed \(LabEnvironment.name(ofSeed: seeds[index])) (\(index + 1) of \(seeds.count))")
+    }
+
+    static func willReplay(_ run: RunResult) {
+        let wait: String? = run.failure.flatMap { Self.wait(in: $0, name: run.evidence.name) }
+        begin(
+            "replaying seed \(LabEnvironment.name(ofSeed: run.seed)) for its report", wait.map { $0 + "." })
+    }
+
+    static func update(situation: String) { state.withLock { $0?.situation = situation } }
+
+    private static func begin(_ activity: String, _ situation: String? = nil) {
+        state.withLock {
+            $0?.activity = activity
+            $0?.situation = situation
+        }
+        showIfDue()
+    }
+
+    private static func showIfDue() {
+        state.withLock { state in
+            guard let current = state, current.due <= .now else { return }
+            let seconds: Int64 = current.start.duration(to: .now).components.seconds
+            state?.due = .now + interval
+            let line: String =
+                "\(ReportText.progressPrefix)\(current.test) after \(seconds) s, \(current.activity)."
+                + (current.situation.map { "\n" + ReportText.situationPrefix + $0 } ?? "") + "\n"
+            _ = write(STDERR_FILENO, line, line.utf8.count)
+        }
+    }
+
+    // MARK: - Within a run
+
+    /// Passes sentences about the runs of `body` to a listener, if the user is at a terminal.
+    static func describing(to listener: @escaping (String) -> Void, _ body: () -> RunResult) -> RunResult {
+        self.listener = Terminal.exists && LabEnvironment.current.order == nil ? listener : nil
+        defer { self.listener = nil }
+        return body()
+    }
+
+    static func observe(_ cluster: any Cluster, in world: World) {
+        guard let listener, !ForkedCopy.isCurrent else { return }
+        var due: ContinuousClock.Instant = .now + .seconds(2)
+        world.simulator.didProgress = { [weak cluster, unowned world] in
+            guard due <= .now else { return }
+            // Asking the cluster runs the solution's `inspect()`, which must not depend on real time.
+            let output: Data? = world.simulator.unwatched {
+                ForkedCopy.output { descriptor in
+                    guard let failure = cluster?.timeLimitFailure,
+                        let text = wait(in: failure, name: { world.names[$0] })
+                    else { return }
+                    _ = write(descriptor, "; " + text, text.utf8.count + 2)
+                }
+            }
+            listener("the time is \(world.now)\(String(decoding: output ?? Data(), as: UTF8.self)).")
+            due = .now + .seconds(2)
+        }
+    }
+
+    /// A failure about a caller's wait names that caller alone. Any other wait is the test's own.
+    private static func wait(in failure: LabFailure, name: (Int) -> String) -> String? {
+        guard failure.severity == .liveness, let since = failure.since else { return nil }
+        return "\(failure.nodes.count == 1 ? name(failure.nodes[0]) : "the test") has been waiting since \(since)"
     }
 }

@@ -26,7 +26,10 @@ struct StepProgress {
     /// Whether the latest test's report may be the one to show. Making a report takes another run.
     var needsLatestReport: Bool {
         guard let latest = entries.last else { return false }
-        return !entries.dropLast().contains { $0.part == latest.part && isOpen($0) && !precedes(latest, $0) }
+        // Only a failure in a part without points can lose its precedence later.
+        return !entries.dropLast().contains {
+            ($0.part == latest.part || $0.points > 0) && isOpen($0) && !precedes(latest, $0)
+        }
     }
 
     private func isOpen(_ entry: Gradebook.Entry) -> Bool {
@@ -35,9 +38,18 @@ struct StepProgress {
 
     private func step(of test: String) -> LabPage.Step? { page(test)?.step(of: test) }
 
+    /// The step to work on. In a part that has no code yet, that is the first one that runs the test.
+    private func step(for entry: Gradebook.Entry) -> LabPage.Step? {
+        let own: LabPage.Step? = step(of: entry.test)
+        guard let beginning = entry.beginning, let first = page(entry.test)?.firstStep(running: entry.test),
+            first.number != own?.number, chosen == nil, !isPastFirstStep(of: beginning)
+        else { return own }
+        return first
+    }
+
     private func precedes(_ left: Gradebook.Entry, _ right: Gradebook.Entry) -> Bool {
         func rank(_ entry: Gradebook.Entry) -> (Int, String, Int, Int, Severity, Int) {
-            let step: LabPage.Step? = step(of: entry.test)
+            let step: LabPage.Step? = step(for: entry)
             return (
                 LabName(entry.part) == nil ? 1 : 0, entry.part, step?.number ?? .max, entry.worst == nil ? 1 : 0,
                 entry.worst?.citation.severity ?? .safety, vagueness(of: entry)
@@ -85,7 +97,7 @@ struct StepProgress {
     private var passed: ClosedRange<Int>? {
         guard let own = current else { return nil }
         let complete: [Int: [Gradebook.Entry]] = completeSteps(of: own)
-        let limit: Int = focus.flatMap { step(of: $0.test)?.number } ?? .max
+        let limit: Int = focus.flatMap { step(for: $0)?.number } ?? .max
         let steps: [LabPage.Step] = own.steps.filter { step in
             step.number < limit && (complete[step.number] != nil || focus == nil && step.number == chosen)
         }
@@ -140,19 +152,27 @@ struct StepProgress {
     /// The step to work on: a sentence, a link and a command. Nil if the page has no more to say.
     var next: (sentence: String, lines: [String])? {
         guard let own = current else { return nil }
+        let focus: Gradebook.Entry? = focus
         func advice(_ sentence: String, read first: LabPage.Step, run step: LabPage.Step) -> (String, [String]) {
-            (sentence, ["  " + own.link(to: first)] + [own.command(for: step)?.line].compactMap(\.self))
+            var command: TestCommand? = own.command(for: step, including: focus?.test)
+            if let focus, let seed = focus.report?.seed ?? focus.worst?.seed { command?.include(seed, of: focus.test) }
+            return (sentence, ["  " + own.link(to: first)] + [command?.line].compactMap(\.self))
         }
         guard let focus else {
             guard let step = upcoming else { return nil }
             return advice("Next is step \(step.number), \(step.title):", read: step, run: step)
         }
         guard let step = own.step(of: focus.test) else { return nil }
-        if let early = own.steps.first(where: { $0.number == chosen }), early.number < step.number,
+        let number: Int? = chosen ?? self.step(for: focus)?.number
+        if let early = own.steps.first(where: { $0.number == number }), early.number < step.number,
             let following = own.steps.first(where: { $0.number > early.number })
         {
             guard focus.beginning == nil else {
                 return advice("Next is step \(early.number), \(early.title):", read: early, run: early)
+            }
+            guard focus.failures.allSatisfy(\.citation.canBeExpected) else {
+                return advice(
+                    "Next, fix this failure in step \(early.number), \(early.title):", read: early, run: early)
             }
             let sentence: String =
                 "Next, compare this failure with the one that the page expects after step \(early.number). If they "

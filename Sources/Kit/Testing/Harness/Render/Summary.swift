@@ -33,22 +33,26 @@ struct Summary {
         StepProgress(entries: entries + ownEntries, unselected: unselected, chosen: step, page: page, course: course)
     }
 
-    /// The lines at the end in which a report should begin. The toolchain adds four more.
-    private static let lastLines: Int = 76
-
     /// Nil if there is nothing to say.
     var text: String? {
-        let report: [String] = progress.focus?.report?.lines ?? []
-        guard !entries.isEmpty else { return report.isEmpty ? nil : ([""] + report).joined(separator: "\n") }
+        let focus: Gradebook.Entry? = progress.focus
+        guard !entries.isEmpty else {
+            return focus?.report.map { report in
+                let next: [String] = ["Next, fix it and run:", TestCommand.replay(report.test, seed: report.seed).line]
+                return LastScreen(report: report, scoreHeading: "", score: [], next: next).lines.joined(separator: "\n")
+            }
+        }
         let failures = groups { $0.beginning == nil ? [$0.worst].compactMap(\.self) : [] }
         let warnings = groups { $0.beginning == nil ? $0.warnings : [] }
-        var lines: [String] = [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
-        if !report.isEmpty { lines += [""] + report + [""] }
-        let ending: [String] = otherAccident + score + (isOver ? extraAdvice + staticCheck + nextStep : [])
-        if report.count + 1 + ending.count > Self.lastLines {
-            lines += ["The main points of this long report again"] + ReportText.mainPoints(of: report) + [""]
+        let overview: [String] = [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
+        let heading: String =
+            "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
+        let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
+        let next: [String] = otherAccident + (isOver ? extraAdvice + staticCheck + nextStep : [])
+        let ending: [String]? = focus?.report.map {
+            LastScreen(report: $0, scoreHeading: heading, score: score, next: next).lines
         }
-        return (lines + ending).joined(separator: "\n")
+        return (overview + (ending ?? [heading] + score.map(\.line) + next)).joined(separator: "\n")
     }
 
     private var ordered: [Gradebook.Entry] {
@@ -130,19 +134,18 @@ struct Summary {
             return []
         }
         let text: String = "Also, in \(TestName(entry.test).method): \((entry.accident ?? "").plain)"
-        return Report.wrapped(text, indent: 0).prefix(4) + [""]
+        let lines: [String] = Report.wrapped(text, indent: 0)
+        return lines.count > 2 ? [lines[0], lines[1].dropLast(4) + " ..."] : lines
     }
 
-    private var score: [String] {
+    /// - Parameter part: the part whose line must stay on the last screen, with the total.
+    private func score(around part: String?) -> [(line: String, isEssential: Bool)] {
         let totals: Totals = totals
-        let notes: [String] =
-            totals.consequences + totals.scalings + totals.caps
-            + [totals.reservation, Patience.reservation(about: entries)].compactMap(\.self)
-        let sums = totals.parts + (totals.parts.count > 1 ? [totals.total] : []) + [totals.mit].compactMap(\.self)
-        return [
-            "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
-        ]
-            + (sums.map(\.line) + notes).map { "  \($0)" }
+        var lines: [(String?, Bool)] = totals.parts.map { ($0.line, totals.parts.count <= 3 || $0.name == part) }
+        lines += [(totals.parts.count > 1 ? totals.total.line : nil, true), (totals.mit?.line, false)]
+        lines += (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
+        lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]
+        return lines.compactMap { text, isEssential in text.map { ("  " + $0, isEssential) } }
     }
 
     /// After a full score, the commands for the extra tests that have not run.
@@ -191,7 +194,10 @@ struct Summary {
     private var nextCommand: (why: String, command: TestCommand)? {
         if let focus = progress.focus, let runs = focus.worst {
             return focus.beginning == nil
-                ? ("replay the shortest run of \(TestName(focus.test).method)", .replay(focus.test, seed: runs.seed))
+                ? (
+                    "fix it and replay \(TestName(focus.test).method)",
+                    .replay(focus.test, seed: focus.report?.seed ?? runs.seed)
+                )
                 : ("follow the steps on the lab's page, and then run", TestCommand(filter: focus.test))
         }
         let ran = Set(entries.map(\.part)).sorted()

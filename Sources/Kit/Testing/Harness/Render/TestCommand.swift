@@ -6,7 +6,7 @@ struct TestCommand {
     /// Variables to set, besides those that this process was built with, such as `LAB_SEED=0x2a`.
     package var variables: [String] = []
     /// The tests to run: exactly one `Target.Class/method`, or a part such as `Lab2A`. For `labs`, it can be a file.
-    package let filter: String
+    package private(set) var filter: String
     /// The `labs` subcommand, such as `replay`, and the options after the test's name; nil for `swift test`.
     var verb: (name: String, options: String)?
     package var environment: [String: String] = ProcessInfo.processInfo.environment
@@ -15,6 +15,18 @@ struct TestCommand {
     /// The command that runs exactly one seed of one test, or the run of the file that is being replayed.
     static func replay(_ test: String, seed: UInt64) -> TestCommand {
         TestCommand(variables: replayedFile ?? ["LAB_SEED=\(LabEnvironment.name(ofSeed: seed))"], filter: test)
+    }
+
+    /// Makes the command repeat a failure whose seed is not among the usual ones.
+    mutating func include(_ seed: UInt64, of test: String) {
+        let current: LabEnvironment = .current
+        let usual: UInt64 = current.course.seeds.map { UInt64($0) } ?? LabEnvironment.defaultSeedCount
+        guard current.replay != nil || !(1...usual).contains(seed) else { return }
+        if current.seeds.count > usual {
+            variables.append("LAB_SEEDS=\(current.seeds.count)")
+        } else {
+            self = .replay(test, seed: seed)
+        }
     }
 
     private static var replayedFile: [String]? {
@@ -40,7 +52,8 @@ struct TestCommand {
 
     /// The line for a shell.
     package var line: String {
-        var words = ["LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE"].compactMap { name in
+        let kept: [String] = ["LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE", Course.variable]
+        var words = kept.compactMap { name in
             setting(name).map { "\(name)=\(Self.quoted($0))" }
         }
         words += variables
@@ -60,6 +73,9 @@ struct TestCommand {
     private func setting(_ name: String) -> String? {
         if name == "LAB_ONLY" { return builtLabs }
         guard let value = environment[name], !value.isEmpty else { return nil }
+        if name == Course.variable, value == "none", access("\(LabEnvironment.kit)/\(Course.fileName)", F_OK) != 0 {
+            return nil
+        }
         // A run file keeps the profile that it was made with.
         if name == "LAB_PROFILE", LabEnvironment.current.replay != nil { return LabEnvironment.current.profile.label }
         return value

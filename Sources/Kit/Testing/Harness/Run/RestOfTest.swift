@@ -53,7 +53,9 @@ extension Series {
         }
         FatalEnding.precursor = precursor.failure
         defer { FatalEnding.precursor = nil }
-        var rest: RunResult = checking(.harmOnly).decisiveRun(of: seed, isRecorded: isRecorded && cost == .warning)
+        var rest: RunResult = RunOutput.labelling("The same seed again, continuing past \(precursor.citation.kind)") {
+            checking(.harmOnly).decisiveRun(of: seed, isRecorded: isRecorded && cost == .warning)
+        }
         if cost == .warning, rest.failure == nil {
             rest.verdict.warnings.insert(precursor, at: 0)
             // The warning's report needs the record of its own run.
@@ -67,12 +69,16 @@ extension Series {
                 && !failed.judge.revision.paysOnlyForWorkSeen,
             missingWork: rest.missingWork)
         if result.earnsPoints, failed.judge.revision.judgesEveryPrecursor {
-            result.verdict.restOfTest?.finding = hiddenPrecursor(
-                behind: precursor.failure, seed: seed, judge: failed.judge)
+            result.verdict.restOfTest?.finding = RunOutput.discarding {
+                hiddenPrecursor(
+                    behind: precursor.failure, seed: seed, judge: failed.judge)
+            }
         }
         if mayBeDrawn, first.recording != nil, rest.failure != nil, rest.seed == first.seed {
-            let whole: RunResult = checking(.harmOnly).scenario(rest.seed)
-                .run(seed: rest.seed, isRecorded: true, choices: nil)
+            let whole: RunResult = RunOutput.discarding {
+                checking(.harmOnly).scenario(rest.seed)
+                    .run(seed: rest.seed, isRecorded: true, choices: nil)
+            }
             if whole.digest == rest.digest { result.recording?.record += first.sequelLine(from: whole) }
         }
         result.verdict.missingWork = rest.missingWork

@@ -110,6 +110,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             hasRunOut.isSet = true
             if let failure = cluster?.timeLimitFailure { world.simulator.stop(with: failure) }
         }
+        Progress.observe(cluster, in: world)
         willStart?(cluster, world)
         // The empty baseline for `labs vet`. Its length varies, so that merely waiting does not beat the baseline.
         let idle: @Sendable (Subject) async throws -> Void = { _ in try await world.sleep(for: .seconds(world.seed % 3))

@@ -20,10 +20,9 @@ struct SeedRunner {
     /// - Returns: their verdicts, and the run to show: the one with the worst failure, or else the first.
     func runAll(noting scorekeeper: inout Scorekeeper) -> (verdicts: [RunVerdict], shown: RunResult) {
         func result(at index: Int) -> RunResult {
+            Progress.willRunSeed(at: index)
             scorekeeper.runWillBegin(environment.seeds[index])
-            let shared: RunResult? =
-                isShared && index >= firstShared ? Workers.current.result(of: judge.name, at: index) : nil
-            let result: RunResult = shared ?? run(at: index)
+            let result: RunResult = obtain(at: index)
             scorekeeper.note(result)
             return RunResult(verdict: result.verdict, evidence: result.evidence)
         }
@@ -39,6 +38,19 @@ struct SeedRunner {
         return (verdicts, shown)
     }
 
+    private func obtain(at index: Int) -> RunResult {
+        let answer: Workers.Answer =
+            isShared && index >= firstShared ? Workers.current.answer(for: judge.name, at: index) : .none
+        if case .result(let result) = answer { return result }
+        let result: RunResult = Progress.describing(to: Progress.update) { run(at: index) }
+        if case .crash = answer {
+            TestProcess.noteOnce(
+                "seed \(LabEnvironment.name(ofSeed: result.seed)) of \(TestName(judge.name).method) "
+                    + "crashed a worker, but did not crash again. It needs much memory, or is not deterministic.")
+        }
+        return result
+    }
+
     /// Does a worker's share.
     func work() { if isShared { WorkerProcess.work(on: judge.name, from: firstShared, run: run) } }
 
@@ -50,6 +62,6 @@ struct SeedRunner {
             environment.traces == nil ? series.run(seed: seed) : Explainer(series: series).record(seed: seed)
         result.verdict = assertions.applied(to: result.verdict)
         guard index < environment.reruns, result.steps <= Self.maxStepsForRerun else { return result }
-        return result.compared(with: series.run(seed: seed))
+        return result.compared(with: RunOutput.discarding { series.run(seed: seed) })
     }
 }

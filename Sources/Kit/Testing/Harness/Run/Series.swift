@@ -64,10 +64,14 @@ package struct Series {
 
     /// Returns the first failed run, or else the first run. The result keeps that run's own seed.
     package func decisiveRun(of seed: UInt64, isRecorded: Bool = false) -> RunResult {
+        var runs: Int = 1
         func run(_ seed: UInt64, isRecorded: Bool) -> RunResult {
-            scenario(seed).run(seed: seed, isRecorded: isRecorded, choices: nil)
+            runs += 1
+            return RunOutput.labelling("Run \(runs) of this seed, with a new cluster") {
+                scenario(seed).run(seed: seed, isRecorded: isRecorded, choices: nil)
+            }
         }
-        var result = run(seed, isRecorded: isRecorded)
+        var result = scenario(seed).run(seed: seed, isRecorded: isRecorded, choices: nil)
         if result.failure == nil, !result.crashPoints.isEmpty {
             let base = CrashPoint.shortened(seed)
             let plain = base == seed ? result : run(base, isRecorded: isRecorded)

@@ -8,25 +8,42 @@ enum ExtraTests {
     }
 
     /// Whether this is an extra test that nobody has asked for.
-    static func isDropped(_ test: String) -> Bool {
+    /// - Parameter selection: the selected tests, if they are not this process's.
+    static func isDropped(_ test: String, from selection: [String]? = nil) -> Bool {
         guard isUngraded(test) else { return false }
         let environment: LabEnvironment = .current
         if case .survey = environment.mode { return false }
         if environment.order != nil || environment.replay?.run.test == test {
             return false
         }
-        return ProcessInfo.processInfo.environment[TestName.extraVariable] != "1"
-            && !isNamed(test, by: ParallelRun.current?.tests ?? SelectedTests.original, command: ParentProcess.command)
+        // A worker gets only the tests that its parent runs.
+        if environment.isWorker || ProcessInfo.processInfo.environment[TestName.extraVariable] == "1" { return false }
+        let selection: [String] = selection ?? ParallelRun.current?.tests ?? SelectedTests.original
+        return !isNamed(test, by: selection, among: SelectedTests.all, command: ParentProcess.command)
     }
 
-    /// A test is named if only extra tests of its part are selected, or if `swift test` was given its method's name.
+    /// A test is named if only extra tests of its part are selected, or if a filter of `swift test` spells out its
+    /// suffix or selects only such tests. A list of tests names it unless that holds its whole class.
     /// - Parameters:
     ///   - selection: the selected tests and classes; empty for all.
     ///   - command: the words of the parent's command line.
-    static func isNamed(_ test: String, by selection: [String], command: [String]) -> Bool {
+    static func isNamed(
+        _ test: String, by selection: [String], among all: @autoclosure () -> [String], command: [String]
+    ) -> Bool {
         guard selection.contains(test) else { return false }
-        let name: TestName = TestName(test)
-        return selection.allSatisfy { TestName.isExtra($0) || TestName($0).part != name.part }
-            || command.first?.hasSuffix("swift-test") == true && command.contains { $0.contains(name.method) }
+        func isOrdinary(_ other: String) -> Bool {
+            !TestName.isExtra(other) && TestName(other).part == TestName(test).part
+        }
+        let others: [String] = selection.filter(isOrdinary)
+        if others.isEmpty { return true }
+        guard let filters = SwiftTestCommand(command)?.filters else {
+            let part: [String] = all().filter(isOrdinary)
+            let siblings: [String] = part.filter { $0.hasPrefix(test.prefix { $0 != "/" } + "/") }
+            return !(siblings.isEmpty ? part : siblings).allSatisfy(selection.contains)
+        }
+        return filters.contains { filter in
+            SwiftTestCommand.matches(filter, test)
+                && (filter.contains("AsExtra") || !others.contains { SwiftTestCommand.matches(filter, $0) })
+        }
     }
 }

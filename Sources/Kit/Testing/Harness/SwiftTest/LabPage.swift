@@ -82,6 +82,9 @@ struct LabPage {
     /// The step after which a test must pass.
     func step(of test: String) -> Step? { steps.first { $0.makesTestsPass && $0.position(of: test) != nil } }
 
+    /// The first step that runs a test, perhaps only to see it fail.
+    func firstStep(running test: String) -> Step? { steps.first { $0.position(of: test) != nil } }
+
     /// A step, preceded by those that count with it.
     func group(endingWith step: Step) -> [Step] {
         steps.prefix { $0.number < step.number }.reversed().prefix { !$0.makesTestsPass }.reversed() + [step]
@@ -111,12 +114,15 @@ struct LabPage {
     }
 
     /// Nil if the step runs no tests.
-    func command(for step: Step) -> TestCommand? {
+    /// - Parameter test: one of its tests. If the step runs several parts, the command runs only that of this test.
+    func command(for step: Step, including test: String? = nil) -> TestCommand? {
         let patterns: [String] = step.filters.map(\.pattern)
-        // A step may also repeat the tests of an earlier lab.
-        guard let pattern = patterns.last(where: { LabName.lab(of: $0) == LabName.lab(of: lab) }) ?? patterns.last
+        // A step may also repeat the tests of an earlier lab, and may end by running the whole lab.
+        guard let pattern = patterns.first(where: { LabName.lab(of: $0) == LabName.lab(of: lab) }) ?? patterns.last
         else { return nil }
-        guard !step.names.isEmpty || pattern.contains("/") else { return TestCommand(filter: pattern) }
+        guard !step.names.isEmpty || pattern.contains("/") else {
+            return TestCommand(filter: test.map { TestName($0).coursePart } ?? pattern)
+        }
         let variables: [String] = ["\(StepSelection.variable)=\(step.number)"]
         return TestCommand(variables: variables, filter: LabName(startOf: pattern)?.description ?? lab)
     }

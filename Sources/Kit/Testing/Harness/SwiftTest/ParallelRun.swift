@@ -13,21 +13,8 @@ struct ParallelRun {
     let tests: [String]
 
     init?(command: [String], among all: @autoclosure () -> [String]) {
-        guard command.first?.hasSuffix("swift-test") == true,
-            command.last(where: ["--parallel", "--no-parallel"].contains) == "--parallel"
-        else { return nil }
-        let words: [String] = command.flatMap { word -> [String] in
-            word.hasPrefix("--") ? word.split(separator: "=", maxSplits: 1).map(String.init) : [word]
-        }
-        func values(of options: String...) -> [String] {
-            zip(words, words.dropFirst()).filter { options.contains($0.0) }.map(\.1)
-        }
-        let filters: [String] = values(of: "--filter", "--specifier", "-s")
-        let skips: [String] = values(of: "--skip")
-        tests = all().filter { test in
-            func matches(_ pattern: String) -> Bool { test.range(of: pattern, options: .regularExpression) != nil }
-            return (filters.isEmpty || filters.contains(where: matches)) && !skips.contains(where: matches)
-        }
+        guard let command = SwiftTestCommand(command), command.isParallel else { return nil }
+        tests = all().filter(command.selects)
     }
 
     /// Whether the course and the profile exclude every selected graded test, which is an error. Only the process of

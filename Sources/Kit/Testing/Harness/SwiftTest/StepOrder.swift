@@ -40,13 +40,18 @@ enum StepOrder {
     /// that their classes' `setUp` runs first.
     private static func hasSteps(_ test: String) -> Bool { TestName(test).part != nil }
 
-    /// Sorts by part, then by the first step that runs a test, and then by its position in that step.
+    /// Sorts by part, then by the first step that runs a test, and then by its position in that step. Where the
+    /// page gives no order, the searches come last.
     static func sorted(_ tests: [String], page: (_ test: String) -> LabPage? = LabPage.of) -> [String] {
         guard tests.count > 1 else { return tests }
-        let keys: [(Substring, Int, Int, String)] = tests.map { test in
-            let step: LabPage.Step? = page(test)?.steps.first { $0.position(of: test) != nil }
-            return (TestName(test).part ?? "", step?.number ?? .max, step?.position(of: test) ?? .max, test)
+        let keys: [(Substring, Int, Int, Int, String)] = tests.map { test in
+            let step: LabPage.Step? = page(test)?.firstStep(running: test)
+            let isSearch: Bool = TestName(test).method.hasPrefix("testSearch")
+            return (
+                TestName(test).part ?? "", step?.number ?? .max, step?.position(of: test) ?? .max, isSearch ? 1 : 0,
+                test
+            )
         }
-        return keys.sorted(by: <).map(\.3)
+        return keys.sorted(by: <).map(\.4)
     }
 }

@@ -14,9 +14,17 @@ struct Successor {
     /// The index of the argument that names the tests.
     private let filterIndex: Int
     private let environment: Strings
+    /// Whether each descriptor was open before the first test. The successor inherits no others.
+    private let wasOpen: UnsafeMutablePointer<Bool> = .allocate(capacity: mostDescriptors)
+
+    /// Enough for the most workers that `LAB_JOBS` allows.
+    private static let mostDescriptors: Int = 4096
 
     init(_ note: CrashNote) {
         self.note = note.descriptor
+        for descriptor in 0..<Self.mostDescriptors { wasOpen[descriptor] = fcntl(Int32(descriptor), F_GETFD) >= 0 }
+        // The workers of a process that crashed are still children of this one.
+        while CrashNote.inherited != nil, waitpid(-1, nil, WNOHANG) > 0 {}
         program = TestProcess.current.program.flatMap { strdup($0) }
         let words = [CommandLine.arguments[0]] + TestProcess.current.arguments(running: [])
         arguments = Self.strings(words)
@@ -45,6 +53,11 @@ struct Successor {
         var none = sigset_t()
         sigemptyset(&none)
         pthread_sigmask(SIG_SETMASK, &none, nil)
+        var descriptor: Int = 0
+        while descriptor < Self.mostDescriptors {
+            if !wasOpen[descriptor] { _ = fcntl(Int32(descriptor), F_SETFD, FD_CLOEXEC) }
+            descriptor += 1
+        }
         execve(program, arguments, environment)
         let line: StaticString = "error: the test program cannot be started again, so there is no score.\n"
         _ = write(STDERR_FILENO, line.utf8Start, line.utf8CodeUnitCount)

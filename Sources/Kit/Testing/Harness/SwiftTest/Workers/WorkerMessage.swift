@@ -1,9 +1,11 @@
 import Foundation
 
-/// Says that a worker has begun a run, or has finished it.
+/// Says that a worker has begun a run, is still busy with it, or has finished it.
 struct WorkerMessage: Codable {
     let run: RunNumber
-    /// Nil if the run has only begun.
+    /// See `Progress`.
+    var situation: String?
+    /// Nil until the run has ended.
     var verdict: RunVerdict?
     /// Nil unless the run has failed.
     var evidence: RunEvidence?

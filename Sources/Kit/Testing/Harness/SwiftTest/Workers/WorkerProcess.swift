@@ -1,15 +1,24 @@
+import CPlatform
 import Foundation
 import Simulation
 
 /// What a worker process does instead of grading. It takes runs from the `RunQueue` on its standard input, and reports
-/// them on standard error. That stream closes when the parent exits, which also ends the worker.
+/// them on standard error.
 enum WorkerProcess {
-    /// The variable that makes a process a worker.
+    /// The variable that makes a process a worker. Its value is the number of workers.
     static let variable: String = "LAB_SHARE"
 
     private static let queue: RunQueue = RunQueue(file: .standardInput)
     /// Whether this worker's latest run failed. Only the thread that runs the tests uses it.
     nonisolated(unsafe) private static var expectsFailure: Bool = false
+
+    /// The parent repeats a run that a worker gives up, with its own, higher limits.
+    private static let preparation: Void = {
+        quorum_exit_with_parent()
+        Watchdog.patience = Patience.isFlexible ? Patience.reduced : LabEnvironment.current.patience
+        let count: UInt64 = ProcessInfo.processInfo.environment[variable].flatMap { UInt64($0) } ?? 1
+        quorum_limit_memory(Workers.memory / max(1, count))
+    }()
 
     /// Makes runs of a test until it needs no more of them from this worker.
     /// - Parameters:
@@ -17,9 +26,7 @@ enum WorkerProcess {
     ///   - run: runs the seed at an index.
     static func work(on test: String, from firstSeed: Int, run: (_ index: Int) -> RunResult) {
         let environment: LabEnvironment = .current
-        // A run that a worker gives up is repeated by the parent, which then waits the full time.
-        Watchdog.patience = Patience.isFlexible ? Patience.reduced : environment.patience
-        FatalEnding.limitMemory()
+        preparation
         guard let position = SelectedTests.filter.firstIndex(of: test) else { return }
         let isLast: Bool = position == SelectedTests.filter.count - 1
         let seeds: Range<Int> = firstSeed..<environment.seeds.count
@@ -27,7 +34,8 @@ enum WorkerProcess {
         while let index = queue.update(position, { $0.take(from: seeds, onlyAlone: expectsFailure && !isLast) }) {
             let number: RunNumber = RunNumber(test: position, seed: index)
             send(WorkerMessage(run: number))
-            let result: RunResult = run(index)
+            let result: RunResult = Progress.describing(
+                to: { send(WorkerMessage(run: number, situation: $0)) }, { run(index) })
             send(
                 WorkerMessage(
                     run: number, verdict: result.verdict, evidence: result.failure == nil ? nil : result.evidence))

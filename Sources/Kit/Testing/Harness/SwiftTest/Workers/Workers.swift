@@ -7,6 +7,12 @@ import KitSupport
 /// A run is the same in any process, so it does not matter which worker makes it. A run that crashes or blocks a worker
 /// is repeated here, and reported as if there were no workers.
 struct Workers {
+    /// Without a result, the run has to be made in this process.
+    enum Answer {
+        case result(RunResult)
+        case crash, none
+    }
+
     private struct Child {
         let process: Subprocess
         /// The latest run that it has begun. A worker takes its runs in ascending order.
@@ -21,6 +27,10 @@ struct Workers {
     private static let minimumStepsPerWorker: Int = 25_000
     /// The estimated number of steps in a run of a test that has not run yet.
     private static let estimatedStepsPerRun: Int = 2_500
+
+    /// The bytes that all workers share, and the least that each should get.
+    static let memory: UInt64 = ProcessInfo.processInfo.physicalMemory / 2
+    private static let minimumMemoryPerWorker: UInt64 = 256 << 20
 
     private var children: [Child] = []
     /// The tests whose seeds the workers share, in order.
@@ -43,14 +53,16 @@ struct Workers {
         let runsNow: Int = progress.isSpent ? 0 : environment.seeds.count - 1
         let runsLater: Int = environment.seeds.count * following.count
         let work: Int = runsNow * first.statistics.steps + runsLater * Self.estimatedStepsPerRun
-        let count: Int = min(environment.jobs, runsNow + runsLater, work / Self.minimumStepsPerWorker)
+        let count: Int = min(
+            environment.jobs, runsNow + runsLater, work / Self.minimumStepsPerWorker,
+            Int(Self.memory / Self.minimumMemoryPerWorker))
         guard count > 1 else { return }
         tests = [test] + following
         do {
             // The file is positioned at its end, so lab code reads no input.
             let states: [RunQueue.Progress] = [progress] + following.map { _ in RunQueue.Progress() }
             let queue: FileHandle = try TemporaryFolder.unnamedFile(holding: states.withUnsafeBytes { Data($0) })
-            let variables: [String: String] = [WorkerProcess.variable: "1", "SWIFT_BACKTRACE": "enable=no"]
+            let variables: [String: String] = [WorkerProcess.variable: "\(count)", "SWIFT_BACKTRACE": "enable=no"]
             for _ in 0..<count {
                 children.append(Child(process: try TestProcess.current.start(tests, adding: variables, input: queue)))
             }
@@ -64,21 +76,23 @@ struct Workers {
     /// - Parameters:
     ///   - test: `Target.Class/method`.
     ///   - index: the seed's index among the seeds.
-    /// - Returns: the result; nil if the run has to be made here.
-    mutating func result(of test: String, at index: Int) -> RunResult? {
-        guard let position = tests.firstIndex(of: test) else { return nil }
+    mutating func answer(for test: String, at index: Int) -> Answer {
+        guard let position = tests.firstIndex(of: test) else { return .none }
         let wanted: RunNumber = RunNumber(test: position, seed: index)
         // Discard the runs that were made beyond an earlier test's budget.
         if index == 0 { results = results.filter { $0.key >= wanted } }
-        while results[wanted] == nil, children.contains(where: { !$0.hasEnded && $0.latest <= wanted }) { receive() }
-        if let result = results.removeValue(forKey: wanted) { return result }
+        while results[wanted] == nil, children.contains(where: { !$0.hasEnded && $0.latest <= wanted }) {
+            receive(waitingFor: wanted)
+        }
+        if let result = results.removeValue(forKey: wanted) { return .result(result) }
         // The run has ended its worker. If this process survives it, new workers start with the next test.
+        let owner: Subprocess? = children.first { $0.hasEnded && $0.latest == wanted }?.process
         end()
-        return nil
+        return owner.map { $0.wasSignaled && ForkedCopy.crashSignals.contains($0.wait()) } == true ? .crash : .none
     }
 
     /// Waits for output from any worker, so that none is held up by a full pipe.
-    private mutating func receive() {
+    private mutating func receive(waitingFor wanted: RunNumber) {
         var requests: [pollfd] = children.map {
             pollfd(fd: $0.hasEnded ? -1 : $0.process.output.file.fileDescriptor, events: Int16(POLLIN), revents: 0)
         }
@@ -90,6 +104,7 @@ struct Workers {
                 // Lab code writes to this stream too.
                 guard let message = try? JSONDecoder().decode(WorkerMessage.self, from: line) else { continue }
                 children[index].latest = message.run
+                if message.run == wanted, let situation = message.situation { Progress.update(situation: situation) }
                 results[message.run] = message.result
             }
         }
@@ -97,7 +112,11 @@ struct Workers {
 
     /// Ends the workers that are still running.
     mutating func end() {
-        for child in children { child.process.kill() }
+        kill()
+        for child in children { child.process.wait() }
         self = Workers()
     }
+
+    /// The part of `end` that a forked copy can do.
+    func kill() { for child in children { child.process.kill() } }
 }

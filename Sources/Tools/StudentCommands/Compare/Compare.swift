@@ -78,30 +78,6 @@ private func show(_ number: String, _ options: CompareOptions, _ note: ProgressN
     return 0
 }
 
-/// Reruns the failed tests with the lab's dependencies replaced by the reference's.
-private func addLayers(to violations: inout [ViolatedRequirement], _ options: CompareOptions, _ progress: ProgressNote)
-    throws
-{
-    let solution = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
-    // Prebuilt graders cannot be rebuilt, because their source is unknown.
-    guard options.graders == nil, solution != "reference" else { return }
-    var layers = Layers(solution: Kit.path(solution.isEmpty ? "Labs" : solution)) { name, folders, tests in
-        let mixed = Kit.path(".build/layers/\(name)")
-        for (lab, folder) in folders { try Folder.copyChanged(from: folder, to: "\(mixed)/\(lab)") }
-        let bundle = try TestBundle.build(mixed, for: TestBundle.labs(of: options.name), progress)
-        progress.say("running the failed tests with \(name)")
-        // The same seed gives a different run with a different Raft, so a rare failure needs more seeds to recur.
-        return try Grader(bundle: bundle).results(of: tests, seeds: max(6, 2 * options.seeds))
-    }
-    var heading: [String] =
-        ["", "Which layer to look at"] + ColumnText.wrapped(Layers.caveat, to: 98).map { "  \($0)" }
-    layers.show = { sentence, subject in
-        progress.print(heading + ColumnText.wrapped("\(subject): \(sentence)", to: 98).map { "  \($0)" })
-        heading = []
-    }
-    try layers.explain(&violations)
-}
-
 /// Writes one timeline of two runs with the same seed.
 private func compareRuns(
     _ options: CompareOptions, _ bundles: (String, String), seed: String, _ note: ProgressNote

@@ -57,9 +57,7 @@ extension FailureReport {
         add("Requirement", finding.citation.requirement.map { "\($0): \(finding.citation.sentence ?? "")" })
         let clues: [Clue] = explanation.diagnosis?.clues ?? []
         for clue in clues { add("Hint", clue.fact) }
-        // A check's own question lists every usual cause, so one that follows from this run replaces it.
-        let questions: [String] =
-            clues.map(\.question) + (isStory && !clues.isEmpty ? [] : [failure.question].compactMap(\.self))
+        let questions: [String] = clues.map(\.question) + [failure.question].compactMap(\.self)
         // A student who has written nothing yet has no code to check.
         let check: String = run.beginning?.sentence ?? questions.joined(separator: " ")
         if !check.isEmpty { add("Check", check) }

@@ -1,0 +1,40 @@
+import Diagnosis
+import Foundation
+
+extension Explainer {
+    /// Replays a run of a replicated service, and looks inside its servers. A copy of the process does that, because
+    /// reflection can crash.
+    /// - Returns: nil if the copy failed, or made a different run.
+    func diagnosis(of result: RunResult) -> ServiceDiagnosis? {
+        let seed: UInt64 = result.evidence.seed
+        let scenario: any Runnable = series.scenario(seed)
+        let output: Data? = ForkedCopy.output { descriptor in
+            // The work is bounded, but a long run on a busy machine needs more than a copy's usual time.
+            alarm(60 + UInt32(4 * result.wallMilliseconds / 1000))
+            var history: RunHistory?
+            let (cluster, digest) = scenario.run(seed: seed, choices: .replayed(seed)) {
+                history = RunHistory(observing: $0, endingIn: result.failure, after: result.virtualSeconds)
+            }
+            guard let history, digest == result.digest else { return }
+            let diagnosis: ServiceDiagnosis = ServiceDiagnosis(
+                of: history, in: cluster, tellsStory: type(of: cluster).answersThroughLog)
+            try? FileHandle(fileDescriptor: descriptor).write(contentsOf: JSONEncoder().encode(diagnosis))
+        }
+        return output.flatMap { try? JSONDecoder().decode(ServiceDiagnosis.self, from: $0) }
+    }
+}
+
+extension Explainer {
+    private static let checksHints: Bool = ProcessInfo.processInfo.environment["QUORUM_CHECK_HINTS"] == "1"
+
+    init(of scenario: any Runnable) { self.init(series: Series(retries: false) { _ in scenario }) }
+
+    /// For the project's own check of correct solutions: a failure if the diagnosis of a passing run is not silent.
+    static func falseHint(about result: RunResult, of scenario: any Runnable) -> Finding? {
+        guard checksHints else { return nil }
+        let diagnosis: ServiceDiagnosis? = Explainer(of: scenario).diagnosis(of: result)
+        guard diagnosis?.clues.isEmpty != true else { return nil }
+        let message: String = diagnosis?.clues.first?.fact ?? "the diagnosis failed."
+        return Judge.strict.cite(LabFailure(.init(rawValue: "falseHint"), message: message))
+    }
+}

@@ -31,6 +31,7 @@ struct AllowList {
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
         "building", "commands", "comparing", "concepts", "debugging", "determinism", "histories", "installing",
+        "service-reports",
         "own-tests", "playing", "puzzles", "scoring", "serving",
     ]
     /// The additional files of an installed kit, which instructors need for grading.

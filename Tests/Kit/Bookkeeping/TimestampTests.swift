@@ -54,6 +54,9 @@ final class TimestampTests: ClassTestCase {
             "2027-03-01 5pm": "01 17:00", "Mar 2, 2027 at 8am": "02 08:00", "March 22nd, 2027": "22 23:59",
             "Mon 1st of March 2027, 11 p.m.": "01 23:00", "2027-03-29 24:00": "30 00:00", "2027-03-01 noon": "01 12:00",
             "2027-03-15 AoE": "15 23:59 -12:00", "2027-03-01 915": "01 09:15", "2027-03-01 12am UTC": "01 00:00 +00:00",
+            "Mon Mar 1 17:30:00 2027 -0500": "01 17:30 -05:00", "Date:   Mon Mar 1 17:30:00 2027": "01 17:30",
+            "Mon Mar  1 17:30:00 UTC 2027": "01 17:30 +00:00", "2027-03-01 17:30 America/Chicago": "01 17:30 -06:00",
+            "2027-03-20 12:30 america/new_york": "20 12:30 -04:00", "2027-03-01 5pm (Asia/Kolkata)": "01 17:00 +05:30",
         ]
         for (text, time) in forms {
             XCTAssertEqual(Timestamp(text)?.description, "2027-03-\(time)", text)
@@ -66,6 +69,9 @@ final class TimestampTests: ClassTestCase {
             "3/2/2027 8:15": "3/2/2027 is ambiguous", "3/14/27 8:15": "only two digits", "2027-13-01": "no such day",
             "2027-03-08 23:59 EST": "EST is ambiguous", "2027-03-01 5": "AM or PM", "2027-03-01 24:01": "no such time",
             "2027-03-01 midnight": "begin or end", "2027-03-01 13pm": "no such time",
+            "Mar 1 at 11:59pm": "year is missing", "1 March 17:30": "year is missing", "3/14 8:15": "year is missing",
+            "2027-03-01 17:30 America/Gotham": "not a time zone", "Mon Mar 1 17:30:00 CST 2027": "CST is ambiguous",
+            "2027-11-07 01:30 America/Chicago": "clocks change", "2027-03-14 02:30 America/Chicago": "clocks change",
         ]
         for (text, cause) in causes { XCTAssert(Timestamp.advice(for: text).contains(cause), text) }
     }

@@ -61,7 +61,9 @@ package struct Timestamp: Codable, Equatable, Sendable, CustomStringConvertible 
     /// Why this may not be the time that was meant, and how it is read; nil if there is no doubt.
     package func doubt(in zone: TimeZone?) -> String? {
         if let wrongWeekday { return "\(self) \(wrongWeekday). The date counts, so correct it if it is wrong." }
-        guard offset == nil, let zone, case let count = occurrences(in: zone).count, count != 1 else { return nil }
+        guard offset == nil, let zone, case let count = Self.occurrences(of: minutes, in: zone).count, count != 1 else {
+            return nil
+        }
         return "\(self) \(count == 0 ? "does not exist" : "occurs twice") in \(zone.identifier), because the clocks "
             + "change. It counts as \(Timestamp(Self.date(instant(in: zone)))). Add an offset to choose another time."
     }
@@ -69,11 +71,11 @@ package struct Timestamp: Codable, Equatable, Sendable, CustomStringConvertible 
     /// Minutes since 1970 in UTC. A local time that is repeated or skipped has the offset from before the change.
     private func instant(in zone: TimeZone) -> Int {
         if let offset { return minutes - offset }
-        return occurrences(in: zone).min() ?? minutes - Self.offset(of: zone, at: minutes - 24 * 60)
+        return Self.occurrences(of: minutes, in: zone).min() ?? minutes - Self.offset(of: zone, at: minutes - 24 * 60)
     }
 
-    /// The instants at which a zone's clocks show this time.
-    private func occurrences(in zone: TimeZone) -> Set<Int> {
+    /// The instants at which a zone's clocks show a time.
+    static func occurrences(of minutes: Int, in zone: TimeZone) -> Set<Int> {
         let nearby: [Int] = [minutes - 24 * 60, minutes + 24 * 60].map { minutes - Self.offset(of: zone, at: $0) }
         return Set(nearby.filter { $0 + Self.offset(of: zone, at: $0) == minutes })
     }

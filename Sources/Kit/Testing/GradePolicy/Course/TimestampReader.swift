@@ -33,21 +33,35 @@ struct TimestampReader {
     nonisolated(unsafe) private static let monthFirst =
         /(?:[a-z]+,? )?([a-z]{3,})\.? ([0-9]{1,2})(?:st|nd|rd|th)?,? ([0-9]{4})/
     nonisolated(unsafe) private static let clock =
-        /([0-9]{1,2})(?:[:_.]?([0-9]{2})(?::[0-9]{2}(?:\.[0-9]+)?)?)? *(?:([ap])\.?m\.?)? *([-+a-z].*|)/
+        /([0-9]{1,2})(?:[:_.]?([0-9]{2})(?::[0-9]{2}(?:\.[0-9]+)?)?)? *(?:([ap])\.?m\.?(?!\w*\/))? *([-+(a-z].*|)/
     nonisolated(unsafe) private static let yearFirst = /([0-9]{4})[-\/]([0-9]{1,2})[-\/]([0-9]{1,2})/
     nonisolated(unsafe) private static let afterDate = /(?:,? +(?:at )?|t)(.+)/
+    nonisolated(unsafe) private static let zoneName = /[a-z]+(?:\/[-+\w]+)+/
+    /// As `git log` and `date` print it: the day, the time, perhaps a zone, and then the year.
+    nonisolated(unsafe) private static let yearAfterTime =
+        /([a-z]{3}) +([0-9]{1,2}) ([0-9]{2}:[0-9:]+(?: [-+a-z]\w*){0,2}) ([0-9]{4})(.*)/
 
     init(_ written: String) throws(Mistake) {
         let text: String = written.precomposedStringWithCompatibilityMapping.lowercased().trimmed
+            .trimmingPrefix("date:").trimmed
         let word: Substring = text.prefix(while: \.isLetter)
         let named: String? = Self.weekdays.first { word.count >= 3 && $0.lowercased().hasPrefix(word) }
-        let (day, rest): (DateComponents, Substring) = try Self.day(
-            in: named == nil ? text[...] : text.dropFirst(word.count).drop(while: "., ".contains))
+        var body: Substring = named == nil ? text[...] : text.dropFirst(word.count).drop(while: "., ".contains)
+        if body.first?.isLetter == true, let match = body.wholeMatch(of: Self.yearAfterTime) {
+            body = "\(match.1) \(match.2) \(match.4) \(match.3)\(match.5)"
+        }
+        let (day, rest): (DateComponents, Substring) = try Self.day(in: body)
         guard let date = Self.calendar.date(from: day), Self.calendar.component(.month, from: date) == day.month
         else { throw Mistake(cause: "The calendar has no such day.") }
         let (time, zone): (Int, Substring) = try Self.time(in: rest)
         minutes = Int(date.timeIntervalSince1970) / 60 + time
-        offset = zone.isEmpty ? nil : try Self.offset(zone)
+        let name: String = zone.trimmingCharacters(in: ["(", ")"])
+        if name.wholeMatch(of: Self.zoneName) != nil {
+            let spelling: Substring? = written.range(of: name, options: .caseInsensitive).map { written[$0] }
+            offset = try Self.offset(ofZone: spelling.map(String.init) ?? name, at: minutes)
+        } else {
+            offset = zone.isEmpty ? nil : try Self.offset(name[...])
+        }
         let weekday: String = Self.weekdays[Self.calendar.component(.weekday, from: date) - 1]
         wrongWeekday = named.flatMap { $0 == weekday ? nil : "is a \(weekday), not a \($0)" }
     }
@@ -78,6 +92,10 @@ struct TimestampReader {
         } else if let match = text.prefixMatch(of: /[0-9]{1,2}[-.\/][0-9]{1,2}[-.\/][0-9]{2}(?![0-9])/) {
             throw Mistake(cause: "\(match.0) is ambiguous, because its year has only two digits.")
         }
+        let hasMonth: Bool = text.split { !$0.isLetter }.contains { $0.count >= 3 && month($0) != nil }
+        if hasMonth || text.starts(with: /[0-9]{1,2}\/[0-9]/), !text.contains(/(?:19|20)[0-9]{2}/) {
+            throw Mistake(cause: "The year is missing, or does not have four digits.")
+        }
         throw Mistake()
     }
 
@@ -99,6 +117,22 @@ struct TimestampReader {
         return (hour * 60 + minute, match.4)
     }
 
+    private static func offset(ofZone name: String, at minutes: Int) throws(Mistake) -> Int {
+        let known: String? = TimeZone.knownTimeZoneIdentifiers.first { $0.lowercased() == name.lowercased() }
+        guard let zone = TimeZone(identifier: known ?? name) else { throw unknownZone(name) }
+        let instants: Set<Int> = Timestamp.occurrences(of: minutes, in: zone)
+        guard instants.count == 1, let instant = instants.first else {
+            throw Mistake(
+                cause: "That time \(instants.isEmpty ? "does not exist" : "occurs twice") in \(zone.identifier), "
+                    + "because the clocks change. Replace the zone with an offset such as -05:00.")
+        }
+        return minutes - instant
+    }
+
+    private static func unknownZone(_ name: some StringProtocol) -> Mistake {
+        Mistake(cause: "'\(name.prefix(60))' is not a time zone such as America/New_York or -05:00.")
+    }
+
     private static func offset(_ text: Substring) throws(Mistake) -> Int {
         if ["z", "utc", "gmt"].contains(text) { return 0 }
         // Anywhere on Earth.
@@ -106,7 +140,7 @@ struct TimestampReader {
         if let match = text.wholeMatch(of: /(?:utc|gmt)?([+-])([01]?[0-9])(?::?([0-5][0-9]))?/) {
             return (match.1 == "-" ? -1 : 1) * ((Int(match.2) ?? 0) * 60 + (match.3.flatMap { Int($0) } ?? 0))
         }
-        guard text.wholeMatch(of: /[a-z]{1,3}t/) != nil else { throw Mistake() }
+        guard text.wholeMatch(of: /[a-z]{1,3}t/) != nil else { throw unknownZone(text) }
         throw Mistake(
             cause: "An abbreviation such as \(text.uppercased()) is ambiguous. Delete it to use the time-zone of "
                 + "\(Course.fileName), or replace it with an offset such as -05:00.")

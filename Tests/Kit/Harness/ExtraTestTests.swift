@@ -3,11 +3,11 @@ import XCTest
 @testable import Harness
 
 final class ExtraTestTests: XCTestCase {
-    private let extra: String = "Lab2BTests.T/testOneAsExtra"
+    private let extra: String = "Lab2BTests.T/testCommandRatesAsExtra"
     private let usual: String = "Lab2BTests.T/testExtra"
 
     func testAnExtraTestIsInNoProfile() {
-        let tests: [String] = [extra, usual, "Lab2BExam.T/testOneAsExtra"]
+        let tests: [String] = [extra, usual, "Lab2BExam.T/testCommandRatesAsExtra"]
         for profile in Profile.all {
             XCTAssertEqual(tests.map { Rubric.kit.points(of: TestName($0), declared: 2, in: profile) }, [nil, 2, 2])
         }
@@ -22,7 +22,7 @@ final class ExtraTestTests: XCTestCase {
         XCTAssertFalse(isNamed([usual, extra], "Lab2B"))
         XCTAssert(isNamed([extra], "AsExtra"))
         XCTAssert(isNamed(["Lab2ATests.T/testOne", extra], "Lab2A|AsExtra"))
-        XCTAssert(isNamed([usual, extra], "Lab2B|testOneAsExtra"))
+        XCTAssert(isNamed([usual, extra], "Lab2B|testCommandRatesAsExtra"))
         XCTAssert(isNamed([usual, extra], "testExtra|Lab2B.*AsExtra"))
     }
 
@@ -45,6 +45,6 @@ final class ExtraTestTests: XCTestCase {
         XCTAssertEqual(mentions([usual, extra]) { _ in }, false)
         XCTAssertEqual(mentions([usual], failure: LabFailure(.testError, message: "oops")) { _ in }, false)
         XCTAssertEqual(mentions([usual]) { $0.isPicked = true }, false)
-        XCTAssertEqual(mentions([usual]) { $0.course.testsOff = ["Lab2B/testOneAsExtra"] }, false)
+        XCTAssertEqual(mentions([usual]) { $0.course.testsOff = ["Lab2B/testCommandRatesAsExtra"] }, false)
     }
 }

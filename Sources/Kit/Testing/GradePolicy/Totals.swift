@@ -6,6 +6,8 @@ package struct Totals: Sendable {
         package let name: String
         package fileprivate(set) var earned, worth: Int
         package let passed, tests: Int
+        /// The failed tests that keep some or all of their points.
+        private let failedWithPoints: Int
         /// Whether the cap for safety violations reduced this score.
         fileprivate var isCapped: Bool = false
 
@@ -15,6 +17,7 @@ package struct Totals: Sendable {
             worth = items.reduce(0) { $0 + $1.worth }
             passed = items.count(where: \.isPassed)
             tests = items.count
+            failedWithPoints = items.count { $0.earned > 0 && ![.earned, .notRun].contains($0.outcome) }
         }
 
         /// For example `Lab2A: 5 of 16 points, 1 of 4 tests`.
@@ -22,6 +25,7 @@ package struct Totals: Sendable {
             if worth == 0 { return "\(name): \(passed) of \(counted(tests, "test")) passed (not graded)" }
             return "\(name): \(earned) of \(counted(worth, "point")), \(passed) of \(counted(tests, "test"))"
                 + (isCapped ? " (capped, because a run violated safety)" : "")
+                + (failedWithPoints > 0 ? "; \(counted(failedWithPoints, "failed test")) still earned points" : "")
         }
     }
 

@@ -12,6 +12,12 @@ extension Command {
         }
         // Commands that test the kit itself or real servers must ignore the course file.
         if all.contains(where: { $0.name == name && !$0.followsCourse }) { setenv(Course.variable, "none", 1) }
+        // `labs init` creates the file that the variable names.
+        if name == "init", let path = ProcessInfo.processInfo.environment[Course.variable],
+            !["", "none"].contains(path), (try? FileManager.default.attributesOfItem(atPath: path)) == nil
+        {
+            return try body(&arguments)
+        }
         try Course.load(
             hidden: zip(arguments.words, arguments.words.dropFirst()).filter { $0.0 == "--hidden" }.map(\.1))
         return try body(&arguments)

@@ -43,7 +43,9 @@ func initialise(_ arguments: inout Arguments) throws {
     do { _ = try CourseReader.read(Data(text.utf8), named: Course.fileName, against: catalogue) } catch {
         throw CommandError("the course file would be invalid: \(error)", status: 2)
     }
-    try text.write(toFile: path, atomically: true, encoding: .utf8)
+    do { try text.write(toFile: path, atomically: true, encoding: .utf8) } catch {
+        throw CommandError("\(path) cannot be written. Check that its folder exists, and its permissions.", status: 2)
+    }
     print("Wrote \(path). \(try course.overview(in: catalogue))")
     print("Edit and commit it. labs init checks it, and labs release --to DIR writes the students' repository.")
 }

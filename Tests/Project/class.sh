@@ -17,3 +17,11 @@ holds "the others keep their grades" \
     cmp <(grep -v ^zoe, "$work/Grades/scores.csv" | cut -d , -f 1-5) <(cut -d , -f 1-5 "$stored/Grades/scores.csv")
 holds "their records are kept" cmp "$work/Grades/history/Lab2A/carol.1.json" "$stored/Grades/records/carol.json"
 expect 0 "0 graded" "${grade[@]}"
+
+# Of two shards, only the second runs.
+expect 0 "1 graded" "${grade[@]/%\/Grades//Shard}" --seeds-file "$work/Grades/seeds" --shard 2/2
+expect 0 "shard 1 of 2 of Lab2A is missing" "$project_labs" merge "$work/Shard" --to "$work/Merged"
+holds "the merge says who waits" grep -q "not graded yet: zoe" "$work/output"
+
+LAB_COURSE=$work/new.ini expect 0 "Wrote $work/new.ini" "$project_labs" init Lab2
+LAB_COURSE=$work/nowhere/new.ini expect 2 "cannot be written" "$project_labs" init Lab2

@@ -85,7 +85,7 @@ final class ClassListTests: FolderTestCase {
 
     func testShardsCoverTheClass() throws {
         for name in ["a", "b", "c", "d", "e"] { try put("\(name)/Lab2Raft/Raft.swift") }
-        let shards = try (1...3).map { try ClassList(folder).shard($0, of: 3).map(\.name) }
+        let shards = try (1...3).map { try ClassList(folder).entries.shard($0, of: 3).map(\.name) }
         XCTAssertEqual(shards, [["a", "d"], ["b", "e"], ["c"]])
     }
 

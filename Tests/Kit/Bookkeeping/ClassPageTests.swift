@@ -37,6 +37,22 @@ final class ClassPageTests: ClassTestCase {
 
     private func page(_ summary: ClassSummary) -> String { ClassPage.html(title: "Class", assignments: [summary]) }
 
+    func testOnlyTheAttemptInTheGradebookCounts() throws {
+        func page() throws -> String { ClassPage.html(title: "", of: try current()) }
+        let names = (1...3).map { "Lab2A_jo_attempt_2027-03-0\($0)-10-00-00_a.zip" }
+        try useRoster("Username\njo\n")
+        try grade([names[0]: "30", names[1]: "30"])
+        try grade([names[0]: "30", names[1]: "30", names[2]: "22"])
+        assertSaid("30 of 30 -> 22 of 30 (there is a new attempt)")
+        XCTAssertEqual(
+            try lines("Grades/scores.csv").map { $0.contains("a later attempt") }, [false, true, true, false])
+        XCTAssert(try page().contains("<b>73%</b>median") && !page().contains("are identical"))
+        try put("Grades/matching.csv", "submission,student\n\(names[2]),nobody")
+        XCTAssert(try page().contains("<b>100%</b>mean"))
+        try grade(["jo/a": "30", "jo.zip": "30"])
+        XCTAssert(try page().contains("<b>1</b>with full") && !page().contains("are identical"))
+    }
+
     func testHarmIsListedBesideItsPrecursor() {
         var harmed = sheet("ann", [nil, nil, nil])
         var failure = Ledger.Failure(kind: "votedTwice", message: "", question: nil, section: nil, requirement: "2A.2")

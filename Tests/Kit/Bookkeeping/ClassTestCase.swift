@@ -12,6 +12,8 @@ class ClassTestCase: FolderTestCase {
     var part = "Lab2A"
     /// The parts of `part`, if that is a lab. Each after the first has a test of 5 points, which always passes.
     var parts: [String]?
+    /// The labs and parts on the command line, if they are not just `part`.
+    var command: [String]?
     /// The points of the two tests. The second test is hidden.
     var points = [22, 8]
     /// The value of `--profile`.
@@ -45,17 +47,27 @@ class ClassTestCase: FolderTestCase {
         for (name, text) in files { try put("Class/\(name)", text) }
     }
 
-    func grade(_ files: [String: String]? = nil, to out: String? = nil) throws {
+    /// - Parameter limit: the number of submissions after which the command is interrupted.
+    func grade(
+        _ files: [String: String]? = nil, to out: String? = nil, shard: (number: Int, count: Int) = (1, 1),
+        stoppingAfter limit: Int? = nil
+    ) throws {
         if let files { try download(files) }
         let records = try GradesFolder(out ?? grades)
-        let assignment = records.resolve(requested, tests: exam.tests, column: options.column)
+        let assignment = records.resolve(
+            requested, command: command ?? [part], tests: exam.tests, column: options.column)
         let (profile, note) = records.profile(of: assignment, in: options.course) { self.profile ?? $0 }
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         var options = options
-        options.testOptions = [:]
+        options.testOptions = options.testOptions ?? [:]
+        options.isWholeClass = shard.count == 1
+        if shard.count > 1 { options.roster = nil }
+        let all = try list.entries.map { Submitted($0, source: try source(of: $0)) }
+        let given = Shard(shard.number, of: shard.count, in: all, command: command ?? [part])
+        try records.store(given, of: assignment, isFinished: false)
         try records.retire(allBut: Set(list.entries.map(\.name)), of: assignment)
         ran = []
-        for entry in list.entries {
+        for entry in list.entries.shard(shard.number, of: shard.count).prefix(limit ?? .max) {
             basis.submission = try source(of: entry)
             var blank = ScoreSheet(entry.name, exam: exam, seeds: 1, notes: [], profile: profile)
             blank.safetyCap = options.course.safetyCap ?? records.implicitSafetyCap(of: assignment) ?? blank.safetyCap
@@ -67,6 +79,8 @@ class ClassTestCase: FolderTestCase {
                 return sheet(blank, earning: basis.submission)
             }
         }
+        guard limit == nil else { return }
+        try records.store(given, of: assignment, isFinished: true)
         try records.adopt(options, for: [assignment])
         output = try ClassGrades(records, about: [assignment], options: options).publish()
         output.insert(contentsOf: [note].compactMap(\.self), at: 0)
@@ -76,7 +90,7 @@ class ClassTestCase: FolderTestCase {
     func preview(_ files: [String: String]? = nil) throws {
         if let files { try download(files) }
         let records = try GradesFolder(grades)
-        let assignment = records.resolve(requested, column: options.column)
+        let assignment = records.resolve(requested, command: command ?? [part], column: options.column)
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         let all = try list.entries.map { Submitted($0, source: try source(of: $0)) }
         try records.adopt(options, for: [assignment])
@@ -99,7 +113,7 @@ class ClassTestCase: FolderTestCase {
 
     private var exam: Exam { usual.following(options.course, others: []) }
 
-    private var requested: Assignment { Assignment(parts: parts ?? [part], named: [part]) }
+    private var requested: Assignment { Assignment(parts: parts ?? [part], named: command ?? [part]) }
 
     private var usual: Exam {
         let first: String = requested.parts[0]
@@ -161,6 +175,10 @@ class ClassTestCase: FolderTestCase {
         for text in texts {
             XCTAssert(output.contains { $0.contains(text) }, "'\(text)' is not in \(output)", file: file, line: line)
         }
+    }
+
+    func assertDidNotSay(_ texts: String..., file: StaticString = #filePath, line: UInt = #line) {
+        XCTAssertEqual(output.filter { texts.contains(where: $0.contains) }, [], file: file, line: line)
     }
 
     func assertProblem(

@@ -99,7 +99,7 @@ final class GradebookTests: ClassTestCase {
             "Student,ID,Section,Lab2A (1)\nPoints Possible,,,1E+02\nJo,7,A,": "not a number of points",
             "Student,ID,Section,Lab2A (1)\nPoints Possible,,,100.000\nJo,7,A,": "is ambiguous",
             "Username,Lab2A [Total Pts: 30 Percentage] |1\n7,": "primary display to Score",
-            "ID,Student,Section\n,Points Possible,\n7,Jo,A": "Canvas could not import it",
+            "ID,Student\n,Points Possible\n7,Jo": "Canvas could not import it",
         ]
         for (roster, text) in expected {
             assertProblem(text) { _ = try export(roster, ["7/a": "30"]) }
@@ -120,5 +120,37 @@ final class GradebookTests: ClassTestCase {
             }
         }
         XCTAssertEqual(JUnitSheet.escaped("<\u{301}\"\u{301}&\u{301}"), "&lt;\u{301}&quot;\u{301}&amp;\u{301}")
+    }
+
+    func testAStudentKeepsGradesCorrectionsAndWarningsUnderANewName() throws {
+        try put("Grades/matching.csv", "submission,student\nx,Jo Doe (jo)")
+        try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\njo,all,points,-1,style")
+        _ = try export("Name,Username,ID,Lab2A\nJo Doe,jo,7,\n", ["x/a": "22"])
+        XCTAssertEqual(try export("ID,Name,Username,Lab2A\n7,Jo Roe,jo,21\n", ["x/a": "30"]).last, "7,Jo Roe,jo,29")
+        assertSaid("written for another submission")
+        XCTAssertEqual(try lines("Grades/changes.csv").count, 2)
+        XCTAssertEqual(try export("Name,Username,Lab2A\nJo Poe,jo,29\n", ["x/a": "22"]).last, "Jo Poe,jo,21")
+        XCTAssertEqual(try export("Name,Username,Lab2A\nJo Doe,jo,25\n", ["x/a": "22"]).last, "Jo Doe,jo,25")
+        for rows in ["Jo Doe,jd\nAl Doe,jo", "Al Roe,jo"] {
+            assertProblem("is not on the roster") { _ = try export("Name,Username\n" + rows, ["x/a": "22"]) }
+        }
+    }
+
+    func testTheOrderAndCaseOfColumnsDoNotMatter() throws {
+        let rosters = [
+            "Username,Lab2A [Total Pts: 60 Score] |1,Quiz\njdoe,,4",
+            "Username,Lab2A Points Grade <Numeric MaxPoints:60>,End-of-Line Indicator\n#jdoe,,#", canvas(),
+        ]
+        func cells(_ rows: [[String]]) throws -> [[String]] {
+            try export(CSV.text(of: rows), ["jdoe/a": "22"]).map {
+                $0.lowercased().components(separatedBy: ",").sorted()
+            }
+        }
+        for rows in rosters.map({ CSV.rows(in: Data($0.utf8)) }) {
+            XCTAssertEqual(try cells([rows[0].map { $0.uppercased() }] + rows.dropFirst()), try cells(rows))
+            XCTAssertEqual(try cells(rows.map { $0.reversed() }), try cells(rows))
+        }
+        _ = try export("ID,Section,Student\n,,Points Possible\n7,A,Jo", ["Jo/a": "22"])
+        XCTAssertEqual(try lines("Grades/gradebook.csv").first, "Student,ID,Section,Lab2A")
     }
 }

@@ -157,4 +157,25 @@ final class LateHoursTests: ClassTestCase {
             XCTAssertThrowsError(try useCourse(text), text)
         }
     }
+
+    func testHoursThatWouldNotLowerThePenaltyAreKept() throws {
+        for (penalty, time) in [("", "11 12:00"), ("0%", "11 12:00"), ("20%", "11 13:00"), ("50% per day", "14 12:00")]
+        {
+            try shell("rm -rf Grades")
+            try useCourse("late-hours = 72\n" + (penalty.isEmpty ? "" : "late-penalty = \(penalty)\n") + deadlines)
+            try grade("Lab2A", at: ["jo": time])
+            XCTAssertEqual(try table().last, "jo,0,0,72", penalty)
+        }
+    }
+
+    func testAMergeIsShortAndEndsWithWhatNeedsAction() throws {
+        try useCourse(course)
+        for (part, time) in [("Lab2A", "09 12:00"), ("Lab2B", "23 12:00")] {
+            try grade(part, at: ["al", "bo", "cy", "di", "ed"].reduce(into: [:]) { $0[$1] = time })
+        }
+        try adjust("al,Lab2A,points,50,bonus")
+        try merge([], to: grades)
+        XCTAssertLessThanOrEqual(output.count, 16)
+        XCTAssertEqual(output.suffix(3).map { $0.prefix(6) }, ["Needs ", "check:", "5 of 5"])
+    }
 }

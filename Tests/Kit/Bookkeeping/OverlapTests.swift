@@ -74,7 +74,8 @@ final class OverlapTests: ClassTestCase {
         options.course.testsOff = ["Lab2C/testMore"]
         try gradeInTurn("ABC")
         XCTAssertEqual(
-            try GradesFolder(grades).resolve(Assignment(parts: parts ?? []), column: nil).key, "Lab2A+Lab2B")
+            try GradesFolder(grades).resolve(Assignment(parts: parts ?? []), command: [part], column: nil).key,
+            "Lab2A+Lab2B")
     }
 
     func testAColumnOfItsOwnKeepsAnAssignment() throws {
@@ -152,5 +153,45 @@ final class OverlapTests: ClassTestCase {
         try useCourse("profile = standard")
         try gradeInTurn("E")
         XCTAssertEqual(try versions(), [4, 4, 5, 3, 3])
+    }
+
+    func testNamingSomePartsLeavesTheWholeLabAlone() throws {
+        try useRoster("Username\njo\n")
+        for order in [["ABC", "AB"], ["AB", "ABC"]] {
+            try shell("rm -rf Grades")
+            for letters in order {
+                command = letters == "AB" ? ["Lab2A", "Lab2B"] : nil
+                try gradeInTurn(letters)
+            }
+            try merge([], to: grades)
+            assertSaid("both include Lab2A and Lab2B")
+            XCTAssertEqual(try lines("Grades/gradebook.csv"), ["Username,Lab2A+Lab2B,Lab2", "jo,35,40"])
+        }
+    }
+
+    func testAPartPaysForTheHoursThatItsLabDidNotNeed() throws {
+        try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\njo,Lab2,extension,2 days,flu")
+        try gradeInTurn("AB", "A")
+        XCTAssertEqual(try hours(), [",Lab2A,Lab2,used,left", ",40,0,40,32"])
+        try shell("grep -q '40 used here, 0 used earlier, 32 of 72' Grades/reports/Lab2A/*")
+    }
+
+    /// A release wrote the fixture. Lab3 gained a part, Lab4A was withdrawn, and `Lab2A Lab2B` wrongly superseded Lab2,
+    /// which has no penalty but took the hours that Jo needed for Lab3.
+    func testAStoredFolderChangesOnlyWhereItWasWrong() throws {
+        let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Overlaps").standardized.path
+        try FileManager.default.copyItem(atPath: stored, toPath: grades)
+        options.course = Course()
+        try merge([], to: grades)
+        assertSaid("superseded: Lab3 is now Lab3A+Lab3B", "withdrawn: Lab4A")
+        XCTAssertEqual(
+            output.filter { $0.hasPrefix("changed:") },
+            [
+                "changed: Lab2 of jo: no grade -> 40 of 40 (the assignment is no longer superseded)",
+                "changed: Lab3 of jo: 35 of 35, adjusted to 33 -> 35 of 35 (the late hours used on earlier assignments "
+                    + "changed)",
+            ])
+        try merge([], to: grades)
+        assertDidNotSay("changed:")
     }
 }

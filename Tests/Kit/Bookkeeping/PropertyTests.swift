@@ -144,7 +144,7 @@ final class PropertyTests: ClassTestCase {
     private func files() -> [String: [Substring]] {
         (FileManager.default.subpaths(atPath: grades) ?? []).reduce(into: [:]) { files, name in
             let lines = (try? text("Grades/\(name)"))?.split(whereSeparator: \.isNewline)
-            files[name] = lines?.filter { !$0.hasPrefix("  \"checked\"") }
+            files[name] = lines?.filter { !$0.contains("  \"checked\"") }
                 .map { line in name == "changes.csv" ? line.drop { $0 != "," } : line }
         }
     }

@@ -39,7 +39,7 @@ final class TermTests: ClassTestCase {
     private let broken: Int = -1
     private var term: [String: Lab] = [:]
     private var roster: [String: Row] = [:]
-    private var state: UInt64 = 0
+    var state: UInt64 = 0
     private var events: [String] = []
 
     func testGradesMatchModelOverRandomSemesters() throws {
@@ -197,7 +197,8 @@ final class TermTests: ClassTestCase {
                 let hours: Int = max(0, 24 * (days - 1) + (day > 9 ? 0 : 1))
                 let penalty: Int = 2 * ((max(0, hours - left) + 23) / 24)
                 let earned: Int = (work >= 22 ? lab.publicPoints : 0) + (work == 30 ? 8 : 0) + extra
-                results.append((work == broken ? nil : max(0, earned - penalty), min(hours, left)))
+                let helps: Bool = max(0, earned - penalty) > max(0, earned - 2 * ((hours + 23) / 24))
+                results.append((work == broken ? nil : max(0, earned - penalty), helps ? min(hours, left) : 0))
             }
             guard Set(results.map(\.points)).count == 1, let points = results[0].points else { continue }
             grades[student] = "\(points) of \(lab.publicPoints + 8 + extra)"
@@ -206,7 +207,7 @@ final class TermTests: ClassTestCase {
         return grades
     }
 
-    private func pick<Value>(_ values: [Value]) -> Value {
+    func pick<Value>(_ values: [Value]) -> Value {
         state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
         return values[Int(state >> 33) % values.count]
     }

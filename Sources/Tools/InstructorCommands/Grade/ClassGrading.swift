@@ -7,6 +7,7 @@ import Grading
 struct ClassGrading {
     let grading: any SheetMaker
     let list: ClassList
+    let shard: Shard
     /// The submissions of this shard.
     let entries: [(ClassList.Entry, Submission.Intake)]
     let out: String
@@ -19,7 +20,9 @@ struct ClassGrading {
         let options = grading.options
         for sentence in folder.unreadable { note("note: \(sentence), so it gives no grade") }
         let parts = Set(grading.exam.tests.map(\.part))
-        let assignment = folder.resolve(options.requested, tests: grading.exam.tests, column: options.forClass.column)
+        let assignment = folder.resolve(
+            options.requested, command: options.named, tests: grading.exam.tests, column: options.forClass.column)
+        try folder.store(shard, of: assignment, isFinished: false)
         try folder.retire(allBut: Set(list.entries.map(\.name.capped)), of: assignment)
         try grading.checkReference(after: folder.latestSheet(of: assignment)?.referenceCheck)
         var basis = try grading.basis()
@@ -54,12 +57,12 @@ struct ClassGrading {
             note("\(number + 1) of \(entries.count): \(sheet.name)\(result), \(Int(left.rounded(.up))) min left")
         }
         try folder.adopt(options.forClass, for: [assignment])
-        for line in try ClassGrades(folder, about: [assignment], options: options.forClass).publish() {
-            print(line)
-        }
-        fflush(nil)
+        try folder.store(shard, of: assignment, isFinished: true)
+        let lines: [String] = try ClassGrades(folder, about: [assignment], options: options.forClass).publish()
         let reports = folder.reportsPath(of: assignment)
         note("\(graded) graded, \(entries.count - graded) unchanged; see \(out)/scores.csv and \(reports)")
+        for line in lines { print(line) }
+        fflush(nil)
         grading.warnOfHiddenTests(on: folder.records(of: assignment).map(\.sheet))
         return haveAllPassed
     }

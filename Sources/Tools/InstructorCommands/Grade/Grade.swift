@@ -35,9 +35,15 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             let assignment = options.assignment
             let roster = try options.forClass.roster ?? folder.roster(of: assignment)
             let list = try ClassList(absolute(directory), besides: options.ownPaths, roster: roster)
-            let entries = try list.shard(shard.number, of: shard.count).map { ($0, checked(try $0.read(folders))) }
+            let own: Set<String> = Set(list.entries.shard(shard.number, of: shard.count).map(\.name))
+            var entries: [(ClassList.Entry, Submission.Intake)] = []
+            let all: [Submitted] = try list.entries.map { entry in
+                let intake: Submission.Intake = checked(try entry.read(folders))
+                if own.contains(entry.name) { entries.append((entry, intake)) }
+                return Submitted(entry, source: GradeRecord.Basis.digest(of: intake))
+            }
             for sentence in list.skipped { note("skipped: \(sentence.capped)") }
-            let download = entries.map { Submitted($0, source: GradeRecord.Basis.digest(of: $1)) }
+            let download: [Submitted] = all.shard(shard.number, of: shard.count)
             try folder.adopt(options.forClass, for: [assignment])
             let grades = try ClassGrades(folder, about: [assignment], options: options.forClass, download: download)
             let preview = try grades.preview()
@@ -47,7 +53,11 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
                 for line in preview { print(line) }
                 return status
             }
-            let grading = ClassGrading(grading: try prepare(options, labs), list: list, entries: entries, out: out)
+            let given: Shard = Shard(shard.number, of: shard.count, in: all, command: options.named)
+            // The build takes minutes, so a shard may well be stopped there.
+            if shard.count > 1 { try folder.store(given, of: assignment, isFinished: false) }
+            let grading = ClassGrading(
+                grading: try prepare(options, labs), list: list, shard: given, entries: entries, out: out)
             do {
                 return try grading.grade() || !options.isStrict ? 0 : 1
             } catch is Interruption.Notice {

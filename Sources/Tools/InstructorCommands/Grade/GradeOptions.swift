@@ -14,6 +14,8 @@ struct GradeOptions {
 
     /// Labs or parts, such as `Lab2` or `Lab2A`; empty for all.
     let labs: [String]
+    /// The labs and parts as the command line names them.
+    let named: [String]
     let subject: Subject
     let hidden: [String]
     let seeds: [UInt64]
@@ -71,7 +73,7 @@ struct GradeOptions {
         isStrict = arguments.flag("--strict")
         requiresSandbox = arguments.flag("--require-sandbox")
         allowsUntestedCompiler = arguments.flag("--allow-untested-compiler")
-        let named = try Course.parts(named: arguments.rest())
+        named = try Course.parts(named: arguments.rest())
         if named.isEmpty, !Course.current.puzzles.isEmpty {
             note("note: the puzzles are an assignment of their own. Grade them with labs grade \(Course.puzzlePart).")
         }
@@ -83,7 +85,7 @@ struct GradeOptions {
         }
         grades = if case .all(_, let out?, _) = subject { try GradesFolder(out) } else { GradesFolder() }
         let first = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !namedHidden.isEmpty)
-        let meant: Assignment = grades.resolve(try Assignment(grading: first), column: forClass.column)
+        let meant: Assignment = grades.resolve(try Assignment(grading: first), command: named, column: forClass.column)
         try given.complete(from: grades, for: meant)
         hidden = given.values["--hidden"] ?? []
         if hidden != namedHidden { try Course.load(hidden: hidden) }
@@ -115,7 +117,7 @@ struct GradeOptions {
         self.forClass = forClass
         requested = try Assignment(grading: labs)
         // A stored --hidden can widen a command that names no lab.
-        assignment = labs == first ? meant : grades.resolve(requested, column: forClass.column)
+        assignment = labs == first ? meant : grades.resolve(requested, command: named, column: forClass.column)
         // Reuse the last sheet's settings, so that a changed default or a forgotten option does not change grades.
         let own = grades.latestSheet(of: assignment)
         let chosen = grades.profile(of: assignment, in: .current, override: Profile.chosen(default:))

@@ -13,7 +13,9 @@ func merge(_ arguments: inout Arguments) throws {
         guard !folders.isEmpty else {
             throw CommandError("a FOLDER to merge is missing. Run labs help merge.", status: 2)
         }
-        for folder in folders where !FileManager.default.fileExists(atPath: "\(folder)/records") {
+        // A shard that stopped before its first record is merged too, so that it can be reported.
+        let empty: [String] = folders.filter { !FileManager.default.fileExists(atPath: "\($0)/records") }
+        for folder in empty where empty == folders || !FileManager.default.fileExists(atPath: "\(folder)/shards") {
             throw CommandError("\(folder) holds no records of labs grade --class.", status: 2)
         }
         try FolderLock.acquire(out) { note($0) }

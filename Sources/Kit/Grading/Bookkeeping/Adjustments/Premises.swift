@@ -20,6 +20,13 @@ struct Premises: Codable {
     /// Keyed by the student and the row's contents, so that editing a row records its premises again.
     private var values: [String: String] = [:]
 
+    mutating func rename(_ old: String, to new: String) {
+        for key in values.keys.sorted() where key.contains(" of \(old): ") {
+            let value: String? = values.removeValue(forKey: key)
+            values[key.replacing(" of \(old): ", with: " of \(new): ", maxReplacements: 1)] = value
+        }
+    }
+
     /// Records the premises of new rows.
     /// - Parameters:
     ///   - path: the adjustments file.

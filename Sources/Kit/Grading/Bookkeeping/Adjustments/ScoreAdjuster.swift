@@ -12,7 +12,7 @@ struct ScoreAdjuster {
     /// Nil if the submission was on time, or its time is unknown.
     private var minutesLate: Int?
     /// Nil if the course gives no late hours.
-    private var lateHours: Outcome.LateHours?
+    private let lateHours: LateHoursLedger.Balance?
     /// Whether there is a deadline, but no time to compare with it.
     private(set) var lacksTime: Bool = false
     /// The line that reports late work to the instructor; nil if it was on time.
@@ -30,7 +30,7 @@ struct ScoreAdjuster {
     /// - Throws: `Problem` if the times cannot be compared without a time zone, or an extension ends early.
     init(
         _ student: String, rows: [Adjustments.Row], time: Timestamp?, isMarkedLate: Bool, policy: LatePolicy,
-        zone: TimeZone?, lateHours: Outcome.LateHours?
+        zone: TimeZone?, lateHours: LateHoursLedger.Balance?
     ) throws {
         self.student = student
         self.rows = rows
@@ -40,10 +40,11 @@ struct ScoreAdjuster {
         var inputs: [String: String] = [
             Self.adjustmentsInput: rows.map { "\($0.change)" }.joined(separator: ", "),
             "the deadline or the late policy": (terms + [policy.grace, policy.limit].map { $0?.description })
-                .map { $0 ?? "-" }.joined(separator: ", ") + (lateHours.map { ", \($0.budget) late hours" } ?? ""),
+                .map { $0 ?? "-" }.joined(separator: ", ") + (lateHours.map { ", \($0.hours.budget) late hours" } ?? "")
+                ,
         ]
         inputs["the submission time"] = time?.description
-        inputs["the late hours used on earlier assignments"] = lateHours?.usedBefore.description
+        inputs["the late hours used on earlier assignments"] = lateHours.map { "\($0.hours.usedBefore - $0.prepaid)" }
         self.inputs = inputs
         var time = time
         var deadline = policy.deadline
@@ -89,11 +90,22 @@ struct ScoreAdjuster {
         minutesLate = minutes
         lateLine = "late: \(student), by \(LatePolicy.text(minutes: minutes))"
         if let zone, time.isAcrossClockChange(from: deadline, in: zone) { lateLine? += " (the clocks have changed)" }
-        // Spend no hours where they could not change the result.
-        guard let left = lateHours?.left, minutes <= policy.limit ?? .max,
+    }
+
+    /// The late hours that cover this work, and how many of them it spends. It spends none unless they save points.
+    private func hours(earned: Int?, maximum: Int) -> (covering: Int, spent: Int) {
+        guard let lateHours, let minutesLate, let penalty = policy.penalty, minutesLate <= policy.limit ?? .max,
             !rows.contains(where: \.change.replacesScore)
-        else { return }
-        self.lateHours?.used = min(left, (minutes + 59) / 60)
+        else { return (0, 0) }
+        func loss(with hours: Int) -> Double {
+            guard minutesLate > hours * 60 else { return 0 }
+            // A dry run may know neither the score nor the maximum.
+            let points: Double = penalty.points(minutesLate: minutesLate - hours * 60, maximum: max(1, maximum))
+            return min(points, earned.map(Double.init) ?? points)
+        }
+        let most: Int = min((minutesLate + 59) / 60, lateHours.prepaid + lateHours.hours.left)
+        let free: Int = min(most, lateHours.prepaid)
+        return loss(with: most) < loss(with: free) ? (most, most - free) : (free, 0)
     }
 
     /// Applies late hours, the late penalty, a score and changes of points, in that order. The result is never below
@@ -101,7 +113,9 @@ struct ScoreAdjuster {
     /// - Parameter earned: nil if there is no submission, or it was not graded.
     func outcome(earned: Int?, maximum: Int) -> Outcome {
         var outcome = Outcome(student: student, steps: steps, result: earned.map(Double.init))
-        outcome.lateHours = lateHours
+        let (hours, spent): (Int, Int) = hours(earned: earned, maximum: maximum)
+        outcome.lateHours = lateHours?.hours
+        outcome.lateHours?.used = spent
         func add(_ points: Double, _ text: String, _ reason: String?) {
             guard let before = outcome.result else {
                 return outcome.steps.append(.init(text: "\(text), not applied without a score", reason: reason))
@@ -111,7 +125,6 @@ struct ScoreAdjuster {
             outcome.result = after
         }
         if let total = minutesLate, let earned {
-            let hours: Int = lateHours?.used ?? 0
             let minutes: Int = total - hours * 60
             var text = "Late by \(LatePolicy.text(minutes: total))"
             if hours > 0 {

@@ -116,11 +116,6 @@ package struct ClassList {
         }
     }
 
-    /// Every `count`th submission, beginning with the one at `number`, counted from 1.
-    package func shard(_ number: Int, of count: Int) -> [Entry] {
-        entries.enumerated().filter { $0.offset % count == number - 1 }.map(\.element)
-    }
-
     private static func authors(in path: String) throws -> [String: Author] {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw Refusal(path, "cannot be read: check its permissions.")
@@ -175,5 +170,12 @@ package struct ClassList {
     private static func name(of group: [Item]) -> String {
         let names = group.compactMap { $0.isFolder ? $0.name : Archive.stem(of: $0.name) }
         return names.count == 1 ? names[0] : group[0].parsed.prefix ?? group[0].name
+    }
+}
+
+extension Array {
+    /// Every `count`th element, beginning with the one at `number`, counted from 1.
+    package func shard(_ number: Int, of count: Int) -> [Element] {
+        enumerated().filter { $0.offset % count == number - 1 }.map(\.element)
     }
 }

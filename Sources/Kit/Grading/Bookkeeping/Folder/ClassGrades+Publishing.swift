@@ -102,9 +102,9 @@ extension ClassGrades {
 
     private func logChanges() throws {
         let time = Timestamp(Date()).description
-        let rows: [[String]] = all.map(\.assignment).flatMap { assignment in
-            (changes[assignment.key] ?? []).map {
-                [time, assignment.title, $0.submission, $0.old, $0.new, $0.cause, $0.student] + $0.cells
+        let rows: [[String]] = all.flatMap { grades in
+            (changes[grades.assignment.key] ?? []).map {
+                [time, grades.name, $0.submission, $0.old, $0.new, $0.cause, $0.student] + $0.cells
             }
         }
         let file = "\(folder.path)/changes.csv"

@@ -8,50 +8,64 @@ extension ClassGrades {
     package func preview() throws -> [String] {
         var lines = noteLines + changeLines("would change") + chosenGrades.flatMap(\.report)
         if options.writesFeedbackArchive { _ = try chosenGrades.map(ClassExports.feedbackSystem) }
-        guard let gradebook = try Gradebook(self) else { return lines.map(\.capped) }
-        for column in gradebook.columns where isChosen(column.grades.assignment) {
-            lines += gradebook.preview(column, log: folder.state.exports, overwrites: options.overwrites)
+        var totals: [String] = []
+        if let gradebook = try Gradebook(self) {
+            for column in gradebook.columns where isChosen(column.grades.assignment) {
+                lines += gradebook.preview(column, log: folder.state.exports, overwrites: options.overwrites)
+                let worth: String = column.column.worth.map { ", which is worth \(decimalText($0)) points" } ?? ""
+                totals += ["the grades go into \(column.column.shown)\(worth)", column.grades.match.summary]
+            }
         }
-        return lines.map(\.capped)
+        return (totals + Urgency.arrange(lines.map { ($0, Urgency(of: $0)) })).map(\.capped)
     }
 
     /// The output of `publish`. Call it after the files are written, because writing them can add notices.
     func summary(of exports: ClassExports) -> [String] {
-        var report: [String] = []
+        let general: [String] = noteLines + changeLines("changed") + (exports.gradebook?.report ?? []) + staleLines
+        var lines: [(text: String, urgency: Urgency)] = general.map { ($0, Urgency(of: $0)) }
         for grades in chosenGrades {
-            let mixed = grades.records.mixedInputs.joined(separator: " and ")
-            if chosen.count > 1 { report.append("\(grades.assignment.title):") }
-            if !mixed.isEmpty { report.append("mixed: the submissions were not graded alike; they differ in \(mixed)") }
-            report += grades.report + (exports.notices[grades.assignment.key] ?? [])
+            var own: [String] = grades.report + (exports.notices[grades.assignment.key] ?? [])
+            let mixed: String = grades.records.mixedInputs.joined(separator: " and ")
+            if !mixed.isEmpty { own.append("mixed: the submissions were not graded alike; they differ in \(mixed)") }
+            // The details of a whole term would bury the rest.
+            lines += own.map { (chosen.count > 1 ? "\($0) [\(grades.name)]" : $0, Urgency(of: $0)) }
+                .filter { chosen.count == 1 || $1 != .detail }
         }
-        if let gradebook = exports.gradebook {
-            report[report.count - 1] += "; import \(folder.path)/gradebook.csv"
-            report.insert(contentsOf: gradebook.report, at: 0)
-        }
-        report += staleLines + folder.retiredExports
-        if changes.values.contains(where: { !$0.isEmpty }), let page = folder.ownFile("class.html") {
-            report.append("stale: \(page) lacks these changes; run labs report \(folder.path)")
-        }
-        if !lateHours.isEmpty {
-            report.append("late hours: \(lateHours.summary); see \(folder.path)/\(LateHoursLedger.tableName).csv")
-        }
-        let regraded = folder.regraded.sorted { $0.key < $1.key }
+        let table: [String] = ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init)
+        let rest: [String] = overview + Urgency.arrange(lines) + [exports.gradebook].compactMap { $0.map(conclusion) }
+        return table + rest.map { $0.capped.replacing("\n", with: " ") }
+    }
+
+    private var overview: [String] {
+        let regraded: [String] = folder.regraded.sorted { $0.key < $1.key }
             .map { "\(counted($0.value, "submission")) graded again, because \($0.key)" }
-        let unchanged = chosen.filter { changes[$0.key]?.isEmpty == true }
-            .map { "no earlier grade of \($0.title) changed" }
-        let table = ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init)
-        let lines = regraded + noteLines + changeLines("changed") + unchanged + report
-        return table + lines.map { $0.capped.replacing("\n", with: " ") }
+        let unchanged: [String] = chosenGrades.filter { changes[$0.assignment.key]?.isEmpty == true }.map(\.name)
+        let hours: String = "late hours: \(lateHours.summary); see \(folder.path)/\(LateHoursLedger.tableName).csv"
+        return regraded + (lateHours.isEmpty ? [] : [hours])
+            + (unchanged.isEmpty ? [] : ["no earlier grade of \(unchanged.joined(separator: " or ")) changed"])
+    }
+
+    /// Says how many students have a grade, and whether to import the gradebook.
+    private func conclusion(_ gradebook: Gradebook) -> String {
+        let file: String = "\(folder.path)/gradebook.csv"
+        let isReady: Bool = unfinished.isDisjoint(with: gradebook.columns.map(\.grades.assignment.key))
+        return gradebook.summary
+            + (isReady ? "; import \(file)" : "; \(file) is not ready, because grading is unfinished")
     }
 
     /// A warning for each exported file that lacks the latest changes.
     private var staleLines: [String] {
-        all.map(\.assignment).flatMap { assignment in
-            [("gradebook.csv", "--roster"), ("feedback.zip", "--feedback-archive")]
-                .filter { folder.state.stale?[$0.0]?.contains(assignment.key) == true }.map { name, option in
-                    "stale: \(folder.path)/\(name) lacks the changes of \(assignment.title); run labs merge with "
-                        + "--assignment \(assignment.key) and \(option)"
-                }
+        var others: [String] = folder.retiredExports
+        if changes.values.contains(where: { !$0.isEmpty }), let page = folder.ownFile("class.html") {
+            others.append("stale: \(page) lacks these changes; run labs report \(folder.path)")
         }
+        return others
+            + all.map(\.assignment).flatMap { assignment in
+                [("gradebook.csv", "--roster"), ("feedback.zip", "--feedback-archive")]
+                    .filter { folder.state.stale?[$0.0]?.contains(assignment.key) == true }.map { name, option in
+                        "stale: \(folder.path)/\(name) lacks the changes of \(assignment.title); run labs merge with "
+                            + "--assignment \(assignment.key) and \(option)"
+                    }
+            }
     }
 }

@@ -17,6 +17,8 @@ package struct ClassGrades {
     /// The matching files by path, updated with the proposed matches of the chosen assignments.
     private(set) var matchings: [String: MatchingFile] = [:]
     private(set) var lateHours: LateHoursLedger = LateHoursLedger()
+    /// The keys of the assignments that have an unfinished or missing shard.
+    private(set) var unfinished: Set<String> = []
     /// A notice for each input that is unused or missing.
     private(set) var notes: [String] = []
 
@@ -44,7 +46,7 @@ package struct ClassGrades {
                 users[path, default: []].append(assignment)
             }
             let grades = try AssignmentGrades(
-                assignment, facts: facts,
+                assignment, name: folder.name(of: assignment), facts: facts,
                 roster: facts.roster == options.roster?.table ? options.roster : facts.roster.map(Roster.init),
                 submissions: submissions, rules: rules,
                 matching: paths.matching.flatMap { matchings[$0] },
@@ -59,7 +61,7 @@ package struct ClassGrades {
             noteWhatIsMissing(in: grades, isPending: download != nil && isChosen(assignment))
         }
         all.sort { $0.assignment.key < $1.assignment.key }
-        notes += folder.retirementNotices + overlaps
+        notes += folder.retirementNotices + overlaps + (download == nil ? folder.shardsWithoutRecords : [])
         notes += lateHours.notes + uncountedLateHours + unusedHiddenPoints + unreadAdjustments(besides: users.keys)
         for (path, users) in users.sorted(by: { $0.key < $1.key }) {
             notes += (adjustments[path]?.unused(by: users) ?? []) + (matchings[path]?.unused(by: assignments) ?? [])
@@ -69,13 +71,19 @@ package struct ClassGrades {
 
     /// Compares an assignment's grades with its last stored grade list.
     private mutating func compare(_ grades: AssignmentGrades, adjustedBy path: String?) {
-        let last: GradeList? = folder.state.lists[grades.assignment.key]
+        var last: GradeList? = folder.state.lists[grades.assignment.key]
+        last?.apply(Renaming(to: grades.match.roster, from: folder.earlierRosters))
         var premises: Premises = last?.premises ?? Premises()
         if let path { notes += premises.check(grades, from: path, last: last) + grades.slips(in: path) }
         var list: GradeList = GradeList(grades)
         list.premises = premises
+        list.isPartial = options.isWholeClass ? nil : true
         lists[grades.assignment.key] = list
-        changes[grades.assignment.key] = last.map(list.changes)
+        let isRestored: Bool = last?.format == nil && folder.wasSupersededByTitle(grades.assignment)
+        if isRestored { last?.grades = [] }
+        changes[grades.assignment.key] = last.map {
+            list.changes(since: $0, cause: isRestored ? "the assignment is no longer superseded" : nil)
+        }
     }
 
     var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }
@@ -84,10 +92,10 @@ package struct ClassGrades {
 
     /// A line for each changed grade.
     package func changeLines(_ word: String) -> [String] {
-        all.map(\.assignment).flatMap { assignment in
-            (changes[assignment.key] ?? []).map {
+        all.flatMap { grades in
+            (changes[grades.assignment.key] ?? []).map {
                 let cells: String = $0.isScaled ? "; in the gradebook, \($0.cells.joined(separator: " -> "))" : ""
-                return "\(word): \(assignment.title) of \($0.student): \($0.old) -> \($0.new) (\($0.cause))\(cells)"
+                return "\(word): \(grades.name) of \($0.student): \($0.old) -> \($0.new) (\($0.cause))\(cells)"
                     .capped
             }
         }
@@ -110,19 +118,32 @@ package struct ClassGrades {
             return ($0, submissions, rules(of: $0, submissions))
         }
         guard inputs.contains(where: { $0.rules.lateHours != nil }) else { return inputs }
-        // Of two that overlap and are due together, the larger one comes last, so that its hours count.
+        // Of two that overlap and are due together, the larger one comes first, and its hours cover the other.
         return inputs.map { input in
-            (input, inputs.count { Set($0.assignment.parts).isStrictSubset(of: input.assignment.parts) })
+            (input, inputs.count { Set($0.assignment.parts).isStrictSuperset(of: input.assignment.parts) })
         }.sorted { $0.1 < $1.1 }.map(\.0).sorted { $0.rules.isDue(before: $1.rules.policy.deadline) }
     }
 
-    private func submissions(of assignment: Assignment, in download: [Submitted]?) -> [Submitted] {
-        download?.map { submission in
+    /// The stored submissions, and those that a shard has yet to grade.
+    private mutating func storedSubmissions(of assignment: Assignment) -> [Submitted] {
+        let stored: [Submitted] = folder.records(of: assignment).map(Submitted.init)
+        // A shard's own folder is not expected to hold the rest of the class.
+        guard options.isWholeClass || folder.facts(of: assignment).hasRoster else { return stored }
+        let (waiting, warnings): ([Submitted], [String]) = folder.backlog(of: assignment)
+        notes += warnings
+        if !warnings.isEmpty { unfinished.insert(assignment.key) }
+        let names: Set<String> = Set(waiting.map(\.name))
+        return (stored.filter { !names.contains($0.name) } + waiting).sorted { $0.name < $1.name }
+    }
+
+    private mutating func submissions(of assignment: Assignment, in download: [Submitted]?) -> [Submitted] {
+        guard let download else { return storedSubmissions(of: assignment) }
+        return download.map { submission in
             var submission = submission
             let record = folder.record(of: submission.name, in: assignment)
             if record?.basis?.submission == submission.source { submission.record = record }
             return submission
-        } ?? folder.records(of: assignment).map(Submitted.init)
+        }
     }
 
     private mutating func paths(of assignment: Assignment, _ facts: Facts) throws
@@ -270,7 +291,7 @@ package struct ClassGrades {
     }
 
     private mutating func noteWhatIsMissing(in grades: AssignmentGrades, isPending: Bool) {
-        let title = grades.assignment.title
+        let title = grades.name
         let records = grades.records
         let start = "kept: \(title) is from an earlier version, which did not store"
         if let earlier = grades.facts.earlier {
@@ -279,6 +300,7 @@ package struct ClassGrades {
                     + "apply changes, run labs merge with --assignment \(grades.assignment.key) and the "
                     + "\(earlier.needsRoster ? "--roster" : "course file") of that time.")
         }
+        if isChosen(grades.assignment) { notes += folder.seedWarnings(about: grades, isPending: isPending) }
         guard !isPending else { return }
         notes += TestSelection.warnings(about: grades, among: folder.assignments, options: options)
         if records.contains(where: { $0.usualPoints == nil }) {

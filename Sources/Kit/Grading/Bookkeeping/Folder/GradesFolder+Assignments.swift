@@ -6,7 +6,7 @@ extension GradesFolder {
     /// The assignment that `labs grade` is working on.
     struct Target {
         let assignment: Assignment
-        let requestedParts: [String]
+        let requestedParts, command: [String]
         /// The assignment that it supersedes.
         let predecessor: Assignment?
     }
@@ -29,45 +29,82 @@ extension GradesFolder {
         facts[new.key] == nil && storedAssignments.contains { new.isVariant(of: $0) && facts[$0.key] != nil }
     }
 
-    /// Two variants that share a column of the gradebook are one assignment, and the one that was graded last counts.
+    /// Whether two assignments are the same command at different times, as `Lab2` is before and after the course adds
+    /// a part. Their titles cannot tell, because `Lab2A Lab2B` is called `Lab2` too.
+    private func isSameCommand(_ new: Assignment, with own: Facts, as old: Assignment) -> Bool {
+        let smaller: Facts? = new.parts.count < old.parts.count ? own : facts[old.key]
+        // The kits that stored neither the command nor its parts never superseded anything.
+        return new.isVariant(of: old)
+            && Set(new.parts).symmetricDifference(old.parts).allSatisfy {
+                smaller?.wouldInclude($0) ?? (own.command != nil || own.requestedParts != nil)
+            }
+    }
+
+    /// Whether an earlier kit, which compared only titles, would have let another assignment supersede this one.
+    func wasSupersededByTitle(_ old: Assignment) -> Bool {
+        candidates.contains { new in
+            guard new.isVariant(of: old), let own = facts[new.key] else { return false }
+            return own.requestedParts != nil && own.command == nil && own.column == facts[old.key]?.column
+                && lastChecked(new) > lastChecked(old)
+        }
+    }
+
+    /// The assignment's title, or its key if it would otherwise take the column of one that is at least as large.
+    func name(of assignment: Assignment) -> String {
+        let isTaken: Bool = assignments.contains {
+            $0.title == assignment.title && $0.key != assignment.key && $0.parts.count >= assignment.parts.count
+                && facts[$0.key]?.column == facts[assignment.key]?.column
+        }
+        return isTaken ? assignment.key : assignment.title
+    }
+
+    /// Of the assignments with the same command and column, the one that was graded last counts.
     private func successor(of old: Assignment, among candidates: [Assignment]) -> Assignment? {
         func time(_ assignment: Assignment) -> Double {
             assignment.key == target?.assignment.key ? .infinity : lastChecked(assignment)
         }
         return candidates.filter { new in
-            new.isVariant(of: old) && facts[new.key] != nil && time(new) > time(old)
-                && facts[new.key]?.column == facts[old.key]?.column
+            guard let own = facts[new.key], isSameCommand(new, with: own, as: old) else { return false }
+            return time(new) > time(old) && own.column == facts[old.key]?.column
         }.max { time($0) < time($1) }
     }
 
     /// Finds the assignment that `labs grade` means. It writes nothing.
     /// - Parameters:
     ///   - requested: the parts of the course that the command names.
+    ///   - command: the labs and parts on the command line.
     ///   - tests: the tests that count; nil if the graders are not built yet.
     ///   - column: the value of `--roster-column`.
-    package func resolve(_ requested: Assignment, tests: [Exam.Test]? = nil, column: String?) -> Assignment {
+    package func resolve(_ requested: Assignment, command: [String], tests: [Exam.Test]? = nil, column: String?)
+        -> Assignment
+    {
         target = nil
         let assignment: Assignment =
             tests.map { Assignment(of: $0, named: [requested.title]) } ?? storedForm(of: requested)
-        let predecessor: Assignment? = supersede(oneOf: assignments, by: assignment, column: column)
+        let predecessor: Assignment? = supersede(
+            oneOf: assignments, by: assignment, with: Facts(column: column, command: command))
         if facts[assignment.key] == nil, let variant = assignments.last(where: assignment.isVariant) {
-            // With a column of its own it supersedes nothing, but it still keeps the roster and the options.
+            // It supersedes nothing, but it still keeps the roster and the options.
             facts[assignment.key] = facts[variant.key]
             facts[assignment.key]?.column = column
             facts[assignment.key]?.times = nil
             facts[assignment.key]?.receipts = nil
         }
-        target = Target(assignment: assignment, requestedParts: requested.parts, predecessor: predecessor)
+        facts[assignment.key]?.command = command
+        target = Target(
+            assignment: assignment, requestedParts: requested.parts, command: command, predecessor: predecessor)
         return assignment
     }
 
     /// Gives an assignment the facts and the list of grades of the one that it supersedes, and returns that one.
     @discardableResult
-    func supersede(oneOf earlier: [Assignment], by assignment: Assignment, column: String?) -> Assignment? {
+    func supersede(oneOf earlier: [Assignment], by assignment: Assignment, with new: Facts) -> Assignment? {
         let own: Facts? = facts[assignment.key]
+        // An assignment that already gives grades keeps its own.
+        if own != nil, assignments.contains(assignment) { return nil }
         let predecessor: Assignment? = earlier.filter { old in
-            guard assignment.isVariant(of: old), let theirs = facts[old.key] else { return false }
-            return theirs.column == column ?? (own ?? theirs).column
+            guard isSameCommand(assignment, with: new, as: old), let theirs = facts[old.key] else { return false }
+            return theirs.column == new.column ?? (own ?? theirs).column
         }.max { lastChecked($0) < lastChecked($1) }
         if let old = predecessor?.key {
             facts[assignment.key] = facts[old]

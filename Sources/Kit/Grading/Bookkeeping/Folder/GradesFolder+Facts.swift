@@ -29,9 +29,8 @@ extension GradesFolder {
     /// - Throws: `Problem` if the options do not fit these assignments.
     package func adopt(_ options: ClassOptions, for chosen: [Assignment]) throws {
         // A Moodle worksheet, a named column and an archive of feedback each belong to one assignment.
-        let sharesColumn = options.roster != nil && Set(chosen.map(\.title)).count < chosen.count
         if chosen.count > 1,
-            sharesColumn || options.roster?.system == .moodle || options.column != nil || options.writesFeedbackArchive
+            options.roster?.system == .moodle || options.column != nil || options.writesFeedbackArchive
                 || options.resetsTimes
         {
             throw Problem(
@@ -85,6 +84,7 @@ extension GradesFolder {
         if let values = options.testOptions {
             facts.selection = TestSelection(options)
             facts.requestedParts = target?.requestedParts
+            facts.command = target?.command
             facts.isWithdrawn = false
             facts.options = values.filter { !ClassOptions.pathOptions.contains($0.key) }
             facts.paths = values.filter { ClassOptions.pathOptions.contains($0.key) }.mapValues { $0.map(stored) }

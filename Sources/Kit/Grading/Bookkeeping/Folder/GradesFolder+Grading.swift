@@ -46,6 +46,8 @@ extension GradesFolder {
     /// - Throws: `Problem` if one of them cannot be read.
     package func merge(_ other: GradesFolder) throws {
         try other.checkThatAllWereRead()
+        for (key, own) in other.shards.sorted(by: { $0.key < $1.key }) { try add(own, to: key) }
+        for (key, seeds) in other.state.revealed ?? [:] { remember(seeds, of: key) }
         for assignment in other.storedAssignments {
             if !other.isUnfinished(assignment) { try mergeFacts(of: assignment, from: other) }
             // Save first: once the records are copied, a retry could not tell which folder has the newer facts.
@@ -73,6 +75,7 @@ extension GradesFolder {
     /// Merges an assignment's settings. The more recently graded folder takes precedence, and the other fills any gaps.
     private func mergeFacts(of assignment: Assignment, from other: GradesFolder) throws {
         var theirs = other.facts(of: assignment)
+        theirs.command = theirs.command ?? other.shards[assignment.key]?.last?.command
         func moved(_ path: String) -> StoredPath { StoredPath(path, from: self.path) }
         // This folder's own file takes precedence over the other folder's.
         func file(_ named: StoredPath?, _ name: String) throws -> StoredPath? {
@@ -85,10 +88,15 @@ extension GradesFolder {
         let earlier: [Assignment] = assignments.filter {
             lastChecked($0) < other.lastChecked(assignment) && !other.assignments.contains($0)
         }
-        supersede(oneOf: earlier, by: assignment, column: theirs.column)
+        supersede(oneOf: earlier, by: assignment, with: theirs)
         let own = facts[assignment.key] ?? theirs
         let isLater = other.lastChecked(assignment) > lastChecked(assignment)
         var (merged, rest) = isLater ? (theirs, own) : (own, theirs)
+        // An interrupted shard has not stored its options.
+        if merged.command != nil, merged.requestedParts == nil {
+            rest.command = merged.command
+            swap(&merged, &rest)
+        }
         merged.roster = merged.roster ?? rest.roster
         merged.column = merged.column ?? rest.column
         merged.sharesWithTeams = merged.sharesWithTeams == true || rest.sharesWithTeams == true
@@ -98,7 +106,7 @@ extension GradesFolder {
         merged.earlier?.outcomes.merge(rest.earlier?.outcomes ?? [:]) { later, _ in later }
         facts[assignment.key] = merged
         // Keep the listed grades of both folders, so that any change to them is reported.
-        guard let list = other.state.lists[assignment.key] else { return }
+        guard let list = other.state.lists[assignment.key], list.isPartial != true else { return }
         guard var known = state.lists[assignment.key] else { return state.lists[assignment.key] = list }
         let names = Set(known.submissions)
         let students = Set(known.grades.map(\.student))

@@ -19,6 +19,8 @@ package final class GradesFolder {
         var contents: [String: String] = [:]
         /// Maps the same files to the keys of the assignments whose latest changes they lack. Nil in older folders.
         var stale: [String: [String]]?
+        /// The seeds that sheets have shown, by the assignment's key. Nil if there are none.
+        var revealed: [String: [RevealedSeed]]?
     }
 
     private struct Stored {
@@ -33,6 +35,10 @@ package final class GradesFolder {
     var state: State = State()
     /// By the assignment's key.
     var facts: [String: Facts] = [:]
+    /// By the assignment's key, oldest first.
+    var shards: [String: [Shard]] = [:]
+    /// The rosters that were stored before this command, which may have replaced them.
+    private(set) var earlierRosters: [CSVTable] = []
     /// Set by `resolve`.
     var target: Target?
     /// Notices for the instructor, printed at the end of the run.
@@ -104,6 +110,9 @@ package final class GradesFolder {
         } else {
             throw Problem("\(statePath) is damaged: restore it, or delete it. No grade is in it.")
         }
+        earlierRosters = ([state.roster] + facts.sorted { $0.key < $1.key }.map(\.value.roster)).compactMap(\.self)
+        try readShards()
+        rememberRevealedSeeds()
     }
 
     func factsPath(_ key: String) -> String { "\(path)/facts/\(key).json" }

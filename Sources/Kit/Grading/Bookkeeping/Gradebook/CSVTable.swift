@@ -5,11 +5,11 @@ import KitSupport
 /// A table that a course system exported or a person saved: with any usual separator, and perhaps a title above it.
 struct CSVTable: Codable, Equatable {
     let path: String
-    let header: [String]
+    private(set) var header: [String]
     /// The header's cells, normalised by `letters`.
-    let titles: [String]
+    private(set) var titles: [String]
     /// The rows that are not blank, each with as many cells as the header.
-    let rows: [CSV.Row]
+    private(set) var rows: [CSV.Row]
 
     /// - Parameters:
     ///   - kind: what errors call the file, such as `the roster`.
@@ -50,6 +50,17 @@ struct CSVTable: Codable, Equatable {
             }
             return CSV.Row(line: row.line, cells: header.indices.map { $0 < cells.count ? cells[$0] : "" })
         }
+    }
+
+    /// The same table, with the columns that have these titles moved to the front.
+    func beginning(with names: [String]) -> CSVTable {
+        let front: [Int] = names.compactMap(titles.firstIndex)
+        let order: [Int] = front + titles.indices.filter { !front.contains($0) }
+        var table: CSVTable = self
+        table.header = order.map { header[$0] }
+        table.titles = order.map { titles[$0] }
+        table.rows = rows.map { row in CSV.Row(line: row.line, cells: order.map { row.cells[$0] }) }
+        return table
     }
 
     /// The index of the column that has one of these titles.

@@ -16,6 +16,12 @@ struct ExportLog: Codable {
         if values[column]?[student]?.last != value { values[column, default: [:]][student, default: []].append(value) }
     }
 
+    mutating func apply(_ renaming: Renaming, in column: String) {
+        let renamed: [(String, [String])] = values[column, default: [:]].sorted { $0.key < $1.key }
+            .map { (renaming.label(for: $0.key), $0.value) }
+        values[column] = Dictionary(renamed, uniquingKeysWith: +)
+    }
+
     mutating func merge(_ other: ExportLog) {
         values.merge(other.values) { $0.merging($1) { own, other in other.filter { !own.contains($0) } + own } }
     }

@@ -34,7 +34,9 @@ enum FeedbackArchive {
                 report.insert("no feedback: \(student.shown) has several submissions")
                 continue
             }
-            if system == .moodle {
+            if own[0].isWaiting {
+                report.insert("no feedback: \(student.shown) is not graded yet")
+            } else if system == .moodle {
                 // Each team member gets a copy, because Moodle treats the number in a file name as a participant ID,
                 // never as a group ID.
                 sheet.outcomes = sheet.outcomes?.filter { $0.student == student.shown }

@@ -33,8 +33,8 @@ struct GradeColumn {
 
     /// - Parameter name: the column's title, or how it begins; nil for the default.
     /// - Throws: `Problem` if the column is not clear.
-    init(in roster: Roster, named name: String?, assignment: Assignment) throws {
-        let wanted = name ?? (roster.system == .moodle ? "Grade" : assignment.title)
+    init(in roster: Roster, named name: String?, assignment: String) throws {
+        let wanted = name ?? (roster.system == .moodle ? "Grade" : assignment)
         let exact = roster.header.indices.filter { roster.header[$0] == wanted }
         let similar = roster.header.indices.filter { Self.name(roster.header[$0]) == Self.name(wanted) }
         let matches = exact.isEmpty ? similar : exact
@@ -45,11 +45,13 @@ struct GradeColumn {
         }
         index = matches.first
         system = roster.system
-        let needsSuffix = roster.system == .brightspace && !wanted.contains(" Points Grade")
+        let needsSuffix = roster.system == .brightspace && !wanted.lowercased().contains(" points grade")
         title = index.map { roster.header[$0] } ?? wanted + (needsSuffix ? " Points Grade" : "")
         self.name = Self.name(title)
         worth = try index.flatMap { try Self.worth(of: $0, in: roster) }
-        if let display = title.firstMatch(of: /\[Total Pts:[^\]]*[0-9] ([A-Za-z][^\]]*)\]/)?.1, display != "Score" {
+        if let display = title.firstMatch(of: /\[Total Pts:[^\]]*[0-9] ([A-Za-z][^\]]*)\]/.ignoresCase())?.1,
+            display.letters != "score"
+        {
             throw Problem(
                 "\(roster.path): the column \(title.debugDescription) shows \(display), but labs writes "
                     + "points. Set its primary display to Score in Blackboard, and export the roster again.")
@@ -69,7 +71,7 @@ struct GradeColumn {
     /// and Brightspace " Points Grade <Numeric MaxPoints:10>".
     static func name(_ title: String) -> String {
         title.precomposedStringWithCompatibilityMapping
-            .replacing(/\ \([0-9]+\)$|\ \[Total Pts.*|\ Points Grade(?: <.*)?$/, with: "").letters
+            .replacing(/\ \([0-9]+\)$|\ \[Total Pts.*|\ Points Grade(?: <.*)?$/.ignoresCase(), with: "").letters
     }
 
     private static func worth(of column: Int, in roster: Roster) throws -> Double? {
@@ -79,7 +81,11 @@ struct GradeColumn {
             case .moodle:
                 roster.index(of: "maximumgrade").map { index in roster.students.map { $0.cells[index] } } ?? []
             default:
-                [roster.header[column].firstMatch(of: /(?:\[Total Pts|MaxPoints): ?([0-9.,]+)/).map { String($0.1) }]
+                [
+                    roster.header[column].firstMatch(of: /(?:\[Total Pts|MaxPoints): ?([0-9.,]+)/.ignoresCase()).map {
+                        String($0.1)
+                    }
+                ]
             }
         guard let text = texts.compactMap(\.self).first(where: { !$0.isEmpty }) else { return nil }
         guard let worth = number(text, from: roster.system) else {

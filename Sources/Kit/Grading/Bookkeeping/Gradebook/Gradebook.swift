@@ -12,9 +12,11 @@ struct Gradebook {
     /// Warnings for the instructor, except those about individual cells.
     private(set) var report: [String] = []
     private let roster: Roster
+    private let renaming: Renaming
     private var export: GradebookExport
 
     var csv: String { export.csv }
+    var summary: String { export.summary }
 
     /// - Returns: nil if no chosen assignment has a roster.
     /// - Throws: `Problem` if a column is not clear.
@@ -40,19 +42,26 @@ struct Gradebook {
         for other in others where !other.facts.hasRoster {
             report.append("left out: \(other.assignment.title) has no roster; run labs merge with --roster to add one")
         }
-        var titles: Set<String> = []
-        columns = try (chosen + others.filter(\.facts.hasRoster).reversed())
-            .filter { titles.insert($0.assignment.title).inserted }.sorted { $0.assignment.key < $1.assignment.key }
-            .map { [roster] in
-                Column(
-                    grades: $0, column: try GradeColumn(in: roster, named: $0.facts.column, assignment: $0.assignment))
+        var columns: [Column] = []
+        for own in chosen + others.filter(\.facts.hasRoster).reversed() {
+            let column: GradeColumn = try GradeColumn(in: roster, named: own.facts.column, assignment: own.name)
+            if let owner = columns.first(where: { $0.column.title == column.title }) {
+                report.append(
+                    "left out: \(own.name), because \(owner.grades.name) has \(column.shown). Give it a "
+                        + "--roster-column of its own.")
+            } else {
+                columns.append(Column(grades: own, column: column))
             }
+        }
+        self.columns = columns.sorted { $0.grades.assignment.key < $1.grades.assignment.key }
+        renaming = Renaming(to: roster, from: grades.folder.earlierRosters)
         export = GradebookExport(roster)
     }
 
-    /// What a dry run shows about a column.
+    /// The warnings of a dry run about a column.
     func preview(_ own: Column, log: ExportLog, overwrites: Bool) -> [String] {
         var log = log
+        log.apply(renaming, in: own.column.name)
         let match = own.grades.match
         let kept = match.submissions.keys.sorted().compactMap { index -> String? in
             guard let student = row(of: index, in: own.grades).map({ roster.students[$0] }) else { return nil }
@@ -60,8 +69,7 @@ struct Gradebook {
             guard let text = cell.text, !cell.mayBeReplaced(overwriting: overwrites) else { return nil }
             return "kept: \(student.shown) has \(text) in the gradebook, which labs did not write"
         }
-        let worth = own.column.worth.map { ", which is worth \(decimalText($0)) points" } ?? ""
-        return report + kept + ["the grades go into \(own.column.shown)\(worth)", match.summary]
+        return report + kept
     }
 
     /// Enters the grades.
@@ -74,7 +82,7 @@ struct Gradebook {
             let maxima = own.grades.maxima
             guard maxima.count < 2 else {
                 throw Problem(
-                    "the sheets of \(assignment.title) have different maxima, \(maxima), so they cannot "
+                    "the sheets of \(own.grades.name) have different maxima, \(maxima), so they cannot "
                         + "share a column: grade all of them with the same course file and tests.")
             }
             var outcomes: [Int: Outcome] = [:]
@@ -88,8 +96,9 @@ struct Gradebook {
             }
             if !absent.isEmpty {
                 let names = absent.joined(separator: "; ")
-                report.append("left out: \(roster.path) has no row for the \(assignment.title) of \(names)")
+                report.append("left out: \(roster.path) has no row for the \(own.grades.name) of \(names)")
             }
+            log.apply(renaming, in: own.column.name)
             lines[assignment.key] = export.fill(
                 own.column, with: outcomes, maximum: maxima.first ?? 0, log: &log,
                 overwrites: overwriting.contains(assignment))

@@ -23,7 +23,7 @@ struct GradebookExport {
     ///   - outcomes: by the index on the roster.
     ///   - maximum: what the assignment is worth here.
     ///   - overwrites: whether numbers that somebody else entered are replaced.
-    /// - Returns: warnings for the instructor, and a summary.
+    /// - Returns: warnings for the instructor.
     mutating func fill(
         _ column: GradeColumn, with outcomes: [Int: Outcome], maximum: Int, log: inout ExportLog, overwrites: Bool
     ) -> [String] {
@@ -63,7 +63,15 @@ struct GradebookExport {
             report.append("new column: Blackboard imports it as text worth 0 points, so create it there first")
         }
         columns.append(filled)
-        return report + ["\(filled.cells.count) of \(roster.students.count) students have a grade in \(column.shown)"]
+        return report
+    }
+
+    /// How many students have a grade in each column.
+    var summary: String {
+        columns.enumerated().map { index, own in
+            "\(own.cells.count)\(index == 0 ? " of \(roster.students.count) students have a grade" : "") in "
+                + own.column.shown
+        }.joined(separator: ", ")
     }
 
     /// The file to import. A course system gets only the students with a grade, and only the columns that identify

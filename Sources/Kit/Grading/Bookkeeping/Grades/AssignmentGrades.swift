@@ -5,6 +5,8 @@ import Grading
 /// instructor's corrections and adjustments. A submission need not have results yet, so a dry run uses it too.
 struct AssignmentGrades {
     let assignment: Assignment
+    /// What the outputs call the assignment.
+    let name: String
     let facts: Facts
     let rules: CourseRules
     let submissions: [Submitted]
@@ -30,10 +32,12 @@ struct AssignmentGrades {
     ///   - lateHours: the hours that were spent on assignments with earlier deadlines.
     /// - Throws: `Problem` if one of the instructor's files has a mistake.
     init(
-        _ assignment: Assignment, facts: Facts, roster: Roster?, submissions: [Submitted], rules: CourseRules,
+        _ assignment: Assignment, name: String? = nil, facts: Facts, roster: Roster?, submissions: [Submitted],
+        rules: CourseRules,
         matching: MatchingFile? = nil, adjustments: Adjustments? = nil, lateHours: LateHoursLedger = LateHoursLedger()
     ) throws {
         self.assignment = assignment
+        self.name = name ?? assignment.title
         self.facts = facts
         self.rules = rules
         self.submissions = submissions
@@ -53,6 +57,7 @@ struct AssignmentGrades {
         for submission in submissions {
             sheets[submission.name] = submission.record.map(rules.sheet)
             sheets[submission.name]?.outcomes = nil
+            if let reason = match.exclusions[submission.name] { sheets[submission.name]?.exclusion = reason }
         }
         let found = try adjustments?.rows(of: assignment, in: match.roster)
         unmatchedRows = found?.unmatchedRows ?? [:]
@@ -70,6 +75,20 @@ struct AssignmentGrades {
         submissions.compactMap { submission in
             guard var record = submission.record, let sheet = sheets[submission.name] else { return nil }
             record.sheet = sheet
+            record.title = name
+            return record
+        }
+    }
+
+    /// `records` for the class's figures, in which a student's duplicates count once at most, as in the gradebook.
+    var distinctRecords: [GradeRecord] {
+        let used: Set<String> = Set(
+            match.submissions.filter { $0.value.count == 1 || outcomes[$0.key] != nil }.map { $0.value[0].name })
+        return records.map { record in
+            var record: GradeRecord = record
+            if record.sheet.status == .graded, record.sheet.outcomes != nil, !used.contains(record.sheet.name) {
+                record.sheet.exclusion = "its author has several submissions"
+            }
             return record
         }
     }
@@ -85,7 +104,7 @@ struct AssignmentGrades {
         let own = match.submissions[index] ?? []
         guard !own.isEmpty || !rows.isEmpty || facts.earlier != nil else { return [] }
         adjustments[student] = rows
-        let hours: Outcome.LateHours? = rules.lateHours == nil ? nil : lateHours.balance(of: index)
+        let hours: LateHoursLedger.Balance? = rules.lateHours == nil ? nil : lateHours.balance(of: index)
         var all: [Outcome] = []
         var inputs: [String: String] = [:]
         for submission in own.isEmpty ? [nil] : own.map(Optional.some) {
@@ -111,9 +130,9 @@ struct AssignmentGrades {
         if ungraded == nil, agree { outcomes[index] = all[0] }
         let isPending = own.contains { $0.record == nil }
         // Only work that has a grade spends late hours. A dry run expects that new work will get one.
-        let spends: Bool = outcomes[index] != nil || isPending
-        if let used = all[0].lateHours?.used { lateHours.spend(spends ? used : nil, of: index) }
-        for position in all.indices where !spends { all[position].lateHours?.used = 0 }
+        let spent: Int = outcomes[index] != nil || isPending ? all[0].lateHours?.used ?? 0 : 0
+        if all[0].lateHours != nil { lateHours.spend(spent, of: index) }
+        for position in all.indices { all[position].lateHours?.used = spent }
         for (submission, outcome) in zip(own, all) {
             let others: [Outcome] = sheets[submission.name]?.outcomes ?? []
             sheets[submission.name]?.outcomes = others + [outcome]
@@ -125,7 +144,9 @@ struct AssignmentGrades {
                 sheet: agree || ungraded != nil ? sheet : nil,
                 maximum: maximum, inputs: inputs))
         var lines: [String] = []
-        if facts.hasRoster, outcomes[index] == nil, !isPending, let sheet {
+        if own.contains(where: \.isWaiting) {
+            lines.append("not graded yet: \(student)")
+        } else if facts.hasRoster, outcomes[index] == nil, !isPending, let sheet {
             let duplicates = "the duplicates have different scores, so remove all but one"
             lines.append("no grade: \(student): \(ungraded == nil ? duplicates : sheet.status.rawValue)")
         }

@@ -41,8 +41,17 @@ struct Facts: Codable, Equatable {
     var earlier: EarlierGrades?
     /// The parts that the command asked for, including those without a test that counts. Nil in older facts.
     var requestedParts: [String]?
+    /// The labs and parts on the command line; empty for all. Nil in older facts.
+    var command: [String]?
     /// The instructor sets this to withdraw the assignment's grades. Grading it again resets it.
     var isWithdrawn: Bool? = false
 
     var hasRoster: Bool { earlier?.needsRoster ?? (roster != nil) }
+
+    /// Whether the command would have graded a part, if the course had had tests of it; nil if that is not known.
+    func wouldInclude(_ part: String) -> Bool? {
+        if let command { return command.isEmpty || command.contains { LabName.part(part, isIn: $0) } }
+        guard requestedParts != nil || selection != nil else { return nil }
+        return requestedParts?.contains(part) == true || selection?.parts.contains(part) == false
+    }
 }

@@ -1,3 +1,5 @@
+import Grading
+
 /// A snapshot of an assignment's grades as last reported, used to detect changes.
 struct GradeList: Codable {
     /// A difference in one student's grade.
@@ -18,11 +20,15 @@ struct GradeList: Codable {
     private let worth: Double?
     /// Nil in the lists of an earlier version.
     var premises: Premises?
+    /// Nil in the lists of the kits that superseded an assignment by its title.
+    private(set) var format: Int? = 1
+    /// True for a shard, which may lack a student's last attempt. A merge does not compare grades with such a list.
+    var isPartial: Bool?
 
     init(_ grades: AssignmentGrades) {
         // Ignore an ambiguous column here, because `Gradebook` reports it.
         let column = try? GradeColumn(
-            in: grades.match.roster, named: grades.facts.column, assignment: grades.assignment)
+            in: grades.match.roster, named: grades.facts.column, assignment: grades.name)
         worth = grades.facts.roster == nil ? nil : column?.worth ?? grades.maxima.last.map(Double.init)
         self.grades = grades.listed
         submissions = grades.submissions.map(\.name)
@@ -30,8 +36,17 @@ struct GradeList: Codable {
         rules = grades.rules
     }
 
+    mutating func apply(_ renaming: Renaming) {
+        for (index, grade) in grades.enumerated() where hasRoster {
+            let label: String = renaming.label(for: grade.student)
+            grades[index].student = label
+            if label != grade.student { premises?.rename(grade.student, to: label) }
+        }
+    }
+
     /// Each student whose grade differs from that in an earlier list.
-    func changes(since before: GradeList) -> [Change] {
+    /// - Parameter cause: the cause of all changes, if it is known.
+    func changes(since before: GradeList, cause: String?) -> [Change] {
         var pairs: [(old: ListedGrade?, new: ListedGrade?)] = []
         var olds = before.grades
         var news = grades
@@ -60,7 +75,7 @@ struct GradeList: Codable {
             return Change(
                 student: (new ?? old)?.student ?? "",
                 submission: (new ?? old)?.submissions.joined(separator: " and ") ?? "", old: old?.shown ?? "no grade",
-                new: new?.shown ?? "no grade", cause: Self.cause(old, new, common: common),
+                new: new?.shown ?? "no grade", cause: cause ?? Self.cause(old, new, common: common),
                 cells: cells.map { $0 ?? "no grade" }, isScaled: cells != [old, new].map { $0?.cell(worth: nil) })
         }.sorted { ($0.student, $0.submission) < ($1.student, $1.submission) }
     }
@@ -68,12 +83,18 @@ struct GradeList: Codable {
     /// - Parameter common: the submissions that were in the class folder both times.
     private static func cause(_ old: ListedGrade?, _ new: ListedGrade?, common: Set<String>) -> String {
         let moved = Set(old?.submissions ?? []).symmetricDifference(new?.submissions ?? [])
-        if !moved.isDisjoint(with: common) { return "the roster, the teams or the matching changed" }
+        if !moved.isDisjoint(with: common) {
+            guard let new, old?.account == new.account, !moved.isSubset(of: common) else {
+                return "the roster, the teams or the matching changed"
+            }
+            return common.isSuperset(of: new.submissions) ? "the later attempt was removed" : "there is a new attempt"
+        }
         if !moved.isEmpty {
             return new?.submissions.isEmpty ?? true ? "it is no longer in the class folder" : "the submission changed"
         }
         guard let old, let new else { return "the adjustments or the roster changed" }
         if old.value == new.value { return "the gradebook's maximum changed" }
+        if old.earned == ScoreSheet.Status.incomplete.rawValue { return "its grading has finished" }
         let changed = new.inputs.filter { old.inputs[$0.key] ?? $0.value != $0.value }.keys.sorted()
         if changed.isEmpty, new.submissions.isEmpty { return "the points changed" }
         // With the same inputs and the same earned score, only an earlier kit's count of the time can differ.

@@ -3,6 +3,12 @@ import Grading
 
 /// The late hours that each student has spent. Assignments are entered in the order of their deadlines.
 struct LateHoursLedger {
+    struct Balance {
+        let hours: Outcome.LateHours
+        /// The hours that an overlapping assignment has already spent on the same lateness.
+        let prepaid: Int
+    }
+
     private struct Account {
         /// The student, as the latest roster lists them.
         var student: Roster.Student
@@ -10,6 +16,8 @@ struct LateHoursLedger {
         var isFromRoster: Bool
         /// By the assignment's key.
         var hours: [String: Int] = [:]
+        /// `hours`, including the prepaid ones.
+        var covered: [String: Int] = [:]
 
         var used: Int { hours.values.reduce(0, +) }
     }
@@ -18,10 +26,12 @@ struct LateHoursLedger {
 
     private var accounts: [Account] = []
     private var assignments: [Assignment] = []
+    /// The assignments in the order of the table, in which a part comes before its lab.
+    private var columns: [Assignment] = []
     private var rules: [CourseRules] = []
     /// The keys of the earlier assignments that share a part and the deadline with the current one. They grade the
-    /// same late work, so the current one's hours replace theirs.
-    private var replaced: [String] = []
+    /// same late work, so their hours cover the current one too.
+    private var overlapping: [String] = []
     private var budget: Int = 0
     /// The account of each student on the current assignment's roster.
     private var current: [Int: Int] = [:]
@@ -37,10 +47,12 @@ struct LateHoursLedger {
     /// Finds or opens an account for each student of the next assignment.
     mutating func begin(_ assignment: Assignment, roster: Roster, rules: CourseRules) {
         guard let budget = rules.lateHours else { return }
-        replaced = zip(assignments, self.rules)
+        overlapping = zip(assignments, self.rules)
             .filter { !$0.parts(sharedWith: assignment).isEmpty && $1.isDue(with: rules) }.map(\.0.key)
         self.rules.append(rules)
         assignments.append(assignment)
+        let lab: Int? = columns.firstIndex { overlapping.contains($0.key) && $0.parts.count > assignment.parts.count }
+        columns.insert(assignment, at: lab ?? columns.count)
         self.budget = budget
         current = [:]
         var unmatched: [Int] = Array(accounts.indices)
@@ -61,23 +73,23 @@ struct LateHoursLedger {
                 continue
             }
             account.hours = accounts[index].hours
+            account.covered = accounts[index].covered
             accounts[index] = account
         }
     }
 
     /// - Parameter student: an index into the current assignment's roster.
-    func balance(of student: Int) -> Outcome.LateHours {
-        let hours: [String: Int] = current[student].map { accounts[$0].hours } ?? [:]
-        let used: Int = hours.filter { !replaced.contains($0.key) }.values.reduce(0, +)
-        return Outcome.LateHours(budget: budget, usedBefore: used)
+    func balance(of student: Int) -> Balance {
+        let account: Account? = current[student].map { accounts[$0] }
+        return Balance(
+            hours: Outcome.LateHours(budget: budget, usedBefore: account?.used ?? 0),
+            prepaid: overlapping.compactMap { account?.covered[$0] }.max() ?? 0)
     }
 
-    /// - Parameter hours: nil if the student's work has no grade.
-    mutating func spend(_ hours: Int?, of student: Int) {
+    mutating func spend(_ hours: Int, of student: Int) {
         guard let index = current[student], let assignment = assignments.last else { return }
-        accounts[index].hours[assignment.key] = hours ?? 0
-        guard let hours else { return }
-        for key in replaced { accounts[index].hours[key]? = 0 }
+        accounts[index].hours[assignment.key] = hours
+        accounts[index].covered[assignment.key] = hours + balance(of: student).prepaid
         guard hours > 0, index >= firstNew, !missing.isEmpty else { return }
         let others: String = missing.prefix(3).joined(separator: " or ") + (missing.count > 3 ? " or another" : "")
         notes.append(
@@ -88,9 +100,9 @@ struct LateHoursLedger {
     /// `late-hours.csv`: the hours that each student spent on each assignment, their sum, and the rest.
     var csv: String {
         let isAmbiguous: Bool = Set(assignments.map(\.title)).count < assignments.count
-        let header: [String] = ["student"] + assignments.map { isAmbiguous ? $0.key : $0.title } + ["used", "left"]
+        let header: [String] = ["student"] + columns.map { isAmbiguous ? $0.key : $0.title } + ["used", "left"]
         let rows: [[String]] = accounts.sorted { $0.student.shown < $1.student.shown }.map { account in
-            let hours: [String] = assignments.map { account.hours[$0.key].map(String.init) ?? "" }
+            let hours: [String] = columns.map { account.hours[$0.key].map(String.init) ?? "" }
             return [account.student.shown] + hours + ["\(account.used)", "\(max(0, budget - account.used))"]
         }
         return CSV.text(of: [header] + rows)

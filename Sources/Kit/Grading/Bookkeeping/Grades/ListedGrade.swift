@@ -3,7 +3,7 @@ import Grading
 
 /// A student's grade as the instructor sees it, with its inputs. Changes are found by comparing two lists.
 struct ListedGrade: Codable, Equatable {
-    let student: String
+    var student: String
     /// Empty if the student has no ID; nil in grades that an earlier version stored.
     private let id: String?
     /// The submissions that count.

@@ -44,7 +44,7 @@ struct SubmissionTimes {
     /// - Parameter rows: the student's adjustments, which win over the roster.
     /// - Throws: `Problem` if a grade depends on a time that cannot be read.
     mutating func adjuster(
-        of index: Int, for submission: Submitted?, rows: [Adjustments.Row], lateHours: Outcome.LateHours?
+        of index: Int, for submission: Submitted?, rows: [Adjustments.Row], lateHours: LateHoursLedger.Balance?
     ) throws -> ScoreAdjuster {
         let student = match.roster.students[index]
         let status = statusColumn.map { student.cells[$0] } ?? ""

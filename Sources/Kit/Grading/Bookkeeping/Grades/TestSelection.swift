@@ -47,6 +47,7 @@ struct TestSelection: Codable, Equatable {
         let variants: [Assignment] = [assignment] + all.filter(assignment.isVariant)
         let changed: [String] = Set(now.parts).symmetricDifference(then?.parts ?? now.parts).sorted().filter { part in
             (assignment.title == "Labs" || LabName.part(part, isIn: assignment.title))
+                && (grades.facts.command == nil || grades.facts.wouldInclude(part) == true)
                 && variants.allSatisfy { now.parts.contains(part) != $0.parts.contains(part) }
         }
         if !changed.isEmpty, assignment.parts.contains(where: now.parts.contains) {
@@ -57,6 +58,6 @@ struct TestSelection: Codable, Equatable {
         let added: [String] = Set(now.tests).subtracting(then?.tests ?? []).subtracting(records.testNames.map(\.key))
             .filter { key in assignment.parts.contains { key.hasPrefix("\($0)/") } }.sorted()
         if !added.isEmpty { lines.append("lacks \(added.joined(separator: " and ")), so grade it again") }
-        return lines.map { "stale: \(assignment.title) \($0)" }
+        return lines.map { "stale: \(grades.name) \($0)" }
     }
 }

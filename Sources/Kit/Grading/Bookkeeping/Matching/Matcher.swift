@@ -42,7 +42,7 @@ struct Matcher {
         }
         blackboard = names(.blackboard, "_", Self.userKinds(of: roster))
         github = names(.plain, "-", [.github])
-        assignments = Set(roster.header.filter { $0.contains("[Total Pts") }.map(GradeColumn.name))
+        assignments = Set(roster.header.filter { $0.lowercased().contains("[total pts") }.map(GradeColumn.name))
     }
 
     /// The matches of each submission, by its name.

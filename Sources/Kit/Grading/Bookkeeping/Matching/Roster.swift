@@ -54,6 +54,11 @@ package struct Roster {
     static let idTitles: String = "ID, Student ID, Student Number, Username, Login, NetID, Email or GitHub"
     static let moodleAdvice: String = "Export a Moodle worksheet with the language set to English."
 
+    /// The columns that Canvas imports only in this order.
+    private static let canvasTitles: [String] = [
+        "student", "lastname", "firstname", "id", "sisuserid", "sisloginid", "integrationid", "rootaccount", "section",
+    ]
+
     private static let kindsOfTitles: [String: Kind] = {
         let titles: [Kind: [String]] = [
             .number: [
@@ -75,7 +80,8 @@ package struct Roster {
             path, kind: "the roster",
             withoutHeader: "with a column such as ID, Username, Email or Name: add one. \(Self.moodleAdvice)"
         ) { $0 == "lastname" || ![nil, .team].contains(Self.kindsOfTitles[$0]) }
-        try self.init(table)
+        let isCanvas: Bool = table.rows.prefix(3).contains { $0.cells.contains { $0.letters == "pointspossible" } }
+        try self.init(isCanvas ? table.beginning(with: Self.canvasTitles) : table)
     }
 
     init(_ table: CSVTable) throws {
@@ -101,7 +107,8 @@ package struct Roster {
         if titles.contains("section"), titles[0] == "lastname", titles.firstIndex(of: "id") == 2 { return .canvas }
         if titles.contains("identifier"), titles.contains("lastmodifiedgrade") { return .moodle }
         if titles.contains("endoflineindicator") { return .brightspace }
-        let isBlackboard = titles.contains("lastaccess") || table.header.contains { $0.contains("[Total Pts") }
+        let isBlackboard =
+            titles.contains("lastaccess") || table.header.contains { $0.lowercased().contains("[total pts") }
         return titles.contains("username") && isBlackboard ? .blackboard : .plain
     }
 
@@ -109,7 +116,7 @@ package struct Roster {
         if row.cells.prefix(3).contains(where: { $0.letters == "pointspossible" }) {
             guard system == .canvas else {
                 throw Problem(
-                    "\(path) comes from Canvas, but its columns do not begin with Student and ID, or lack "
+                    "\(path) comes from Canvas, but lacks one of the columns Student, ID and "
                         + "Section. Canvas could not import it: export it again.")
             }
             pointsPossible = row.cells
@@ -184,7 +191,18 @@ package struct Roster {
         var found = find(text, as: [.shown])
         if found.isEmpty { found = find(text, as: Kind.ids + [.canvas, .moodle, .name]) }
         let all = Set(found + team(text).members).sorted()
-        return all.isEmpty ? find(text, as: [.repository]) : all
+        return all.isEmpty ? find(text, as: [.repository]) + rows(onceShownAs: text) : all
+    }
+
+    /// The students with the ID in a label such as `Jo Doe (jdoe)`. Part of the name must remain, and it must not be
+    /// somebody else's.
+    func rows(onceShownAs label: String) -> [Int] {
+        guard label.hasSuffix(")"), let open = label.lastIndex(of: "(") else { return [] }
+        let name: String = String(label[..<open])
+        let namesakes: [Int] = find(name, as: [.name])
+        return find(String(label[open...].dropFirst().dropLast()), as: Kind.ids + [.canvas, .moodle])
+            .filter { namesakes.isEmpty || namesakes.contains($0) }
+            .filter { Mentions.words(students[$0].name).contains(where: Mentions.words(name).contains) }
     }
 
     /// Finds a student from another roster in this one, by name and ID or else by any shared ID; nil unless the match

@@ -10,6 +10,8 @@ struct RosterMatch {
     private(set) var matches: [String: [Matcher.Match]] = [:]
     /// The students who handed in each submission, without their teammates.
     private(set) var authors: [String: [Int]] = [:]
+    /// Why a submission counts for nobody, by its name. One whose author is not known has no entry.
+    private(set) var exclusions: [String: String] = [:]
     /// Warnings for the instructor.
     private(set) var report: [String] = []
 
@@ -33,6 +35,7 @@ struct RosterMatch {
             let own = corrected ?? matches[submission.name] ?? []
             var students = own.flatMap(\.students)
             authors[submission.name] = students
+            if corrected != nil, students.isEmpty { exclusions[submission.name] = "the instructor has set it aside" }
             if sharesWithTeams, corrected == nil {
                 let all = Set(students + students.flatMap(teammates)).sorted()
                 if all.count > Set(students).count {
@@ -157,6 +160,9 @@ struct RosterMatch {
             report.append(
                 "duplicate: \(roster.shown([student])) submitted \(names)"
                     + (submissions[student]?.count == 1 ? "; the last attempt counts" : ""))
+        }
+        for name in Set(found.values.joined().map(\.name)).subtracting(submissions.values.joined().map(\.name)) {
+            exclusions[name] = "a later attempt replaced it"
         }
     }
 }

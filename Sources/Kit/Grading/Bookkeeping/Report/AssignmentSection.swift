@@ -16,10 +16,11 @@ struct AssignmentSection {
     var markup: Markup {
         let profiles = Set(sheets.map(\.profileLabel)).sorted().joined(separator: " and ").capped
         let seeds = Set(sheets.map(\.seeds)).sorted().map { counted($0, "seed") }.joined(separator: " or ")
+        let count: Int = sheets.count { !$0.isSetAside }
         let items: [Markup] = (warnings + flags).map { "<li>\($0)</li>" }
         return """
             <section id="a\(number)"><div class="head"><h2>\(title)</h2>
-            <p>\(summary.gradedCount) of \(counted(sheets.count, "submission")) graded, with \(seeds) for each test \
+            <p>\(summary.gradedCount) of \(counted(count, "submission")) graded, with \(seeds) for each test \
             (profile \(profiles)). <a href="#a\(number)-sheets">Score sheets</a></p></div>
             <ul class="flags">\(items)</ul>
             \(summary.gradedCount > 0 ? [figures] : [])\(identical)\(notGraded)\(students)</section>
@@ -61,7 +62,8 @@ struct AssignmentSection {
                 <a href="#a\(number)-identical">\(counted(summary.identical.count, "group"))</a>.
                 """)
         }
-        let statuses = Dictionary(grouping: sheets.filter { $0.status != .graded }, by: \.status.rawValue)
+        let statuses = Dictionary(
+            grouping: sheets.filter { $0.status != .graded && !$0.isSetAside }, by: \.status.rawValue)
         if !statuses.isEmpty {
             let counts = statuses.sorted { $0.key < $1.key }.map { "\($0.value.count) \($0.key)" }
             flags.append(
@@ -89,7 +91,7 @@ struct AssignmentSection {
             <div class="card"><h3>Scores <small>submissions by percentage earned</small></h3>
             <div class="figures"><span><b>\(Int(median.rounded()))%</b>median</span>\
             <span><b>\(Int(mean.rounded()))%</b>mean</span><span><b>\(counts[10])</b>with full points</span>\
-            <span><b>\(sheets.count { $0.status == .graded && $0.worstSeverity == .safety })</b>unsafe</span></div>
+            <span><b>\(sheets.count { $0.counts && $0.worstSeverity == .safety })</b>unsafe</span></div>
             <div class="histogram">\(bars)</div></div>
             """
     }
@@ -176,7 +178,7 @@ struct AssignmentSection {
     }
 
     private var notGraded: Markup {
-        let rows: [Markup] = sheets.enumerated().filter { $0.element.status != .graded }.map { index, sheet in
+        let rows: [Markup] = sheets.enumerated().filter { $1.status != .graded && !$1.isSetAside }.map { index, sheet in
             let reason = sheet.obstacle?.sentences.first ?? "Grading is still running, or was interrupted."
             return "<p class=\"names\">\(links(to: [index]))\(Markup.prose(reason))</p>"
         }
@@ -192,12 +194,13 @@ struct AssignmentSection {
                 .map { $0.title + ($0.harm.map { " (led to \($0))" } ?? "") }.filter { seen.insert($0).inserted }
             let total = sheet.totals.total
             let adjusted: Markup = sheet.adjustedResult.map { " <span class=\"tag\">adjusted: \($0)</span>" } ?? ""
+            let status: String = sheet.exclusion.map { "not counted: \($0)" } ?? sheet.status.rawValue
             let result: Markup =
-                sheet.status == .graded
+                sheet.counts
                 ? """
                 <span class="number">\(total.earned) of \(total.worth)</span>\(bar(total.earned, of: total.worth))\
                 <span>\(tag(sheet.worstSeverity)) \(titles.joined(separator: ", ").capped)</span>
-                """ : "<span class=\"number\">–</span><span></span><span>\(sheet.status.rawValue)</span>"
+                """ : "<span class=\"number\">–</span><span></span><span>\(status)</span>"
             return """
                 <details class="student" data-name="\(name(of: sheet)) \(sheet.name)">\
                 <summary><span>\(name(of: sheet))\(adjusted)</span>\(result)</summary>\

@@ -5,7 +5,7 @@ import Grading
 package enum ClassPage {
     /// The page has a section for each assignment, without the submissions that have left the class folder.
     package static func html(title: String, of grades: ClassGrades) -> String {
-        let assignments = grades.all.map { ClassSummary(title: $0.assignment.title, records: $0.records) }
+        let assignments = grades.all.map { ClassSummary(title: $0.name, records: $0.distinctRecords) }
         return html(
             title: title, assignments: assignments.filter { !$0.sheets.isEmpty },
             warnings: grades.folder.unreadable.map { "\($0), so this page leaves it out." })

@@ -55,7 +55,7 @@ struct ClassSummary {
         let records = unsorted.sorted { $0.sheet.name < $1.sheet.name }
         self.title = title
         sheets = records.map(\.sheet)
-        let graded = sheets.enumerated().filter { $0.element.status == .graded }
+        let graded = sheets.enumerated().filter { $0.element.counts }
         scores = graded.compactMap(\.element.percentage).sorted()
         warnings = HiddenTestWarning.all(in: sheets)
         parts = Set(sheets.flatMap { $0.lines.map(\.test.part) }).sorted()
@@ -90,6 +90,7 @@ struct ClassSummary {
         // legacy records.
         let areAllOld = records.allSatisfy { $0.basis == nil }
         let read = records.indices.filter { records[$0].sheet.status != .refused || records[$0].sourceDigest != nil }
+            .filter { records[$0].sheet.exclusion == nil }
         let bySources = Dictionary(grouping: read) { areAllOld ? records[$0].fingerprint : records[$0].sourceDigest }
         uncompared = bySources[nil]?.count ?? 0
         identical = bySources.filter { $0.key != nil && $0.value.count > 1 }.values
@@ -97,7 +98,7 @@ struct ClassSummary {
         isMixed = !records.mixedInputs.isEmpty || !areAllOld && records.contains { $0.basis == nil }
     }
 
-    var gradedCount: Int { sheets.count { $0.status == .graded } }
+    var gradedCount: Int { sheets.count(where: \.counts) }
 
     var median: Double? { scores.isEmpty ? nil : (scores[(scores.count - 1) / 2] + scores[scores.count / 2]) / 2 }
     var mean: Double? { scores.isEmpty ? nil : scores.reduce(0, +) / Double(scores.count) }
@@ -136,6 +137,11 @@ extension ScoreSheet.Line {
 }
 
 extension ScoreSheet {
+    /// Whether the class's figures include it.
+    var counts: Bool { status == .graded && exclusion == nil }
+    /// Whether it is left out for another reason than that it still has to be graded.
+    var isSetAside: Bool { isComplete && exclusion != nil }
+
     /// Nil if its tests are worth nothing.
     var percentage: Double? {
         let total = totals.total

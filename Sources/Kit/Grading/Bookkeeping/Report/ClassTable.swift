@@ -35,19 +35,29 @@ package struct ClassTable {
             return name.leftAligned(in: width) + columns.joined()
         }
         var lines = [row("", parts + ["all"] + (hasAdjustments ? ["result"] : []))]
-        for sheet in sheets {
-            let values = values([sheet]).map { sheet.obstacle == nil ? $0 : "-" }
-            let result = hasAdjustments ? [sheet.adjustedResult ?? values[parts.count]] : []
-            let remark = sheet.obstacle?.sentences.first ?? (sheet.isComplete ? worst(of: sheet) : "incomplete")
-            lines.append(row(sheet.name, values + result) + (remark.isEmpty ? "" : "  \(remark)"))
-            lines += (sheet.intakeNotes ?? []).map { "    note: \($0)" }
+        for records in rows.map({ $0.filter { !$0.isRemoved } }) where !records.isEmpty {
+            let own: [ScoreSheet] = records.map(\.sheet)
+            let ran: [ScoreSheet] = own.filter { $0.obstacle == nil && ($0.isComplete || $0.exclusion == nil) }
+            let values: [String] = zip(values(own), values(ran)).map {
+                ran.isEmpty || $1.isEmpty && $0 != $1 ? "-" : $1
+            }
+            let result: String = own.map { $0.adjustedResult ?? ($0.counts ? "\($0.points)" : "-") }.joined(
+                separator: "+")
+            let remarks: [String] = records.compactMap { record in
+                remark(on: record.sheet).map { "  " + (own.count > 1 ? "\(record.assignment.title): " : "") + $0 }
+            }
+            lines.append(row(own[0].name, values + (hasAdjustments ? [result] : [])) + remarks.joined())
+            var seen: Set<String> = []
+            lines += own.flatMap { $0.intakeNotes ?? [] }.filter { seen.insert($0).inserted }.map { "    note: \($0)" }
         }
         if !sheets.isEmpty { lines.append("profile " + Self.profiles(of: sheets)) }
         return lines.map { $0.split(separator: "\n").joined(separator: " ") + "\n" }.joined()
     }
 
-    private func worst(of sheet: ScoreSheet) -> String {
-        sheet.worstSeverity.map { "\($0.rawValue)\(sheet.totals.caps.isEmpty ? "" : ", capped")" } ?? ""
+    private func remark(on sheet: ScoreSheet) -> String? {
+        if let reason = sheet.exclusion ?? sheet.obstacle?.sentences.first { return reason }
+        guard sheet.isComplete else { return "incomplete" }
+        return sheet.worstSeverity.map { "\($0.rawValue)\(sheet.totals.caps.isEmpty ? "" : ", capped")" }
     }
 
     private static func profiles(of sheets: [ScoreSheet]) -> String {
@@ -65,15 +75,18 @@ package struct ClassTable {
             let removals = records.filter(\.isRemoved).map {
                 "\($0.assignment.title) is no longer in the class folder."
             }
+            let exclusions: [String] = records.compactMap { record in
+                record.sheet.exclusion.map { "\(record.assignment.title) does not count, because \($0)." }
+            }
             let cells: [String] = [
                 "\(sheets.map(\.maximum).reduce(0, +))", sheets.allSatisfy(\.isComplete) ? "yes" : "no",
                 remarks.joined(separator: " "), Self.profiles(of: sheets),
                 sheets.compactMap(\.worstSeverity).min()?.rawValue ?? "",
                 (sheets.map(\.status).first { $0 != .graded } ?? .graded).rawValue,
-                (sheets.flatMap { $0.intakeNotes ?? [] } + removals).joined(separator: " "),
+                (sheets.flatMap { $0.intakeNotes ?? [] } + removals + exclusions).joined(separator: " "),
                 records.map(\.assignment.title).joined(separator: " and "),
                 sheets.flatMap { $0.adjustmentLines(withAllReasons: true) }.joined(separator: " "),
-                sheets.map { $0.adjustedResult ?? ($0.status == .graded ? "\($0.points)" : "no grade") }
+                sheets.map { $0.adjustedResult ?? ($0.counts ? "\($0.points)" : "no grade") }
                     .joined(separator: " and "),
             ]
             return [sheets[0].name] + values(sheets) + cells.prefix(header.count - 1)

@@ -59,6 +59,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var scales: [String: Int]?
     /// The students who receive this score, with their adjustments. Nil if there are none, or outside a class.
     package var outcomes: [Outcome]?
+    /// Why this sheet gives no grade, such as a later attempt. It is computed with the grades, and never stored.
+    package var exclusion: String?
     /// True if students see the command that replays each failed public test, and with it the seed.
     package var showsReplay: Bool?
     /// What each failed public test does, by its name. Nil in older records.

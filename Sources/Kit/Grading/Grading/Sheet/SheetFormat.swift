@@ -37,6 +37,8 @@ extension ScoreSheet {
             + (isOfPuzzles ? "" : ", with \(counted(seeds, "seed")) for each test (profile \(profileLabel))")
     }
 
+    package var exclusionLines: [String] { exclusion.map { ["This submission does not count, because \($0)."] } ?? [] }
+
     /// A sentence for each warning.
     var warningLines: [String] {
         warnings.map { "Warning in \(counted($0.runs, "run")) (no points lost): \($0.citation.line)" }
@@ -51,7 +53,7 @@ extension ScoreSheet {
         let mit = totals.mit.map { [$0.line + "."] } ?? []
         let explanations: [String] = totals.scalings + totals.caps + totals.consequences
         let details = obstacle?.sentences ?? explanations + mit + warningLines
-        let result: [String] = ["\(headline)."] + adjustmentLines() + lateHoursLines
+        let result: [String] = ["\(headline)."] + exclusionLines + adjustmentLines() + lateHoursLines
         return (result + details + intakeLines + seedAdvice + hiddenTestAdvice).joined(separator: "\n").capped
     }
 

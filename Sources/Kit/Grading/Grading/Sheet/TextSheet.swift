@@ -4,7 +4,7 @@ import GradePolicy
 package enum TextSheet {
     package static func render(_ sheet: ScoreSheet) -> String {
         var lines = ["\(sheet.name): \(sheet.headline)"]
-        lines += (sheet.adjustmentLines() + sheet.lateHoursLines).map { "  \(indented($0))" }
+        lines += (sheet.exclusionLines + sheet.adjustmentLines() + sheet.lateHoursLines).map { "  \(indented($0))" }
         switch sheet.obstacle {
         case .refused(let reasons): lines += ["  refused:"] + reasons.map { "    " + indented($0) }
         case .doesNotBuild(let sentence, let errors):

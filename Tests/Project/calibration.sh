@@ -82,7 +82,8 @@ done < <(variants)
 summary() {
     local graders=$work/graders.xctest
     CALIBRATION=$1 LAB_PROFILE=$3 LAB_SEEDS=1 LAB_RERUNS=0 LAB_JOBS=1 LAB_COURSE=none \
-        "$graders" "$("$graders" --list-tests | grep -E "^($2)" | paste -s -d ,)" 2>&1 | sed -n '/^Score/,$p' || true
+        "$graders" "$("$graders" --list-tests | grep -E "^($2)" | paste -s -d ,)" 2>&1 |
+        awk '/^[^ ]/ { is_score = /^(Details of the score|Score)/ } is_score' || true
 }
 
 # rescore HABITS PARTS PROFILE: prints its line of Calibration/scores.txt.

@@ -15,7 +15,7 @@ trap 'cp "$work/Log.swift" "$log"; rm -rf "$work" "$own" Tests/MyTests Tests/Lab
 cache=(--cache-path "$work/cache")
 swift_test=(swift test "${cache[@]}")
 export LAB_SEEDS=1 SWIFT_BACKTRACE=enable=no
-score() { awk '/^[^ ]/ { is_score = /^Score/ } is_score' "$work/output"; }
+score() { awk '/^[^ ]/ { is_score = /^(Details of the score|Score)/; next } is_score && NF' "$work/output" | sort; }
 
 expect 0 "Lab2A: " "${swift_test[@]}" --filter Lab2A
 without=$(score)

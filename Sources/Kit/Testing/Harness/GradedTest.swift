@@ -109,17 +109,17 @@ struct GradedTest {
     ) -> FailureReport {
         let description: String? = TestCatalogue.summary(of: name, in: source.file)
         let isNeeded: Bool = scorekeeper.needsReport
-        func render(_ explanation: Explanation) -> FailureReport {
+        func render(_ explanation: Explanation, isPrinted: Bool) -> FailureReport {
             let report: FailureReport = FailureReport(
                 of: failed, among: verdicts, skipped: environment.seeds.count - verdicts.count, test: name,
                 description: description, source: source, explanation: explanation)
-            if isNeeded { scorekeeper.keep(report, isPrinted: !Report.isDeferred) }
+            if isNeeded { scorekeeper.keep(report, isPrinted: isPrinted) }
             return report
         }
         var explanation: Explanation = Explanation()
         if isNeeded, failed.beginning == nil {
             // The plain report survives a replay that crashes.
-            _ = render(explanation)
+            _ = render(explanation, isPrinted: false)
             Progress.willReplay(failed)
             explanation = explainer.explain(failed)
         }
@@ -128,7 +128,7 @@ struct GradedTest {
                 explanation.timeline = try explainer.drawTimelines(of: verdicts, test: name, in: folder)[failed.seed]
             }
         }
-        return render(explanation)
+        return render(explanation, isPrinted: !Report.isDeferred)
     }
 
     /// Reports each warning of a test in full, once.

@@ -84,7 +84,7 @@ struct Backtrace: Sendable {
     var location: String { main.map { " at \($0.file.split(separator: "/").last ?? ""):\($0.line)" } ?? "" }
 
     /// That line's place and its code.
-    var mainLine: String? { main.map { "\($0.place): \($0.code.prefix(120))" } }
+    var mainLine: String? { main.map { "\($0.place): \($0.code.prefix(120))\($0.code.count > 120 ? " ..." : "")" } }
 
     /// Writes all calls to a file beside the test program.
     mutating func save(as name: String) {

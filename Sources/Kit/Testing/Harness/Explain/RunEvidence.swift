@@ -6,6 +6,8 @@ package struct RunEvidence: Codable, Sendable {
     package var options: String = ""
     /// The machines' names, by their numbers.
     var names: [String] = []
+    /// The numbers of the machines that are not servers.
+    var clients: [Int] = []
     /// Observations that may explain the failure.
     var hints: [String] = []
     /// The paper that a failure's `section` refers to.
@@ -22,6 +24,7 @@ extension RunEvidence {
     init(of failure: LabFailure?, in world: World, seed: UInt64) {
         let environment: LabEnvironment = .current
         self.init(seed: seed, options: world.faults.description, names: world.names.numbers.map { world.names[$0] })
+        clients = world.names.numbers.filter { !world.names.isServer($0) }
         if failure != nil { hints = world.hints }
         guard failure != nil || environment.events != nil && seed == environment.seeds[0] else { return }
         events = TraceReport.lastEvents(

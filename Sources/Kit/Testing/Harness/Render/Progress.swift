@@ -40,7 +40,7 @@ enum Progress {
     }
 
     static func willReplay(_ run: RunResult) {
-        let wait: String? = run.failure.flatMap { Self.wait(in: $0, name: run.evidence.name) }
+        let wait: String? = run.failure.flatMap { Self.wait(in: $0, run.evidence) }
         begin(
             "replaying seed \(LabEnvironment.name(ofSeed: run.seed)) for its report", wait.map { $0 + "." })
     }
@@ -85,7 +85,7 @@ enum Progress {
             let output: Data? = world.simulator.unwatched {
                 ForkedCopy.output { descriptor in
                     guard let failure = cluster?.timeLimitFailure,
-                        let text = wait(in: failure, name: { world.names[$0] })
+                        let text = wait(in: failure, RunEvidence(of: nil, in: world, seed: world.seed))
                     else { return }
                     _ = write(descriptor, "; " + text, text.utf8.count + 2)
                 }
@@ -95,9 +95,10 @@ enum Progress {
         }
     }
 
-    /// A failure about a caller's wait names that caller alone. Any other wait is the test's own.
-    private static func wait(in failure: LabFailure, name: (Int) -> String) -> String? {
+    /// A failure about a client's wait names that client. Any other wait is the test's own.
+    private static func wait(in failure: LabFailure, _ evidence: RunEvidence) -> String? {
         guard failure.severity == .liveness, let since = failure.since else { return nil }
-        return "\(failure.nodes.count == 1 ? name(failure.nodes[0]) : "the test") has been waiting since \(since)"
+        let waiter: Int = failure.nodes.first(where: evidence.clients.contains) ?? MachineNames.tester
+        return "\(evidence.name(of: waiter)) has been waiting since \(since)"
     }
 }

@@ -155,7 +155,9 @@ struct StepProgress {
         let focus: Gradebook.Entry? = focus
         func advice(_ sentence: String, read first: LabPage.Step, run step: LabPage.Step) -> (String, [String]) {
             var command: TestCommand? = own.command(for: step, including: focus?.test)
-            if let focus, let seed = focus.report?.seed ?? focus.worst?.seed { command?.include(seed, of: focus.test) }
+            if let focus, step.position(of: focus.test) != nil, let seed = focus.report?.seed ?? focus.worst?.seed {
+                command?.include(seed, of: focus.test)
+            }
             return (sentence, ["  " + own.link(to: first)] + [command?.line].compactMap(\.self))
         }
         guard let focus else {

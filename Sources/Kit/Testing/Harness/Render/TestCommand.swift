@@ -21,7 +21,9 @@ struct TestCommand {
     mutating func include(_ seed: UInt64, of test: String) {
         let current: LabEnvironment = .current
         let usual: UInt64 = current.course.seeds.map { UInt64($0) } ?? LabEnvironment.defaultSeedCount
-        guard current.replay != nil || !(1...usual).contains(seed) else { return }
+        // The user's shell may have exported a lower number.
+        let certain: UInt64 = min(usual, environment["LAB_SEEDS"].flatMap { UInt64($0) } ?? usual)
+        guard current.replay != nil || seed == 0 || seed > certain else { return }
         if current.seeds.count > usual {
             variables.append("LAB_SEEDS=\(current.seeds.count)")
         } else {

@@ -36,7 +36,7 @@ extension Tool {
     }
 
     /// This tool's scratch path: the launcher's if possible, because `swift test` has compiled the kit there. `check`
-    /// and `serve` use a separate one, because they optimise more modules (`hotModules` in Package.swift).
+    /// and `serve` use a separate one, because they optimise more modules (`hotInCheckers` in Package.swift).
     private func scratchOfTool(in kit: String) -> String {
         [.check, .serve].contains(self) ? "\(kit)/.build/tools" : Self.scratch(in: kit) ?? "\(kit)/.build/native"
     }

@@ -17,6 +17,10 @@ PREFIX ?= /usr/local
 
 # Each solution has its own scratch path, so that switching between them rebuilds nothing.
 SCRATCH = .build$(if $(SOLUTION),/$(SOLUTION))
+# Continues a build that swiftbuild alone has made. Otherwise it takes the faster native, if SwiftPM still has that.
+HAS_ONLY_SWIFTBUILD = $(if $(wildcard $(SCRATCH)/build.db),,$(wildcard $(SCRATCH)/out/Intermediates.noindex))
+NEW_BUILD_SYSTEM = $(shell swift build --build-system native --version >/dev/null 2>&1 && echo native || echo swiftbuild)
+BUILD_SYSTEM = $(if $(HAS_ONLY_SWIFTBUILD),swiftbuild,$(NEW_BUILD_SYSTEM))
 # Without the manifest cache, a new folder of hidden tests becomes a target at once.
 SWIFT_TEST = swift test --disable-swift-testing --manifest-cache none
 
@@ -42,7 +46,7 @@ endif
 grade: check-lab
 	$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') $(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)') \
 	    $(if $(LAB),LAB_ONLY=$(shell echo $(LAB) | sed 's/[A-Z]$$//')) \
-	    $(SWIFT_TEST) --scratch-path '$(SCRATCH)' --filter '$(or $(LAB),$(ANY_LAB))'
+	    $(SWIFT_TEST) --build-system $(BUILD_SYSTEM) --scratch-path '$(SCRATCH)' --filter '$(or $(LAB),$(ANY_LAB))'
 
 DOCS_SCRATCH = .build
 

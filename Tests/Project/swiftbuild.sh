@@ -101,8 +101,14 @@ expect 2 "would share their static variables" "$work/stripped.xctest" Lab2ATests
 
 # --- The student's commands. They continue the build of `swift test`, and link its test programs into one.
 
+# They do so even if SwiftPM has native too.
+real_path=${PATH#*:}
 labs=$(echo "$PWD"/.build/out/Products/Debug*/labs)
-expect 1 "noLeader" "$labs" replay testInitialElection
+PATH=$real_path expect 1 "noLeader" "$labs" replay testInitialElection
+holds "labs starts no second build" test ! -e .build/build.db -a ! -e .build/native
+PATH=$real_path expect 0 "--build-system swiftbuild" make --dry-run --file "$top/Makefile" grade
+PATH=$real_path expect 0 "--build-system native" make --dry-run --file "$top/Makefile" grade SOLUTION=Other
+expect 1 "export LAB_ONLY=Lab2" env -u LAB_ONLY "${labs%/*}/Lab2ATests-test-runner" Lab2ATests.ElectionTests
 unset IDLE
 linked=.build/debug/QuorumPackageTests.xctest
 holds "the linked program has the tests of both parts" \

@@ -1,7 +1,7 @@
 import BuildLayout
 import Foundation
 
-/// One call of `swift build`, with the build system that `BuildLayout.System.chosen` names.
+/// One call of `swift build`, which continues the build that exists.
 package struct SwiftBuild {
     /// The name of the build in the progress line.
     package let subject: String
@@ -25,7 +25,7 @@ package struct SwiftBuild {
         self.environment = environment
     }
 
-    private var layout: BuildLayout { BuildLayout(.chosen, scratch: scratch) }
+    private var layout: BuildLayout { BuildLayout(continuing: scratch) }
     private var program: GradersProgram { GradersProgram(package: package, layout: layout, isRelease: isRelease) }
 
     /// The folder of the programs, once they are built.

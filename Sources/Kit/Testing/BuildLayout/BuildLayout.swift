@@ -27,12 +27,16 @@ package struct BuildLayout: Equatable, Sendable {
     /// The options of SwiftPM that select this layout.
     package var options: [String] { system.options + ["--scratch-path", scratch] }
 
-    /// Whether `labs` can reuse the existing build, instead of compiling everything again.
+    /// Whether this build system has built something here, which `labs` can reuse.
     package var isReusable: Bool {
-        let record = system == .native ? "build.db" : "out/Intermediates.noindex"
-        // A native build proves that the native build system is available, so skip the slow query to SwiftPM.
-        return FileManager.default.fileExists(atPath: "\(scratch)/\(record)")
-            && (system == .native || system == .chosen)
+        FileManager.default.fileExists(
+            atPath: "\(scratch)/\(system == .native ? "build.db" : "out/Intermediates.noindex")")
+    }
+
+    /// The layout of the only build in a scratch path, or else that of `System.chosen`. The Makefile has the same rule.
+    package init(continuing scratch: String) {
+        let existing: [System] = System.allCases.filter { BuildLayout($0, scratch: scratch).isReusable }
+        self.init(existing == [.swiftbuild] ? .swiftbuild : .chosen, scratch: scratch)
     }
 
     /// The folder of the programs. Call this after the build: swiftbuild adds the platform to its name.

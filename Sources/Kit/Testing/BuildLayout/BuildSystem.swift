@@ -14,7 +14,7 @@ extension BuildLayout {
             #endif
         }
 
-        /// The build system that `labs` uses: the faster `native`, as long as the `swift` in PATH accepts it.
+        /// For grading, and for a new build: the faster `native`, as long as the `swift` in PATH accepts it.
         package static let chosen: System = allCases.first(where: \.isAccepted) ?? .native
 
         package var options: [String] { ["--build-system", rawValue] }

@@ -129,7 +129,7 @@ enum TestBundle {
     /// - Returns: a function that puts the student's graders back.
     private static func setOwnGradersAside() -> () -> Void {
         // Only the native build system produces a single file to move. With swiftbuild, a rebuild restores the graders.
-        guard BuildLayout(.chosen, scratch: scratch).system == .native else { return {} }
+        guard BuildLayout(continuing: scratch).system == .native else { return {} }
         let path: String = SwiftBuild(subject: "", package: Kit.root, scratch: scratch, isRelease: isRelease).graders
         let aside: String = "\(path).own"
         let files: FileManager = .default

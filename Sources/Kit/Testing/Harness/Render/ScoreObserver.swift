@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import XCTest
 
@@ -37,6 +38,9 @@ final class ScoreObserver: NSObject, XCTestObservation {
         if environment.order == nil, !entries.isEmpty {
             summary.unselected = SelectedTests.unselected
             summary.step = StepSelection.number
+            summary.linksAllParts =
+                BuildLayout(of: TestProcess.current.bundle ?? CommandLine.arguments[0])?.system == .swiftbuild
+                && ProcessInfo.processInfo.environment["LAB_ONLY", default: ""].isEmpty
             summary.page = LabPage.of
             summary.extraTests = { TestCatalogue(kit: LabEnvironment.kit).extraTests(of: $0) }
         }

@@ -26,6 +26,8 @@ struct Summary {
     /// See `StepProgress`.
     var unselected: [String] = []
     var step: Int?
+    /// Whether swiftbuild has linked a program for every part of every lab, which is slow.
+    var linksAllParts: Bool = false
     var page: (_ test: String) -> LabPage? = { _ in nil }
     var extraTests: (_ part: String) -> [TestName] = { _ in [] }
 
@@ -48,7 +50,7 @@ struct Summary {
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
         let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
-        let next: [String] = otherAccident + (isOver ? extraAdvice + staticCheck + nextStep : [])
+        let next: [String] = otherAccident + buildAdvice + (isOver ? extraAdvice + staticCheck + nextStep : [])
         let ending: [String]? = focus?.report.map {
             LastScreen(report: $0, scoreHeading: heading, score: score, next: next).lines
         }
@@ -146,6 +148,11 @@ struct Summary {
         lines += (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
         lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]
         return lines.compactMap { text, isEssential in text.map { ("  " + $0, isEssential) } }
+    }
+
+    private var buildAdvice: [String] {
+        guard linksAllParts, let lab = LabName.lab(of: (progress.focus ?? entries[0]).part) else { return [] }
+        return ["To make the next build quicker, run: export LAB_ONLY=\(lab)"]
     }
 
     /// After a full score, the commands for the extra tests that have not run.

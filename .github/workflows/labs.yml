@@ -28,6 +28,19 @@ jobs:
       LAB_ONLY: ${{ vars.LAB_ONLY }}
     steps:
       - uses: actions/checkout@v5
+      # A step, because a job of its own would cost every student another minute. A release has no such list.
+      - name: Skip the skeletons in a repository with the reference
+        id: work
+        run: |
+          changed=true list=Tests/Project/published.txt
+          if [ -d Sources/Lab2Raft/Reference ] && [ -f "$list" ]; then
+            changed=false
+            while read -r file; do
+              grep -qxF "$(git hash-object --no-filters "$file") $file" "$list" || changed=true
+            done < <(find Labs -name '*.swift')
+          fi
+          echo "changed=$changed" >>"$GITHUB_OUTPUT"
+          "$changed" || echo "Labs holds only the skeletons, so nothing was graded." >>"$GITHUB_STEP_SUMMARY"
       # SwiftPM compiles a file again if its date has changed. The key changes with the contents of these files instead.
       - name: Give the kit a fixed date
         id: kit
@@ -36,13 +49,16 @@ jobs:
           echo "key=$(swift --version 2>&1 | cksum | tr ' ' -)-${LAB_ONLY//,/-}" >>"$GITHUB_OUTPUT"
       - uses: actions/cache/restore@v5
         id: cache
+        if: steps.work.outputs.changed == 'true'
         with:
           path: .build
           key: ${{ steps.kit.outputs.key }}-${{ hashFiles('Package.swift', 'Sources/**') }}
       - name: Build
         id: build
+        if: steps.work.outputs.changed == 'true'
         run: swift build --build-tests
       - name: Run the labs
+        if: steps.build.outcome == 'success'
         run: |
           status=0
           swift test --skip-build | tee labs.txt || status=$?
@@ -89,6 +105,7 @@ jobs:
           # The container of a student with Apple silicon.
           - { name: ARM Linux, runner: ubuntu-24.04-arm, container: "swift:6.3.1", grades: true }
           - { name: macOS, runner: macos-26, container: "" }
+          - { name: macOS with Xcode 27, runner: xcode-27, container: "" }
           - { name: Swift 6.4, runner: ubuntu-latest, container: "swift:6.4" }
     runs-on: ${{ matrix.runner }}
     container: ${{ matrix.container }}
@@ -110,6 +127,14 @@ jobs:
       - run: swift run labs replay testInitialElection --last 20
       - run: swift run labs soak testReElection --seeds 50
       - run: swift run labs pack Lab2
+      - name: Report the skeleton, and a Raft that elects nobody
+        shell: bash
+        run: |
+          fails() { ! LAB_SOLUTION=$1 swift test --filter Lab2A >failure.txt && tail -n 100 failure.txt && grep -q "$2" failure.txt; }
+          fails '' 'Next is step 1,'
+          mkdir Faulty && cp -R Sources/Lab2Raft/Reference Faulty/Lab2Raft
+          sed 's/return count > /return count > 9 + /' Sources/Lab2Raft/Reference/Quorum.swift >Faulty/Lab2Raft/Quorum.swift
+          fails Faulty '^What is wrong in'
       - name: Grade the reference, which the static check must accept
         if: matrix.grades
         run: |

@@ -15,8 +15,8 @@ concurrency:
 
 jobs:
   test:
-    # A learner's fork has replaced the skeletons that these tests expect.
-    if: ${{ !github.event.repository.fork || github.event_name == 'workflow_dispatch' }}
+    # A learner's fork has replaced the skeletons that these tests expect, and a private copy pays for its minutes.
+    if: ${{ !(github.event.repository.private || github.event.repository.fork) || github.event_name == 'workflow_dispatch' }}
     runs-on: ubuntu-latest
     container:
       image: swift:6.3.1

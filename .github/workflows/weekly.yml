@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   test-builds:
-    if: ${{ !github.event.repository.fork || github.event_name == 'workflow_dispatch' }}
+    if: ${{ !(github.event.repository.private || github.event.repository.fork) || github.event_name == 'workflow_dispatch' }}
     runs-on: ubuntu-latest
     container:
       image: swift:6.3.1-bookworm

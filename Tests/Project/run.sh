@@ -26,7 +26,7 @@ if [ -n "${CI:-}" ]; then progress_seconds=120; fi
 # one lane, so that the kit is compiled once for all of them.
 stages=(
     "build | lint drift"
-    "quick tests requirements |"
+    "quick tests requirements | darwin"
     # From `docs` on, the left lane builds other things in .build/reference. Where it also adds folders to Tests/Hidden,
     # the right one works on snapshots.
     "variables determinism manifest package docs bench reference isolated portable play puzzles | pack course editor toy"
@@ -41,7 +41,7 @@ read -rd '' -a all <<<"${stages[*]//|/}"
 declare -A suites=(
     [check]="build drift quick"
     [test]="build lint drift tests requirements"
-    [ci]="build profiles calibration steps reports terminal class cheats hidden compatibility"
+    [ci]="build profiles calibration steps reports terminal darwin class cheats hidden compatibility"
     [test-all]=${all[*]/quick/}
 )
 suites[test-builds]="${suites[ci]} variables manifest determinism package docs bench reference isolated portable play

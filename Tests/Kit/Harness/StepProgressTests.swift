@@ -50,6 +50,12 @@ final class StepProgressTests: XCTestCase {
         }
     }
 
+    func testInAlphabeticalOrderTheFirstFailureNamesNoLaterStep() {
+        let verdict = sampleVerdict(failure: LabFailure(.noLeader, message: "oops"))
+        let notice = FirstFailure.lines(about: verdict, of: tests[3], on: Self.page, before: [tests[0]]).joined()
+        XCTAssert(notice.contains("earlier steps") && !notice.contains("step 4"), notice)
+    }
+
     func testAnUntouchedSkeletonIsSentToTheFirstStep() {
         var verdict = sampleVerdict(failure: LabFailure(.noLeader, message: "oops"))
         verdict.beginning = .election

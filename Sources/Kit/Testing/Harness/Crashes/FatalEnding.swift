@@ -148,9 +148,17 @@ enum FatalEnding {
         Symbolizer.program == nil
         || ProcessInfo.processInfo.environment["SWIFT_BACKTRACE"]?.contains("enable=yes") == true
 
+    /// On macOS, Swift's backtracer works only in a program that is signed for debugging.
+    #if os(Linux)
+        private static let hasBacktracer: Bool = true
+    #else
+        private static let hasBacktracer: Bool = false
+    #endif
+
     /// Only the first crash of a `swift test` prints Swift's backtrace, and a replay is always a first crash.
     private static let backtraceAdvice: String = {
         guard LabEnvironment.current.order == nil else { return "To see the file and the line, replay this run." }
+        guard hasBacktracer else { return "To see the file and the line, replay this run in the Linux container." }
         let isDisabled = ProcessInfo.processInfo.environment["SWIFT_BACKTRACE"]?.contains("enable=no") == true
         return printsSwiftBacktrace && !isDisabled && ForkedCopy.forkInHandler != nil
             ? "The backtrace above shows where it happened."
@@ -159,7 +167,9 @@ enum FatalEnding {
 
     /// `labs replay` shows a record without a backtrace, so the message includes the command that prints one.
     private static var adviceForRecord: String? {
-        guard LabEnvironment.current.traces != nil, let running = running.withLock({ $0 }) else { return nil }
+        guard hasBacktracer, LabEnvironment.current.traces != nil, let running = running.withLock({ $0 }) else {
+            return nil
+        }
         let replay: TestCommand = TestCommand.replay(running.entry.test, seed: running.seed)
         return "To see the file and the line, run: SWIFT_BACKTRACE=enable=yes \(replay.line)"
     }

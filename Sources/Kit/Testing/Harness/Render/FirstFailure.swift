@@ -11,14 +11,21 @@ enum FirstFailure {
 
     static func announce(_ verdict: RunVerdict, of test: String) {
         PromptOutput.write(
-            ([""] + lines(about: verdict, of: test, on: LabPage.of(test)) + ["", ""]).joined(separator: "\n"))
+            ([""] + lines(about: verdict, of: test, on: LabPage.of(test), before: SelectedTests.following(test)) + [
+                "", "",
+            ]).joined(separator: "\n"))
     }
 
-    static func lines(about verdict: RunVerdict, of test: String, on page: LabPage?) -> [String] {
+    /// - Parameter remaining: the tests that have yet to run.
+    static func lines(about verdict: RunVerdict, of test: String, on page: LabPage?, before remaining: [String] = [])
+        -> [String]
+    {
         guard let finding = verdict.finding else { return [] }
         var facts: [(String, String)] = [("Problem", verdict.beginning?.sentence ?? finding.failure.message)]
         if verdict.beginning == nil, let question = finding.failure.question { facts.append(("Check", question)) }
-        if let step = page.flatMap({ step(of: test, on: $0, after: verdict) }) { facts.append(("Step", step)) }
+        if let step = page.flatMap({ step(of: test, on: $0, after: verdict, before: remaining) }) {
+            facts.append(("Step", step))
+        }
         return ["First failure: \(TestName(test).method), with seed \(LabEnvironment.name(ofSeed: verdict.seed))"]
             + facts.flatMap { Report.paragraph($0.0, $0.1.plain) }
             + [
@@ -27,9 +34,17 @@ enum FirstFailure {
             ]
     }
 
-    private static func step(of test: String, on page: LabPage, after verdict: RunVerdict) -> String? {
+    private static func step(of test: String, on page: LabPage, after verdict: RunVerdict, before remaining: [String])
+        -> String?
+    {
         func name(_ step: LabPage.Step) -> String { "step \(step.number), \(step.title)" }
         guard let own = page.step(of: test), let first = page.firstStep(running: test) else { return nil }
+        // Apple's XCTest runs the tests in alphabetical order.
+        if remaining.contains(where: {
+            TestName($0).part == TestName(test).part && page.firstStep(running: $0)?.number ?? .max < first.number
+        }) {
+            return "Tests of earlier steps have yet to run. Wait for the report, which names the step to work on."
+        }
         if verdict.beginning != nil { return "This test is first run in \(name(first))." }
         // A step can run a test that still fails, before the tests of the steps in between.
         let remark: String? =

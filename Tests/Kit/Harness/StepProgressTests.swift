@@ -120,6 +120,7 @@ final class StepProgressTests: XCTestCase {
         XCTAssertEqual(
             words(progress("ABCD", ["A": .noLeader])),
             "Next are steps 1 and 2 (begin; vote), which are tested together:")
+        XCTAssertEqual(words(progress("ABCD", ["A": .votedTwice])), "Next is step 2, vote (0 of 1 test done):")
         XCTAssert(words(progress("B", ["B": .noLeader], step: 1)).hasSuffix("go on with step 2, vote:"))
     }
 

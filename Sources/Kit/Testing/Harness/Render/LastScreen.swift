@@ -27,8 +27,9 @@ struct LastScreen {
     }
 
     private func ending(_ facts: [FailureReport.Fact], _ score: [String]) -> [String] {
+        let kind: Substring = report.outcome.drop { $0 != ":" }
         let seed: String = LabEnvironment.name(ofSeed: report.seed)
-        return ["\(ReportText.problemHeading) \(TestName(report.test).method), with seed \(seed)"]
+        return ["\(ReportText.problemHeading) \(TestName(report.test).method), with seed \(seed)\(kind)"]
             + facts.flatMap { $0.lines(width: width) } + (score.isEmpty ? [] : ["", scoreHeading] + score) + next
     }
 

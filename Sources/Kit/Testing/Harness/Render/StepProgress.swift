@@ -188,7 +188,10 @@ struct StepProgress {
         let share: String = "(\(results.count { !isOpen($0) }) of \(counted(results.count, "test")) done)"
         guard chosen == nil else { return advice("Next, finish \(name) \(share):", read: step, run: step) }
         let group: [LabPage.Step] = own.group(endingWith: step)
-        guard group.count > 1 else { return advice("Next is \(name) \(share):", read: step, run: step) }
+        // A crash or a safety violation shows that the earlier steps of the group have code.
+        guard group.count > 1, focus.failures.allSatisfy(\.citation.canBeExpected) else {
+            return advice("Next is \(name) \(share):", read: step, run: step)
+        }
         let titles: String = group.map(\.title).joined(separator: "; ")
         let sentence: String =
             "Next are \(Self.name(of: group[0].number...step.number)) (\(titles)), which are tested together:"

@@ -70,7 +70,7 @@ rm -r "Tests/Hidden/$target"
 
 cp -R Tests/Project/HiddenMistakes Tests/Hidden/PageExamples
 awk '/^```/ { file = "" } /^import / && !file { file = "Tests/Hidden/PageExamples/Line" NR ".swift" } file { print >file }' \
-    Sources/Docs/scenarios.md
+    Sources/Docs/{hidden-tests,scenarios}.md
 LAB_ONLY=PageExamples expect 0 "Build complete" \
     swift build --build-system native --build-tests --manifest-cache none --scratch-path .build/reference
 holds "they compile without a warning" test -z "$(grep 'PageExamples.*warning:' "$work/output")"
@@ -81,7 +81,7 @@ run() {
     rm -f "$LAB_RESULTS"
     "$graders" "$("$graders" --list-tests | grep -E "$1" | paste -s -d ,)"
 }
-examples=$(grep -c '^    func test' Sources/Docs/scenarios.md)
+examples=$(cat Sources/Docs/{hidden-tests,scenarios}.md | grep -c '^    func test')
 LAB_SEEDS=10 expect 0 "Executed $examples tests, with 0 failures" run ExamTests/
 
 expect 1 "0 of " run Mistakes/

@@ -40,7 +40,9 @@ struct AllowList {
             "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
             "Sources/Kit/Testing/Harness/*.docc/*.md",
         ]
-        + ["api", "class-page", "grading", "package", "scenarios", "teaching"].map { "Sources/Docs/\($0).md" }
+        + ["api", "class-page", "grading", "hidden-tests", "package", "scenarios", "teaching"].map {
+            "Sources/Docs/\($0).md"
+        }
     /// The folders of a lab that hold code for students.
     private static let labFolders: [String] = [
         "Bench", "Contract", "Grading", "Guest", "Isolation", "Play", "Rules", "Serve", "Solution", "StandIn",

@@ -23,8 +23,10 @@ package struct Totals: Sendable {
         /// For example `Lab2A: 5 of 16 points, 1 of 4 tests`.
         package var line: String {
             if worth == 0 { return "\(name): \(passed) of \(counted(tests, "test")) passed (not graded)" }
+            // With both remarks, the line must still fit into 100 columns.
+            let cap: String = failedWithPoints > 0 ? " (safety cap)" : " (capped, because a run violated safety)"
             return "\(name): \(earned) of \(counted(worth, "point")), \(passed) of \(counted(tests, "test"))"
-                + (isCapped ? " (capped, because a run violated safety)" : "")
+                + (isCapped ? cap : "")
                 + (failedWithPoints > 0 ? "; \(counted(failedWithPoints, "failed test")) still earned points" : "")
         }
     }

@@ -22,6 +22,15 @@ expect 0 "0 graded" "${grade[@]}"
 expect 0 "1 graded" "${grade[@]/%\/Grades//Shard}" --seeds-file "$work/Grades/seeds" --shard 2/2
 expect 0 "shard 1 of 2 of Lab2A is missing" "$project_labs" merge "$work/Shard" --to "$work/Merged"
 holds "the merge says who waits" grep -q "not graded yet: zoe" "$work/output"
+expect 0 "Needs attention:" "$project_labs" report "$work/Merged"
+
+# A shard that stopped before its first record is an error, but the merge still says who waits.
+mkdir "$work/Stopped"
+cp -R "$work/Shard/shards" "$work/Stopped"
+sed -i 's/"isFinished" : true/"isFinished" : false/' "$work"/Stopped/shards/*
+expect 2 "not graded yet: zoe" "$project_labs" merge "$work"/{Stopped,Shard} --to "$work/Merged"
+expect 2 "was interrupted" "$project_labs" merge "$work/Stopped" --to "$work/Merged"
+expect 2 "was interrupted" "$project_labs" report "$work/Stopped"
 
 LAB_COURSE=$work/new.ini expect 0 "Wrote $work/new.ini" "$project_labs" init Lab2
 LAB_COURSE=$work/nowhere/new.ini expect 2 "cannot be written" "$project_labs" init Lab2

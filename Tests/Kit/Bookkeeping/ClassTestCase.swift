@@ -106,7 +106,7 @@ class ClassTestCase: FolderTestCase {
     func merge(_ folders: [String], to out: String, assignment: String? = nil) throws {
         let merged = try GradesFolder(out)
         for folder in folders { try merged.merge(GradesFolder(folder)) }
-        let chosen = merged.assignments.filter { assignment.map($0.isCalled) ?? true }
+        let chosen = assignment.map(merged.assignments(called:)) ?? merged.assignments
         try merged.adopt(options, for: chosen)
         output = try ClassGrades(merged, about: chosen, options: options).publish()
     }

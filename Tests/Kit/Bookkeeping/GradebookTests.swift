@@ -153,4 +153,30 @@ final class GradebookTests: ClassTestCase {
         _ = try export("ID,Section,Student\n,,Points Possible\n7,A,Jo", ["Jo/a": "22"])
         XCTAssertEqual(try lines("Grades/gradebook.csv").first, "Student,ID,Section,Lab2A")
     }
+
+    func testWithoutARosterAGradeIsNamedAfterTheAttemptThatCounts() throws {
+        let names = (1...2).map { "Lab2A_jo_attempt_2027-03-0\($0)-10-00-00_a" }
+        try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\n\(names[0]),all,points,-1,style")
+        try grade(["\(names[0]).zip": "22"])
+        try grade(["\(names[0]).zip": "22", "\(names[1]).zip": "30"])
+        XCTAssertEqual(try values(of: "Lab2A"), [names[1]: "29 of 30"])
+        assertSaid("there is a new attempt", "written for another submission")
+    }
+
+    func testWhateverIsNotAppliedNeedsAttention() throws {
+        try useRoster("Username\nal\njo\n")
+        for name in ["Lab2A", "Lab2B"] {
+            part = name
+            try grade(["jo/a": "22"])
+        }
+        let header = "student,assignment,kind,value,reason\n"
+        try useRoster("Username,Lab2A\nal,\njo,5\n")
+        try put("Grades/adjustments.csv", header + "al,Lab2A,points,2,bonus")
+        try merge([], to: grades)
+        output = Array(output.drop { $0 != "Needs attention:" })
+        assertSaid("not applied without a score", "keeps the roster")
+        try put("Grades/adjustments.csv", header + "jo,Lab2A,points,2,bonus")
+        try grade()
+        assertSaid("to enter 24, pass --overwrite [Lab2A]")
+    }
 }

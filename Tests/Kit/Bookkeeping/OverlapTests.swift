@@ -194,4 +194,44 @@ final class OverlapTests: ClassTestCase {
         try merge([], to: grades)
         assertDidNotSay("changed:")
     }
+
+    func testARestoredGradeIsListedWhicheverCommandComesFirst() throws {
+        let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Overlaps").standardized.path
+        for letters in ["AB", "ABC"] {
+            try shell("rm -rf Grades")
+            try FileManager.default.copyItem(atPath: stored, toPath: grades)
+            command = letters == "AB" ? ["Lab2A", "Lab2B"] : nil
+            try gradeInTurn(letters)
+            assertSaid("Lab2 of jo: no grade -> 40 of 40 (the assignment is no longer superseded)")
+        }
+    }
+
+    private func gradeTheLabAndTwoOfItsParts() throws {
+        command = nil
+        try gradeInTurn("ABC")
+        command = ["Lab2A", "Lab2B"]
+        try gradeInTurn("AB")
+    }
+
+    func testAssignmentsWithOneTitleAreMatchedSeparately() throws {
+        try useRoster("Username\njo\nal\n")
+        try gradeTheLabAndTwoOfItsParts()
+        let labels = try lines("Grades/matching.csv").dropFirst().map { $0.prefix { $0 != "," } }
+        XCTAssertEqual(labels.sorted(), ["Lab2A+Lab2B", "Lab2A+Lab2B+Lab2C"])
+        for (label, rows) in [("Lab2A+Lab2B", ["jo,,40", "al,35,"]), ("Lab2", ["jo,,", "al,35,40"])] {
+            try put(
+                "Grades/matching.csv",
+                "assignment,submission,student\n\(label),Lab2_jo_attempt_2027-02-10-04-00-00_a,al")
+            for _ in 1...2 { try merge([], to: grades) }
+            XCTAssertEqual(try lines("Grades/gradebook.csv").suffix(2), rows)
+        }
+    }
+
+    func testAMergeChoosesAnAssignmentByTheNameThatItShows() throws {
+        try useRoster("Username\njo\n")
+        try gradeTheLabAndTwoOfItsParts()
+        try useRoster("Username\njo\nal\n")
+        try merge([], to: grades, assignment: "Lab2")
+        assertSaid("no submission: al")
+    }
 }

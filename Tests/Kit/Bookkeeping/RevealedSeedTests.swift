@@ -37,4 +37,10 @@ final class RevealedSeedTests: ClassTestCase {
         try grade(["al/a": "30"])
         assertSaid(warning)
     }
+
+    func testACopyOfEarlierWorkGetsAWarning() throws {
+        try grade(["al/a": "0", "bo/a": "30"])
+        try grade(["al/a": "30", "bo/a": "30"])
+        assertSaid(warning)
+    }
 }

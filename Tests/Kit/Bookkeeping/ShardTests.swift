@@ -73,4 +73,28 @@ final class ShardTests: ClassTestCase {
         try merge(1)
         assertSaid("nothing of Lab2B is graded yet")
     }
+
+    func testAFolderWithOneRegradedStudentDoesNotHideAMissingShard() throws {
+        try run(2)
+        try grade(["bo/a": "30"], to: "\(folder)/S3")
+        try merge(2, 3)
+        assertSaid("shard 1 of 2 of Lab2A is missing", "not graded yet: cy", "is not ready")
+        try grade(["cy/a": "30"], to: "\(folder)/S4", stoppingAfter: 0)
+        try merge(4)
+        assertDidNotSay("duplicate")
+    }
+
+    func testAShardSaysThatItMustBeMerged() throws {
+        try run(2)
+        XCTAssertEqual(output.last?.contains("labs merge"), true)
+    }
+
+    func testThePageDoesNotWaitForAReplacedAttempt() throws {
+        try download([
+            "Lab2A_al_attempt_2027-03-01-10-00-00_a.zip": "0", "Lab2A_al_attempt_2027-03-02-10-00-00_a.zip": "30",
+        ])
+        try run(2)
+        try merge(2)
+        XCTAssert(try ClassPage.html(title: "", of: current()).contains("1 of 1 submission graded"))
+    }
 }

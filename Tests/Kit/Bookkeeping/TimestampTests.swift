@@ -72,6 +72,7 @@ final class TimestampTests: ClassTestCase {
             "Mar 1 at 11:59pm": "year is missing", "1 March 17:30": "year is missing", "3/14 8:15": "year is missing",
             "2027-03-01 17:30 America/Gotham": "not a time zone", "Mon Mar 1 17:30:00 CST 2027": "CST is ambiguous",
             "2027-11-07 01:30 America/Chicago": "clocks change", "2027-03-14 02:30 America/Chicago": "clocks change",
+            "2027-03-01 15:00 CET": "the zone's name",
         ]
         for (text, cause) in causes { XCTAssert(Timestamp.advice(for: text).contains(cause), text) }
     }

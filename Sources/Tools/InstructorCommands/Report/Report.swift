@@ -13,18 +13,17 @@ func report(_ arguments: inout Arguments) throws {
     for sentence in grades.unreadable { note("note: \(sentence), so the page leaves it out") }
     guard !grades.assignments.flatMap(grades.records).isEmpty else {
         let remedy: String =
-            grades.retirementNotices.first.map { "(\($0))" } ?? "Name the --to folder of labs grade --class."
+            grades.retirementNotices.first.map { "(\($0))" } ?? grades.interruptionAdvice
+            ?? "Name the --to folder of labs grade --class."
         throw CommandError("\(folder) holds no grades. \(remedy)", status: 2)
     }
     let options = ClassOptions(course: .current, names: TestCatalogue(kit: Kit.root).names)
     let current = try withCommandErrors { try ClassGrades(grades, about: [], options: options) }
-    let changes = current.changeLines("changed")
-    let advice = "The page shows these changes. To write them into the sheets and the gradebook, run labs merge."
-    for line in current.noteLines + changes + (changes.isEmpty ? [] : [advice]) { print(line) }
     let page = ClassPage.html(title: Course.current.name ?? "The class", of: current)
     let file = out ?? "\(folder)/class.html"
     do { try Data(page.utf8).write(to: URL(fileURLWithPath: file), options: .atomic) } catch {
         throw CommandError("\(file) cannot be written. Name another file with --out.", status: 2)
     }
     print("Wrote \(file). It shows every grade and the hidden tests, so keep it from students.")
+    for line in current.pageNotices { print(line) }
 }

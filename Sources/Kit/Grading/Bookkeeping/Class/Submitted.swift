@@ -31,7 +31,7 @@ package struct Submitted {
             entry.name, exam: Exam(tests: model.sheet.lines.map(\.test)), seeds: model.sheet.seeds, notes: [],
             hiddenTests: model.sheet.hiddenTests, profile: model.sheet.profile)
         record.sheet.scales = model.sheet.scales
-        record.sheet.exclusion = "it is not graded yet"
+        record.sheet.exclusion = ScoreSheet.notGradedYet
         record.author = entry.author
         record.basis?.submission = entry.source
         record.removed = nil

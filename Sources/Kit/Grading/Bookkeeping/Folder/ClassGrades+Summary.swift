@@ -19,6 +19,15 @@ extension ClassGrades {
         return (totals + Urgency.arrange(lines.map { ($0, Urgency(of: $0)) })).map(\.capped)
     }
 
+    /// The output of `labs report`, which stores no changes.
+    package var pageNotices: [String] {
+        let changes: [String] = changeLines("changed")
+        let advice: String =
+            "The page shows these changes. To write them into the sheets and the gradebook, run labs merge "
+            + "\(folder.path) --to \(folder.path)"
+        return Urgency.arrange((changes + (changes.isEmpty ? [] : [advice]) + noteLines).map { ($0, Urgency(of: $0)) })
+    }
+
     /// The output of `publish`. Call it after the files are written, because writing them can add notices.
     func summary(of exports: ClassExports) -> [String] {
         let general: [String] = noteLines + changeLines("changed") + (exports.gradebook?.report ?? []) + staleLines
@@ -30,6 +39,14 @@ extension ClassGrades {
             // The details of a whole term would bury the rest.
             lines += own.map { (chosen.count > 1 ? "\($0) [\(grades.name)]" : $0, Urgency(of: $0)) }
                 .filter { chosen.count == 1 || $1 != .detail }
+        }
+        // A hand-made gradebook also has the other assignments' columns, where a changed grade may not be entered.
+        for grades in all where !isChosen(grades.assignment) && changes[grades.assignment.key]?.isEmpty == false {
+            lines += (exports.notices[grades.assignment.key] ?? []).filter { Urgency(of: $0) == .action }
+                .map { ("\($0) [\(grades.name)]", .action) }
+        }
+        if !options.isWholeClass {
+            lines.append(("shard: run labs merge on the folders of all shards before you use these results", .action))
         }
         let table: [String] = ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init)
         let rest: [String] = overview + Urgency.arrange(lines) + [exports.gradebook].compactMap { $0.map(conclusion) }

@@ -55,8 +55,10 @@ package struct ClassGrades {
             lateHours = grades.lateHours
             compare(grades, adjustedBy: paths.adjustments)
             if let path = paths.adjustments { unmatchedRows[path, default: []].append(grades.unmatchedRows) }
-            if let path = paths.matching, isChosen(assignment) {
-                matchings[path]?.update(assignment, with: grades.match, of: submissions)
+            let namesakes: [Assignment] = assignments.filter { $0.title == assignment.title }
+            if let path = paths.matching, namesakes.contains(where: isChosen) {
+                matchings[path]?.update(
+                    assignment, sharesTitle: namesakes.count > 1, with: grades.match, of: submissions)
             }
             noteWhatIsMissing(in: grades, isPending: download != nil && isChosen(assignment))
         }
@@ -79,7 +81,7 @@ package struct ClassGrades {
         list.premises = premises
         list.isPartial = options.isWholeClass ? nil : true
         lists[grades.assignment.key] = list
-        let isRestored: Bool = last?.format == nil && folder.wasSupersededByTitle(grades.assignment)
+        let isRestored: Bool = last?.wasSuperseded == true
         if isRestored { last?.grades = [] }
         changes[grades.assignment.key] = last.map {
             list.changes(since: $0, cause: isRestored ? "the assignment is no longer superseded" : nil)

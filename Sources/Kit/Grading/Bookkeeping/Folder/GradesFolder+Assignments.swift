@@ -40,8 +40,15 @@ extension GradesFolder {
             }
     }
 
+    /// Call this when the folder is read, because grading replaces the facts and the times that it compares.
+    func markRestoredAssignments() {
+        for old in assignments where state.lists[old.key]?.format == nil && wasSupersededByTitle(old) {
+            state.lists[old.key]?.wasSuperseded = true
+        }
+    }
+
     /// Whether an earlier kit, which compared only titles, would have let another assignment supersede this one.
-    func wasSupersededByTitle(_ old: Assignment) -> Bool {
+    private func wasSupersededByTitle(_ old: Assignment) -> Bool {
         candidates.contains { new in
             guard new.isVariant(of: old), let own = facts[new.key] else { return false }
             return own.requestedParts != nil && own.command == nil && own.column == facts[old.key]?.column
@@ -56,6 +63,13 @@ extension GradesFolder {
                 && facts[$0.key]?.column == facts[assignment.key]?.column
         }
         return isTaken ? assignment.key : assignment.title
+    }
+
+    /// The assignments that `--assignment` means. Of those that share a title, it prefers the one that is shown by it.
+    package func assignments(called name: String) -> [Assignment] {
+        let all: [Assignment] = assignments.filter { $0.isCalled(name) }
+        let shown: [Assignment] = all.filter { self.name(of: $0) == name }
+        return shown.isEmpty ? all : shown
     }
 
     /// Of the assignments with the same command and column, the one that was graded last counts.

@@ -52,8 +52,10 @@ extension GradesFolder {
             if let deadline = last?.rules.policy.deadline, grades.rules.isDue(before: deadline) { return false }
             return isPending || lastChecked(other) < lastChecked(grades.assignment)
         }
-        func sources(_ listed: [ListedGrade]) -> Set<String> {
-            Set(listed.compactMap { $0.inputs[GradeRecord.Basis.submissionInput] })
+        func sources(_ listed: [ListedGrade]) -> Set<[String]> {
+            Set(
+                listed.compactMap { own in own.inputs[GradeRecord.Basis.submissionInput].map { own.submissions + [$0] }
+                })
         }
         return last.map { !sources(grades.listed).isSubset(of: sources($0.grades)) } ?? false
     }

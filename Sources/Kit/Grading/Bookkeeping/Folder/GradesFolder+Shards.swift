@@ -33,7 +33,7 @@ extension GradesFolder {
             ($0.checked, $0.isFinished ? 1 : 0) < ($1.checked, $1.isFinished ? 1 : 0)
         }
         for shard in all {
-            kept.removeAll { ($0.count != shard.count || $0.number == shard.number) && $0.isOfSameClass(as: shard) }
+            kept.removeAll { ($0.count != shard.count || $0.number == shard.number) && shard.updates($0) }
             kept.append(shard)
         }
         shards[key] = kept
@@ -46,15 +46,15 @@ extension GradesFolder {
         var warnings: [String] = []
         var rest: [Shard] = shards[assignment.key] ?? []
         while let latest = rest.popLast() {
-            let runs: [Shard] = rest.filter(latest.isOfSameClass) + [latest]
-            rest.removeAll(where: latest.isOfSameClass)
+            let runs: [Shard] = rest.filter(latest.updates) + [latest]
+            rest.removeAll(where: latest.updates)
             for number in stride(from: 1, through: min(latest.count, latest.entries.count), by: 1) {
                 let own: [Shard.Entry] = latest.entries.shard(number, of: latest.count).filter {
                     latest.awaits($0, record: record(of: $0.name, in: assignment))
                 }
                 let run: Shard? = runs.last { $0.number == number }
                 guard !own.isEmpty || run?.isFinished == false else { continue }
-                waiting += own
+                waiting += own.filter { entry in !waiting.contains { $0.name == entry.name } }
                 let subject: String = latest.count == 1 ? "the grading" : "shard \(number) of \(latest.count)"
                 let finished: String = run?.entries == latest.entries ? "lacks records" : "ran before the class changed"
                 let state: String = run.map { $0.isFinished ? finished : "did not finish" } ?? "is missing"
@@ -68,6 +68,11 @@ extension GradesFolder {
             return ([], warnings)
         }
         return (waiting.map { Submitted(waiting: $0, like: model) }, warnings)
+    }
+
+    /// Nil unless a command stopped before its first record.
+    package var interruptionAdvice: String? {
+        shardsWithoutRecords.isEmpty ? nil : "Its labs grade was interrupted, so repeat that command."
     }
 
     /// A warning for each assignment whose shards all stopped before their first record.

@@ -113,6 +113,7 @@ package final class GradesFolder {
         earlierRosters = ([state.roster] + facts.sorted { $0.key < $1.key }.map(\.value.roster)).compactMap(\.self)
         try readShards()
         rememberRevealedSeeds()
+        markRestoredAssignments()
     }
 
     func factsPath(_ key: String) -> String { "\(path)/facts/\(key).json" }

@@ -28,9 +28,11 @@ package struct Shard: Codable, Equatable {
         checked = Date().timeIntervalSince1970
     }
 
-    /// Folders of different classes, such as two sections of a course, may be merged too.
-    func isOfSameClass(as other: Shard) -> Bool {
-        !Set(entries.map(\.name)).isDisjoint(with: other.entries.map(\.name))
+    /// Whether this list of the class takes the place of an earlier one. Another section of the course, or a few
+    /// submissions that were graded again on their own, say nothing about the rest of that list.
+    func updates(_ earlier: Shard) -> Bool {
+        let shared: Int = Set(entries.map(\.name)).intersection(earlier.entries.map(\.name)).count
+        return count > 1 && count == earlier.count ? shared > 0 : 2 * shared > earlier.entries.count
     }
 
     /// Whether a submission still has to be graded, given its stored record.

@@ -22,6 +22,8 @@ struct GradeList: Codable {
     var premises: Premises?
     /// Nil in the lists of the kits that superseded an assignment by its title.
     private(set) var format: Int? = 1
+    /// True if such a kit had wrongly superseded the assignment, so that these grades did not count.
+    var wasSuperseded: Bool?
     /// True for a shard, which may lack a student's last attempt. A merge does not compare grades with such a list.
     var isPartial: Bool?
 
@@ -37,7 +39,7 @@ struct GradeList: Codable {
     }
 
     mutating func apply(_ renaming: Renaming) {
-        for (index, grade) in grades.enumerated() where hasRoster {
+        for (index, grade) in grades.enumerated() where hasRoster == renaming.hasRoster {
             let label: String = renaming.label(for: grade.student)
             grades[index].student = label
             if label != grade.student { premises?.rename(grade.student, to: label) }

@@ -79,16 +79,18 @@ struct MatchingFile {
     }
 
     /// Replaces the rows of an assignment, except for the corrections.
-    mutating func update(_ assignment: Assignment, with match: RosterMatch, of all: [Submitted]) {
+    /// - Parameter sharesTitle: whether another assignment has the same title. New rows then name this one's parts,
+    ///   and corrections stay as they are, because each may be meant for one assignment or for both.
+    mutating func update(_ assignment: Assignment, sharesTitle: Bool, with match: RosterMatch, of all: [Submitted]) {
         let names = Names(all)
         var earlier: [String: Row] = [:]
         rows.removeAll { row in
             guard row.belongs(to: assignment) else { return false }
             guard let name = names[row.submission] else { return !row.isCorrection }
             if earlier[name]?.isCorrection != true { earlier[name] = row }
-            return true
+            return !(sharesTitle && row.isCorrection)
         }
-        rows += all.map { submission in
+        rows += all.filter { !sharesTitle || earlier[$0.name]?.isCorrection != true }.map { submission in
             let matches = match.matches[submission.name] ?? []
             let proposed = matches.flatMap(\.students).map { match.roster.students[$0].shown }.joined(separator: "; ")
             let old = earlier[submission.name]
@@ -97,7 +99,7 @@ struct MatchingFile {
             }
             // If the new proposal equals the correction, keep the old proposal, so that the row stays a correction.
             return Row(
-                assignment: assignment.title, submission: submission.name,
+                assignment: sharesTitle ? assignment.key : assignment.title, submission: submission.name,
                 student: correction ?? proposed, proposed: correction == proposed ? old?.proposed ?? "" : proposed,
                 evidence: matches.map { "\($0.status.rawValue): \($0.evidence)" }.joined(separator: "; ").capped,
                 others: old?.others ?? otherTitles.map { _ in "" })

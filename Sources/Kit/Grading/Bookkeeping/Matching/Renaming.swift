@@ -5,6 +5,8 @@ final class Renaming {
     private let tables: [CSVTable]
     private lazy var earlier: [Roster] = tables.compactMap { try? Roster($0) }
 
+    var hasRoster: Bool { roster.table != nil }
+
     init(to roster: Roster, from tables: [CSVTable]) {
         self.roster = roster
         // Only Moodle's numbers keep the grades of different worksheets apart, so no other ID may link them.
@@ -13,9 +15,9 @@ final class Renaming {
 
     /// The student's current label; the same one unless exactly one student on the roster has that student's IDs.
     func label(for old: String) -> String {
-        guard roster.table != nil else { return old }
-        var rows: [Int] = roster.find(old, as: [.shown])
-        if rows.isEmpty {
+        // Without a roster, a label is the name of one of the student's attempts.
+        var rows: [Int] = roster.find(old, as: hasRoster ? [.shown] : [.shown, .user])
+        if rows.isEmpty, hasRoster {
             let known: [Roster.Student] = earlier.flatMap { own in
                 own.find(old, as: [.shown]).map { own.students[$0] }
             }

@@ -21,7 +21,7 @@ package struct Roster {
         var cells: [String] = []
         var name: String = ""
         /// The name and an ID, for reports.
-        let shown: String
+        var shown: String
         /// The ID that reports show after the name. Empty if there is none; nil in legacy grades, which lack it.
         var id: String? = ""
         var values: [(kind: Kind, text: String)]

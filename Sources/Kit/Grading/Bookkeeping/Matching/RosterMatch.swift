@@ -65,7 +65,7 @@ struct RosterMatch {
         }
     }
 
-    /// Without a roster, each author that the download names is a student.
+    /// Without a roster, each author that the download names is a student, and is shown by the last attempt.
     init(withoutRoster all: [Submitted]) {
         var students: [Roster.Student] = []
         var indices: [String: Int] = [:]
@@ -88,6 +88,9 @@ struct RosterMatch {
                 students[index].values.append((isShared ? .team : .user, submission.name))
                 found[index, default: []].append(submission)
             }
+        }
+        for (index, own) in found where own.allSatisfy({ $0.author.students.count == 1 }) {
+            students[index].shown = Self.lastAttempt(among: own)[0].name.capped
         }
         roster = Roster(students)
         choose(among: found)
@@ -148,13 +151,18 @@ struct RosterMatch {
         return "no submission: \(shown); with --teams, that of \(roster.shown([mate])) would count"
     }
 
-    /// Chooses each student's last attempt, or all submissions if their order is unknown.
+    /// A student's last attempt, or all submissions if their order is unknown.
+    private static func lastAttempt(among own: [Submitted]) -> [Submitted] {
+        let attempts: [String] = own.compactMap(\.author.attempt)
+        let isOrdered: Bool = attempts.count == own.count && Set(own.map(\.author.system)).count == 1
+        let last: String? = attempts.max()
+        return isOrdered ? own.filter { $0.author.attempt == last } : own
+    }
+
+    /// Chooses the submissions that count for each student.
     private mutating func choose(among found: [Int: [Submitted]]) {
         for (student, own) in found {
-            let attempts = own.compactMap(\.author.attempt)
-            let isOrdered = attempts.count == own.count && Set(own.map(\.author.system)).count == 1
-            let last = attempts.max()
-            submissions[student] = isOrdered ? own.filter { $0.author.attempt == last } : own
+            submissions[student] = Self.lastAttempt(among: own)
             guard own.count > 1 else { continue }
             let names = own.map(\.name.debugDescription).joined(separator: " and ")
             report.append(

@@ -137,10 +137,13 @@ extension ScoreSheet.Line {
 }
 
 extension ScoreSheet {
+    /// The `exclusion` of a submission that waits for its shard.
+    static let notGradedYet: String = "it is not graded yet"
+
     /// Whether the class's figures include it.
     var counts: Bool { status == .graded && exclusion == nil }
     /// Whether it is left out for another reason than that it still has to be graded.
-    var isSetAside: Bool { isComplete && exclusion != nil }
+    var isSetAside: Bool { exclusion != nil && exclusion != Self.notGradedYet }
 
     /// Nil if its tests are worth nothing.
     var percentage: Double? {

@@ -5,12 +5,18 @@ enum Urgency {
     case information
     case action
 
+    /// The phrases with which a line `kept:` says that a grade or one of the instructor's files was not applied.
+    private static let unappliedInputs: [String] = [
+        "which labs did not write", "keeps the roster", "is from an earlier version",
+    ]
+
     init(of line: String) {
         switch line.prefix(while: { $0 != ":" }) {
-        case "adjusted", "team", "corrected": self = .detail
+        case "team", "corrected": self = .detail
+        case "adjusted": self = line.contains("not applied without a score") ? .action : .detail
         case "late": self = line.contains("its time is unknown") ? .action : .detail
         case "duplicate": self = line.hasSuffix("the last attempt counts") ? .detail : .action
-        case "kept": self = line.contains("which labs did not write") ? .action : .information
+        case "kept": self = Self.unappliedInputs.contains(where: line.contains) ? .action : .information
         case "changed", "would change", "graded again", "replaced", "scaled", "roster", "superseded", "withdrawn":
             self = .information
         default: self = .action

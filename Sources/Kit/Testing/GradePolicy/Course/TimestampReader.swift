@@ -142,7 +142,7 @@ struct TimestampReader {
         }
         guard text.wholeMatch(of: /[a-z]{1,3}t/) != nil else { throw unknownZone(text) }
         throw Mistake(
-            cause: "An abbreviation such as \(text.uppercased()) is ambiguous. Delete it to use the time-zone of "
-                + "\(Course.fileName), or replace it with an offset such as -05:00.")
+            cause: "An abbreviation such as \(text.uppercased()) is ambiguous. Write the zone's name, as in "
+                + "Europe/Paris, or its offset. Delete it only if it is the time-zone of \(Course.fileName).")
     }
 }

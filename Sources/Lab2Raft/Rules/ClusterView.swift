@@ -106,7 +106,7 @@ package final class ClusterView {
     /// The leader of each term, or a candidate that had the votes and may have led within a single step.
     package private(set) var leaders: [Int: Int] = [:]
     /// The terms in which the leader has sent a request.
-    private(set) var announcedTerms: Set<Int> = []
+    package private(set) var announcedTerms: Set<Int> = []
     private(set) var unseenVotes: UnseenVotes
     /// For each term, the most up-to-date log with which each candidate may have asked for votes.
     package private(set) var candidates: [Int: [Int: LogEnd]] = [:]

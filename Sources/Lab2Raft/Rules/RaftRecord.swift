@@ -16,6 +16,7 @@ final class RaftRecord {
     private var nextIndexes: [[Int]?]
     /// The number of saves after which each disk's size is recorded again.
     private var dueSaves: [Int]
+    var didRecord: ((_ server: Int, RaftState, _ log: [Int]) -> Void)?
 
     /// - Parameter numbers: the servers' machine numbers.
     init(_ recorder: Recorder, numbers: [Int], names: [String], disks: [SimulatedDisk]) {
@@ -37,8 +38,9 @@ final class RaftRecord {
     }
 
     /// Records what a step has changed on a server.
-    func look(at server: Int, _ state: RaftState, _ probe: RaftProbe) {
-        look(at: server, state, logTerm: probe.logTerm)
+    /// - Parameter isHandling: whether it began to handle a request, which can change the log and nothing else.
+    func look(at server: Int, _ state: RaftState, _ probe: RaftProbe, isHandling: Bool) {
+        if isHandling || state != recorded[server] { look(at: server, state, logTerm: probe.logTerm) }
         // `nextIndex` can change while the rest of the state does not.
         let next = state.role == .leader ? probe.nextIndexes() : nil
         guard next != nextIndexes[server] else { return }
@@ -50,13 +52,15 @@ final class RaftRecord {
 
     private func look(at server: Int, _ state: RaftState, logTerm: (Int) -> Int?) {
         let before = recorded[server]
-        guard state != before else { return }
+        let overwritten: Int? = before.flatMap { firstOverwrittenIndex(of: server, from: $0, to: state, logTerm) }
+        guard state != before || overwritten != nil else { return }
+        if let overwritten { logs[server].removeSubrange((overwritten - 1)...) }
         recorded[server] = state
         var variables: [(name: String, value: RecordValue)] = [
             ("role", .text(state.role.rawValue)), ("term", .number(state.term)),
             ("votedFor", .optional(state.votedFor.map { names.indices.contains($0) ? names[$0] : "\($0)" })),
         ]
-        if before == nil || (before?.lastIndex, before?.lastTerm) != (state.lastIndex, state.lastTerm) {
+        if overwritten != nil || (before?.lastIndex, before?.lastTerm) != (state.lastIndex, state.lastTerm) {
             variables.append(("log", readLog(of: server, state, logTerm)))
         }
         variables += [
@@ -65,6 +69,23 @@ final class RaftRecord {
         if state.snapshotIndex != before?.snapshotIndex { dueSaves[server] = 0 }
         variables += sizeOnDisk(of: server)
         recorder.look(at: numbers[server], variables)
+        didRecord?(server, state, logs[server])
+    }
+
+    /// A faulty follower can replace an entry in the middle of its log. Only the first uncommitted entries are read,
+    /// so that recording stays linear.
+    @_optimize(none)
+    private func firstOverwrittenIndex(
+        of server: Int, from before: RaftState, to state: RaftState, _ logTerm: (Int) -> Int?
+    ) -> Int? {
+        guard state.role != .leader else { return nil }
+        var index: Int = max(1, before.commitIndex, state.snapshotIndex)
+        let end: Int = min(logs[server].count, state.lastIndex, min(index, logs[server].count) + 128)
+        while index <= end {
+            if let term = logTerm(index), term != logs[server][index - 1] { return index }
+            index += 1
+        }
+        return nil
     }
 
     /// The size of Raft's state on a disk. Encoding a large state is slow, so its size is recorded less often, but

@@ -51,6 +51,13 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     package private(set) var hasRestoredTerm: Bool = false
     /// Nil unless the run is recorded.
     private let record: RaftRecord?
+    /// In a recorded run, receives each new state of a server, with the terms of its log.
+    package var didRecord: ((_ server: Int, RaftState, _ log: [Int]) -> Void)? {
+        get { record?.didRecord }
+        set { record?.didRecord = newValue }
+    }
+    /// Whether every quorum is a majority of all servers.
+    package private(set) var hasFixedMembers: Bool = true
     /// Each leader's last commit index, while the nemesis crashes leaders after commits.
     private var commitIndexes: [Int: Int] = [:]
 
@@ -60,7 +67,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     ///   - trials: the share of `Durability`'s trials that take place, from 0 to 1. Copying a large server is slow.
     ///   - probe: creates a server's probe.
     package init<Replica>(
-        of group: ReplicaGroup<Replica>, stage: Stage?, trials: Double = 1,
+        observing group: ReplicaGroup<Replica>, stage: Stage?, trials: Double,
         probe: @escaping (Replica, SimulatedPlatform) -> RaftProbe
     ) {
         trialShare = trials
@@ -111,7 +118,10 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     /// From now on, the electorate defines quorums.
-    package func follow(_ electorate: any Electorate) { monitor?.follow(electorate) }
+    package func follow(_ electorate: any Electorate) {
+        hasFixedMembers = false
+        monitor?.follow(electorate)
+    }
 
     /// From now on an adversary decides which requests arrive, and how often.
     package func expectAdversary() { monitor?.cluster.requestKinds.needsEntries = true }
@@ -189,7 +199,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     private func look(at server: Int, isRestart: Bool = false, handling request: Request? = nil) {
         guard areChecked || record != nil, let probe = probes[server] else { return }
         let state = probe.state()
-        record?.look(at: server, state, probe)
+        record?.look(at: server, state, probe, isHandling: request != nil)
         if request == nil, !isRestart, monitor?.isIdle(server, in: state) == true { return }
         let before = durableQuorum?.cluster.committed.count
         check { (monitor) throws(LabFailure) in
@@ -379,8 +389,29 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     private func violate(_ failure: LabFailure) {
+        let failure: LabFailure = withTrueEntry(failure)
         world.recorder?.service.consensusViolations.append(failure.kind)
         world.violate(withMachineNumbers(world.revision.judgesEveryPrecursor ? failure : failure.citing(nil)))
+    }
+
+    /// The invariants read a log from its end, so they miss an entry that is overwritten in the middle. A failure about
+    /// that index would quote the old term.
+    @_optimize(none)
+    private func withTrueEntry(_ failure: LabFailure) -> LabFailure {
+        guard [.commitMismatch, .logMismatch, .incompleteLeader].contains(failure.kind), let index = failure.index
+        else { return failure }
+        var failure: LabFailure = failure
+        for server in failure.nodes where index > lastSeen(server).snapshotIndex {
+            guard let old = monitor?.cluster.term(at: index, on: server), let new = probes[server]?.logTerm(index),
+                new != old
+            else { continue }
+            failure.message = """
+                \(names[server]) overwrote its entry of term \(old) at index \(index) with one of term \(new), but \
+                kept entries that followed the old one.
+                """
+            failure.question = "Does a follower delete a conflicting entry and all that follow it?"
+        }
+        return failure
     }
 
     /// The invariants identify servers by their index in the group, and reports by their machine number.
@@ -397,12 +428,12 @@ package final class RaftRules: LifecycleObserver, StepObserver {
 /// The closures hide the solution's types. Generic code would look up type metadata after every step, which takes as
 /// long as the inspection itself.
 package final class RaftProbe {
-    let raft: AnyObject
+    package let raft: AnyObject
     package let state: () -> RaftState
     /// The term of its entry at an index; nil if it has none there.
     let logTerm: (_ index: Int) -> Int?
     /// A leader's `nextIndex` for each server; nil if the server is not the leader, or does not report it.
-    let nextIndexes: () -> [Int]?
+    package let nextIndexes: () -> [Int]?
     /// The state that the service on top of Raft reports; empty for the harness's own service.
     let service: () -> any Equatable & Sendable
 

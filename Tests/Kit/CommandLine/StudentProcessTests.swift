@@ -162,6 +162,7 @@ final class StudentProcessTests: ProcessTestCase {
                 (["Lab2A", "--with", "nowhere", "--graders", graders], 2, "no folder nowhere"),
             ])
         try expect(file: "a.html", contains: "</svg>")
+        try expect(file: "a.html", contains: "None from the rules that were checked.")
         try expect(file: "a.json", contains: #""isWorse" : false"#)
         try expect(file: "both.html", contains: "</html>")
     }

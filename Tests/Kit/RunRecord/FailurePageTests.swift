@@ -18,6 +18,19 @@ final class FailurePageTests: PageTestCase {
         ])
     }
 
+    func testTimelineOpensAtTheDeparture() throws {
+        let departure = #"{"t":2500000,"on":"S1","fact":"S1 voted.","rule":"Do not.","details":["Before: a"]}"#
+        let record = String(decoding: sampleRecord(), as: UTF8.self)
+            .replacing(#""passed":false"#, with: #""passed":false,"conformance":{"departures":[\#(departure)]}"#)
+        try expect(
+            [
+                ("it is selected", "view.selected.t === 2500000 && view.selected.on === 'S1'"),
+                ("it is in view", "isSeen(2500000, 2500000)"),
+                ("it is explained", "/S1 voted.*Before: a.*Do not/.test(by('failure').textContent)"),
+                ("a shortened list keeps its length", "brief([{}, {}, '… 9 more …', {}, {}]).includes('10 more')"),
+            ], in: Array(record.utf8))
+    }
+
     func testTimelineOpensAtStartOfStall() throws {
         try expect(
             [

@@ -13,6 +13,11 @@ final class TextTests: XCTestCase {
         return ColumnText(run, width: width, isColoured: isColoured, only: filter.machines).lines(filter)
     }
 
+    func testAShortenedListKeepsItsLength() {
+        let list = RecordValue.list([.number(1), .number(2), .text("… 9 more …"), .number(12), .number(13)])
+        XCTAssertEqual(list.brief, "[1, … 11 more …, 13]")
+    }
+
     func testEachServerHasAColumn() throws {
         let lines = try lines()
         XCTAssertEqual(lines[0].split(separator: " "), ["S0", "S1"])

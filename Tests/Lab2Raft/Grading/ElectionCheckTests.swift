@@ -39,7 +39,7 @@ final class ElectionCheckTests: XCTestCase {
         assertFails(
             NoLeader.self, "noLeader",
             says: [
-                "no leader among S0, S1 and S2 after 5 seconds", "S1: follower in term 0",
+                "no leader among S0, S1 and S2 after 5 seconds", "S0, S1 and S2: follower in term 0",
                 "after 5 seconds",
             ]
         ) { cluster in

@@ -21,7 +21,7 @@ final class SubmissionCheckTests: XCTestCase {
             Good.self, "commandRefused", nodes: [1], term: 1,
             says: [
                 "S1 was the leader a moment ago and should accept 'abc' at index 1 or 2",
-                "start() returned that it is not the leader", "S1: follower in term 1",
+                "start() returned that it is not the leader", "S1 and S2: follower in term 1",
             ]
         ) { cluster in
             try cluster.expectAccepted("abc", by: 1, at: 1...2)

@@ -116,7 +116,7 @@ public final class Network: @unchecked Sendable {
         return isLinkUp(from: from, to: to)
     }
 
-    func isLinkUp(from: Int, to: Int) -> Bool { !links.isCut(from: from, to: to) }
+    package func isLinkUp(from: Int, to: Int) -> Bool { !links.isCut(from: from, to: to) }
 
     /// Sets the latency of one link. Pass nil to use the network's latency again.
     public func setLatency(_ latency: Latency?, from: Int, to: Int) {

@@ -58,7 +58,7 @@ extension Faults: CustomStringConvertible {
             "messages take \(fastest == slowest ? "\(fastest)" : "\(fastest) to \(slowest)") ms",
             clocks,
             applyPause.map { "a service that takes up to \(Int($0.milliseconds)) ms for an entry" },
-            profile?.name,
+            profile == .fair ? "no faults but the test's own" : profile?.name,
         ].compactMap(\.self).joined(separator: ", ")
     }
 

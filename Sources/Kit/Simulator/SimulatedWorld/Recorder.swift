@@ -50,6 +50,8 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     private var replies: [(number: Int, receiver: Int, time: UInt64)] = []
     /// Callbacks that add evidence to a failure after the run, for kinds of failure that many checks report.
     package var evidenceSources: [(LabFailure) -> LabFailure] = []
+    /// Each compares a group's steps with the lab's paper, given the run's failure. Nil unless the replay asks for it.
+    package var validators: [(LabFailure?) -> Conformance]?
 
     init(of simulator: Simulator) {
         self.simulator = simulator

@@ -139,7 +139,9 @@ public final class World: @unchecked Sendable {
         if failure.virtualTime == 0 { failure.virtualTime = now.seconds }
         // If a wait has just timed out, the problem began when the wait did.
         if failure.since == nil, !failure.isOfRule, let expiredWait, expiredWait.end == now {
-            failure.since = expiredWait.start
+            // A test may warn after a first wait, and then wait longer.
+            let warning: LabFailure? = findings.tolerated.last { !$0.isOfRule && $0.lastEvent == expiredWait.start }
+            failure.since = warning?.since ?? expiredWait.start
         }
         return failure
     }

@@ -18,15 +18,21 @@ extension RaftCluster {
         count == 0 ? "no server" : count == 1 ? "1 server" : "\(count) servers"
     }
 
-    /// The state of every server, in one sentence each.
-    public var situation: String {
-        (0..<size).map { server in
-            guard let state = inspect(server) else { return "S\(server) is down." }
-            let cutOff = isConnected(server) ? "" : ", cut off"
+    /// The state of every server. Servers in the same state share a sentence.
+    public var situation: String { situation(of: Array(0..<size)) { _ in "" } }
+
+    /// - Parameter detail: ends the sentence about a running server.
+    package func situation(of servers: [Int], detail: (Int) -> String) -> String {
+        let states: [String?] = servers.map { server in
+            guard let state = inspect(server) else { return nil }
             return """
-                S\(server)\(cutOff): \(state.role.rawValue) in term \(state.term), log up to \(state.lastIndex), \
-                committed up to \(state.commitIndex).
+                \(isConnected(server) ? "" : ", cut off"): \(state.role.rawValue) in term \(state.term), log up to \
+                \(state.lastIndex), committed up to \(state.commitIndex)\(detail(server)).
                 """
+        }
+        return states.uniqued().map { state in
+            let alike: [Int] = zip(servers, states).filter { $1 == state }.map(\.0)
+            return names(alike) + (state ?? (alike.count == 1 ? " is down." : " are down."))
         }
         .joined(separator: " ")
     }
@@ -51,19 +57,9 @@ extension RaftCluster {
                 """
         } else if !lagging.isEmpty {
             advice = """
-                S\(leader)'s log differs from that of \(names(lagging)). Does the leader retry AppendEntries, and step \
-                back after a rejection, until every follower has its log? Does it ignore a late reply? Does \
-                S\(lagging[0]) get its requests, and what does it reply?
+                S\(leader)'s log differs from that of \(names(lagging)). What does S\(lagging[0]) reply to its \
+                requests, and what does the leader send next?
                 """
-            if let recorder = world.recorder {
-                let reply: Int? = recorder.sent.last {
-                    $0.sender == lagging[0] && $0.receiver == leader && $0.request != nil
-                }?.number
-                recorder.evidenceSources.append { [advice] failure in
-                    failure.question?.contains(advice) == true
-                        ? failure.showing(messages: [reply].compactMap(\.self)) : failure
-                }
-            }
         } else if led.commitIndex < led.lastIndex {
             advice = """
                 Every connected server has S\(leader)'s last entry, which is from the current term, but S\(leader) \
@@ -89,10 +85,11 @@ extension RaftCluster {
             """
     }
 
-    /// The terms that began at or after a time, and had a leader.
+    /// The terms that began at or after a time, and whose leader has sent a request.
     private func electedTerms(since start: VirtualTime) -> [Int] {
         guard let cluster = rules.monitor?.cluster else { return [] }
-        return cluster.beginnings.filter { $0.value.time >= start && cluster.leaders[$0.key] != nil }.keys.sorted()
+        return cluster.beginnings.filter { $0.value.time >= start && cluster.announcedTerms.contains($0.key) }.keys
+            .sorted()
     }
 
     /// A message that says how much time has passed since the last election attempt; nil if there is a leader or a
@@ -156,8 +153,8 @@ extension RaftCluster {
             let winner = cluster?.leaders[term], servers.contains(winner)
         {
             return """
-                S\(winner) had the votes to lead term \(term), but does not lead now. Does a winner become leader and \
-                send heartbeats at once? Does each heartbeat reset a follower's election timer?
+                S\(winner) led term \(term), but does not lead now. Does a leader keep sending heartbeats? Does \
+                each one reset a follower's election timer?
                 """
         }
         let repeated: String = """

@@ -57,7 +57,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     /// What the scenario is waiting for right now.
     var waits: [Wait] = []
     /// Whether every quorum is a majority of all servers.
-    private(set) var hasFixedMembers: Bool = true
+    var hasFixedMembers: Bool { rules.hasFixedMembers }
     /// A separate random stream for the service's pauses, so that they do not affect the scenario's draws.
     private var serviceChoices: ChoiceStream
     private var servicePauses: [Int: Duration] = [:]
@@ -104,10 +104,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     }
 
     /// Lets `electorate` define the quorums, instead of a majority of all servers (Lab 7).
-    package func follow(_ electorate: any Electorate) {
-        hasFixedMembers = false
-        rules.follow(electorate)
-    }
+    package func follow(_ electorate: any Electorate) { rules.follow(electorate) }
 
     // MARK: - Crashes
 

@@ -257,21 +257,17 @@ extension MemberCluster {
             question: "Does the leader count only the replicas of voters, by the last membership in its log?")
     }
 
-    /// Describes the state of every server that is down or believes that it is a member, and the memberships in use.
+    /// Describes every server that is down or belongs to a membership in use, and those memberships.
     public var situation: String {
         let entries = (0..<size).map { membership(of: $0) }
-        let lines = (0..<size).compactMap { server -> String? in
-            guard let state = servers.inspect(server), let entry = entries[server] else { return "S\(server) is down." }
-            guard entry.membership.contains(server) || state.role != .follower else { return nil }
-            return """
-                S\(server)\(servers.isConnected(server) ? "" : ", cut off"): \(state.role.rawValue) in term \
-                \(state.term), log up to \(state.lastIndex), committed up to \(state.commitIndex), membership at \
-                index \(entry.index).
-                """
+        // A new server that is stuck does not know yet that it is a member.
+        let shown: [Int] = (0..<size).filter { server in
+            servers.inspect(server)?.role != .follower || entries.contains { $0?.membership.contains(server) == true }
         }
+        let states: String = servers.situation(of: shown) { ", membership at index \(entries[$0]?.index ?? 0)" }
         let memberships = Set(entries.compactMap(\.self)).sorted { $0.index < $1.index }.map {
             "The membership at index \($0.index) is \($0.membership.words)."
         }
-        return (lines + memberships).joined(separator: " ")
+        return ([states] + memberships).joined(separator: " ")
     }
 }

@@ -22,12 +22,16 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
         return try compareRuns(options, bundles, seed: seed, note)
     }
 
-    var search: ViolationSearch = ViolationSearch(Grader(bundle: try buildOwn(options, note), lab: options.name), note)
+    let grader: Grader = Grader(bundle: try buildOwn(options, note), lab: options.name)
+    var search: ViolationSearch = ViolationSearch(grader, note)
     Interruption.watch()
     note.print(["\(options.name), \(counted(options.seeds, "seed")) for each test (profile \(Profile.chosen.label))"])
     try search.run(seeds: options.seeds)
     var violations: [ViolatedRequirement] = search.violations
     note.print(CompareReport.overview(of: violations, in: options.name))
+    note.say("comparing some runs with the paper")
+    let departures: DepartureSearch? = try DepartureSearch(grader, after: search.results)
+    note.print(departures?.lines ?? [])
     try addLayers(to: &violations, options, note)
 
     let bundles: (String, String) = try buildBoth(options, note)
@@ -35,6 +39,7 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     let theirs: [ResultLine] = try Grader(bundle: bundles.1, lab: options.name).results(seeds: options.seeds)
     let scores: (Score, Score) = (Score(search.results, seeds: options.seeds), Score(theirs, seeds: options.seeds))
     var report: CompareReport = CompareReport(options: options, scores: scores, violations: violations)
+    report.departures = departures
     note.print(report.points)
     report.comparisons = try Measuring(bundles.0, bundles.1, options, note).comparisons { [report] in
         note.print(["", $0.subject] + report.text(of: $0))

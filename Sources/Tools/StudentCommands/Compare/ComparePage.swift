@@ -42,6 +42,7 @@ struct ComparePage {
             \(counted(report.seeds, "seed")) for each test. Lower is better, except for points.</p>
             \(points)
             \(violations)
+            \(departures)
             \(report.comparisons.map(section).joined(separator: "\n"))
             <p>\(escapedHTML(report.footnote))</p>
             </body></html>
@@ -68,6 +69,12 @@ struct ComparePage {
         return "<h2>Violated requirements, the most serious first</h2>"
             + (report.hasLayers ? "<p>\(Layers.caveat)</p>" : "")
             + report.violations.map(Self.section(for:)).joined(separator: "\n")
+    }
+
+    private var departures: String {
+        guard let search = report.departures else { return "" }
+        let blocks: [String] = search.blocks.map { "<p>\($0.map(escapedHTML).joined(separator: "<br>"))</p>" }
+        return "<h2>\(escapedHTML(search.heading))</h2>" + blocks.joined(separator: "\n")
     }
 
     static func section(for violation: ViolatedRequirement) -> String {

@@ -13,6 +13,7 @@ struct CompareReport: Encodable {
     let seeds: Int
     let yours, other: Score
     let violations: [ViolatedRequirement]
+    var departures: DepartureSearch?
     var comparisons: [Comparison] = []
 
     init(options: CompareOptions, scores: (Score, Score), violations: [ViolatedRequirement]) {

@@ -18,6 +18,10 @@ package struct Diagnosis {
     package var isMarked: Bool { step != nil }
 
     package init(_ evidence: Evidence) {
+        if let departure = evidence.run?.departures.first {
+            self.init(departure)
+            return
+        }
         guard let run = evidence.run, let isCertain = evidence.failsWithEverySeed else {
             self.init(unknown: "the run is too long to analyze in the time limit. Raise the limit with --seconds.")
             return
@@ -70,6 +74,12 @@ package struct Diagnosis {
         }
     }
 
+    private init(_ departure: Departure) {
+        step = Step(machine: departure.machine, time: departure.time)
+        let time: VirtualTime = VirtualTime(nanoseconds: departure.time)
+        text = "Look at \(departure.machine)'s step at \(time), which departs from the paper."
+    }
+
     private init(unknown reason: String) {
         step = nil
         text = "No step is marked: \(reason)"
@@ -86,5 +96,10 @@ package struct Diagnosis {
 }
 
 extension RecordedRun {
+    /// Those that a report shows.
+    var departures: [Departure] {
+        Array(Conformance(verdict: verdict?.fields)?.departures.prefix(Conformance.mostShown) ?? [])
+    }
+
     fileprivate func isServer(_ machine: String) -> Bool { servers.contains { $0.name == machine } }
 }

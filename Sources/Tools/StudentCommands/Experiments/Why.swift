@@ -14,7 +14,9 @@ func why(_ arguments: inout Arguments) throws -> Int32 {
     let evidence = try Evidence(about: shrunk.run, savedIn: path, failed, needsRecord: html != nil)
     failed.end()
     let report = WhyReport(evidence)
-    print((failed.summary(of: shrunk) + [""] + report.lines).joined(separator: "\n"))
+    let departure: [String] =
+        evidence.run?.departures.first.map { $0.paragraphs.flatMap(Terminal.paragraph) + [""] } ?? []
+    print((departure + failed.summary(of: shrunk) + [""] + report.lines).joined(separator: "\n"))
     print("\n  The run is saved in \(path). Give that file to labs replay to see all of it.")
     guard let html, let record = report.recordWithCurve else { return 0 }
     do {

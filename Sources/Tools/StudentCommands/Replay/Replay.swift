@@ -41,7 +41,9 @@ private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
     let filter = options.filter ?? RecordFilter()
     let text = ColumnText(run, width: Terminal.width, isColoured: Terminal.isColoured, only: filter.machines)
     let warnings = run.verdict?["warnings"]?.list ?? []
-    let findings = warnings.flatMap { words(for: $0, isWarning: true) } + (run.failure.map { words(for: $0) } ?? [])
+    let departures: [String] = run.departures.flatMap { [""] + $0.paragraphs.flatMap(Terminal.paragraph) }
+    let findings =
+        warnings.flatMap { words(for: $0, isWarning: true) } + (run.failure.map { words(for: $0) } ?? []) + departures
     var events = text.lines(filter)
     // Limit the output to one screen only on a terminal, and only if the user has not selected part of the run.
     if Terminal.isOutput, !options.showsAll, filter.last == nil, filter.times == RecordFilter().times,

@@ -15,10 +15,12 @@ package struct Causes: Sendable {
         let followsGap: Bool
         /// How many similar steps it stands for.
         let count: Int
+        /// See `StepSelector.ranks`.
+        let rank: Int
     }
 
     /// The selected steps, in chronological order.
-    package let entries: [Entry]
+    package private(set) var entries: [Entry]
     /// The numbers of the selected lines in the whole record, whose header is line 0.
     package let lines: [Int]
     /// The line numbers of the violating step.
@@ -59,11 +61,21 @@ package struct Causes: Sendable {
                 cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation && !isAnomaly,
                 isEvidence: selector.evidence.contains(index) || isViolation && isAnomaly,
                 followsGap: selector.omitsOperation(between: previous, and: index),
-                count: selector.repeats[index]?.0 ?? 1)
+                count: selector.repeats[index]?.0 ?? 1, rank: selector.ranks[index] ?? 0)
         }
         lines = chosen.flatMap { steps[$0].lines }.sorted()
         violation = selector.violation.flatMap { steps[$0].lines }.sorted()
         hints = selector.violation.isEmpty ? Self.hints(aboutHandlers: steps.filter(\.isUnanswered)) : []
+    }
+
+    /// - Returns: false if only the violation and the evidence are left, or only one step.
+    package mutating func dropLeastTelling() -> Bool {
+        let others: [Int] = entries.indices.filter { !entries[$0].isViolation && !entries[$0].isEvidence }
+        guard entries.count > 1, let index = others.max(by: { entries[$0].rank < entries[$1].rank }) else {
+            return false
+        }
+        entries.remove(at: index)
+        return true
     }
 
     /// The report's diagram and list of causes for a complete record, each preceded by an empty line.

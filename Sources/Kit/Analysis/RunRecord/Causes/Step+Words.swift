@@ -188,9 +188,7 @@ extension RecordValue {
             let shown = text.count > 80 ? "\(text.prefix(20))…\(text.suffix(50))" : text
             return shown.debugDescription.replacing("\\'", with: "'")
         case .list(let values):
-            // The record itself replaces the middle of a long list by a text such as "… 9 more …".
-            let gap = values.compactMap(\.text).first { $0.hasSuffix(" more …") }
-            let count = values.count + (gap.flatMap { Int($0.filter(\.isNumber)) } ?? 1) - 1
+            let count: Int = Self.length(of: values)
             guard case .fields? = values.first else { return inFull }
             if isShort { return "[\(count) \(count == 1 ? "item" : "items")]" }
             guard count > 2 else { return "[\(values.map { $0.literal() }.joined(separator: ", "))]" }

@@ -7,6 +7,8 @@ struct StepSelector {
     /// The other steps of the messages and operations that the failure names.
     private(set) var evidence: Set<Int> = []
     private(set) var chosen: Set<Int> = []
+    /// Lower for the steps that tell more: those chosen early, and the first for each reason.
+    private(set) var ranks: [Int: Int] = [:]
     /// For each chosen step that represents repeated ones: their number, and the time of the first.
     private(set) var repeats: [Int: (count: Int, since: UInt64, isExact: Bool)] = [:]
 
@@ -85,7 +87,9 @@ struct StepSelector {
             guard added < count, chosen.count < limit else { return }
             guard chosen.contains(step) || shown.insert(exact[step]).inserted else { continue }
             counts[shapes[step], default: 0] += 1
-            if chosen.insert(step).inserted { added += 1 }
+            guard chosen.insert(step).inserted else { continue }
+            ranks[step] = chosen.count + 4 * added
+            added += 1
         }
     }
 

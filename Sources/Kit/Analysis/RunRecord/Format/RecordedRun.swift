@@ -181,7 +181,7 @@ extension RecordValue {
         case .text(let text): text
         case .list(let values):
             values.count > 4
-                ? "[\(values[0].inner), … \(values.count - 2) more …, \(values[values.count - 1].inner)]"
+                ? "[\(values[0].inner), … \(Self.length(of: values) - 2) more …, \(values[values.count - 1].inner)]"
                 : "[\(values.map(\.inner).joined(separator: ", "))]"
         case .fields(let fields):
             // An enum case is encoded as a single field that holds its associated values.
@@ -190,6 +190,12 @@ extension RecordValue {
                 return fields.count == 1 ? value.brief : value.inner
             }.joined(separator: ", ")
         }
+    }
+
+    /// A list's true length. The record replaces the middle of a long one by a text such as "… 9 more …".
+    static func length(of values: [RecordValue]) -> Int {
+        let gap: String? = values.compactMap(\.text).first { $0.hasPrefix("… ") && $0.hasSuffix(" more …") }
+        return values.count - 1 + Int(gap.flatMap { Int32($0.filter(\.isNumber)) } ?? 1)
     }
 
     /// Whether a field is an unlabelled associated value, which `Codable` names `_0`, `_1` and so on.

@@ -1,6 +1,6 @@
 /* global askedFor, blocked, brief, canvas, element, end, fields, fonts, heightOf, isReply, isSeen, isTime, keepClear, label, link, machine,
   moves, pen, ranks, replyWords, run, seconds, sentence, shards, shown, stretch, theme, widthOf, x */
-/* exported causeList, causeMessages, drawCauses, firstView, handOver, isInvolved, laterEvent */
+/* exported causeList, causeMessages, departures, drawCauses, firstView, handOver, isInvolved, laterEvent */
 // The steps that led to a failure. The first view is framed on them, and they have the same numbers in the lanes and in the list.
 
 /** More steps than this would crowd the first view, so it shows the latest ones. */
@@ -21,6 +21,12 @@ function recordedEvents(key) {
 
 const violation = recordedEvents('violation');
 const recordedCauses = recordedEvents('causes');
+
+/** The steps that depart from the paper, as in the report. A server that failed to act has no event at that time. */
+const departures = (run.verdict.conformance?.departures ?? []).slice(0, 3).map((departure) => {
+  const own = run.events.filter(({ on, t }) => on === departure.on && t <= departure.t);
+  return { ...departure, event: own.find(({ t, kind }) => t === departure.t && kind === 'receive') ?? own.at(-1) };
+}).filter(({ event }) => event);
 
 /** The event at which the run went wrong, or else its last one. */
 const lastEvent = violation.at(-1) ?? (() => {
@@ -98,6 +104,7 @@ const firstView = run.verdict.failure && (() => {
   if (rises.length) times.push(rises.reduce((best, rise) => (rise[1] >= best[1] ? rise : best))[0]);
   if (handOver) times.push(Math.min(...handOver.times), handOver.t, Math.max(...handOver.times));
   if (run.laterFailure?.severity === 'safety') times.push(run.laterFailure.t);
+  if (departures.length) times.push(before(departures[0].t), departures[0].t);
   stretch(times);
   return { from: Math.min(...times), lastPart, to: Math.max(...times) };
 })();

@@ -215,6 +215,7 @@ function drawVerdict() {
   drawMark(failure.t, `✗ ${failure.kind}`, run.laterFailure ? -1 : 1);
   if (run.laterFailure) drawMark(run.laterFailure.t, `✗ ${run.laterFailure.kind}`, 1);
   if (isTime(failure.since)) drawMark(failure.since, 'problem begins', -1);
+  if (departures.length && departures[0].t !== failure.t) drawMark(departures[0].t, `${departures[0].on} departs from the paper`, 1);
 }
 
 /** A red line through all lanes, with words above them on one of its sides: on the other where there is no room. */

@@ -36,6 +36,7 @@ function showHead() {
 /** What was wrong, and what to ask; then what else there is to say of it. */
 function aboutFailure(failure) {
   const { section, paper, term, index, question, hints = [], picture = [] } = failure;
+  const stall = run.verdict.conformance?.stall ?? [];
   // Long messages go on with what all servers were doing. A short first sentence may not name the problem yet.
   const [, first, rest] = (failure.message ?? '').match(/^(.{60,}?\.)\s+(?=[A-Z])(.*)$/s) ?? ['', failure.message];
   const facts = [
@@ -44,8 +45,13 @@ function aboutFailure(failure) {
   ];
   return [
     element('p', { text: `Problem: ${first ?? failure.kind}`, style: 'message' }),
+    ...departures.flatMap(({ event, fact, details, rule }) => [
+      element('p', {}, link(event, `Departure: ${fact}`)),
+      element('details', { style: 'facts' }, element('summary', { text: 'The step and the rule' }),
+        ...[...details, `Rule: ${rule}`].map((text) => element('p', { text })))]),
+    ...stall.map((text) => element('p', { text })),
     failure.requirement && element('p', { text: `Requirement: ${[failure.requirement, failure.requirementText].filter(Boolean).join(': ')}` }),
-    question && element('p', { text: `Check: ${question}`, style: 'question' }),
+    question && !(departures.length && stall.length) && element('p', { text: `Check: ${question}`, style: 'question' }),
     failure.afterwards && element('p', { text: `Afterwards: ${failure.afterwards} ` }, laterEvent ? link(laterEvent, 'Go to that step.')
       : `This timeline stops earlier, at ${failure.kind}.`),
     handOver && element('p', { style: 'cause' }, link(handOver.event, handOverWords(handOver))),
@@ -181,6 +187,7 @@ showFilters();
 const wanted = location.hash;
 showBeginning();
 if (handOver && (!firstView || isTime(run.verdict.failure.since))) select(handOver.event);
+if (departures.length) select(departures[0].event);
 if (firstView) showPeriod(firstView.from, firstView.to);
 else if (handOver) showPeriod(run.events.findLast(({ t }) => t < Math.min(...handOver.times) - 10e6)?.t ?? 0, Math.max(...handOver.times) + 10e6);
 if (wanted === '#past') {

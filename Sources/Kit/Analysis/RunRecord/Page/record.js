@@ -173,7 +173,9 @@ function brief(value) {
   if (value === null || value === undefined) return 'none';
   if (Array.isArray(value)) {
     if (value.length < 17 && value.every(Number.isFinite)) return value.length ? value.join(' ') : 'none';
-    const items = value.length > 4 ? [...value.slice(0, 2), `… ${value.length - 3} more …`, value.at(-1)] : value;
+    // The record has already replaced the middle of a long list.
+    const length = value.reduce((sum, item) => sum + Number(typeof item === 'string' && item.match(/^… (\d+) more …$/)?.[1] || 1), 0);
+    const items = value.length > 4 ? [...value.slice(0, 2), `… ${length - 3} more …`, value.at(-1)] : value;
     return `[${items.map(brief).join(', ')}]`;
   }
   if (typeof value === 'object') return `(${fields(value)})`;

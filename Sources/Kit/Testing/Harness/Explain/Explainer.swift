@@ -9,6 +9,9 @@ struct Explanation {
     /// Where the solution's code was, if it crashed, spins or is stuck.
     var backtrace: Backtrace?
     var diagnosis: ServiceDiagnosis?
+    var conformance: Conformance?
+    /// Whether the failure is about the consensus protocol or a cost, for which a few events and variables are enough.
+    var isBrief: Bool = false
     /// Why the report shows less than usual.
     var note: String?
     /// The path of the run's timeline.
@@ -24,6 +27,7 @@ struct Explainer {
 
     /// The most timelines that are drawn for one test.
     private static let mostTimelines: Int = 10
+    private static let validatesPasses: Bool = ProcessInfo.processInfo.environment[Conformance.variable] == "1"
 
     private static let unrepeatable: String = """
         The same seed gave another run, so a replay may not fail. Look for Int.random without 'using: &node.random', \
@@ -35,9 +39,7 @@ struct Explainer {
     func explain(_ failed: RunResult) -> Explanation {
         guard failed.failure?.kind != .nondeterminism else { return Explanation() }
         let seed: UInt64 = failed.evidence.seed
-        let replay: RunResult = RunOutput.discarding {
-            series.scenario(seed).run(seed: seed, isRecorded: true, choices: .replayed(seed))
-        }
+        let replay: RunResult = validatedReplay(seed: seed)
         var explanation: Explanation = Explanation()
         guard replay.digest == failed.digest, replay.failure?.kind == failed.failure?.kind else {
             // An assertion outside the scenario is not part of any run.
@@ -47,6 +49,12 @@ struct Explainer {
             return explanation
         }
         explanation.backtrace = replay.recording?.backtrace
+        if let recording = replay.recording, let found = recording.conformance {
+            explanation.conformance = found
+            let isInProtocol: Bool = recording.violatesConsensus || found.stall != nil || !found.departures.isEmpty
+            let needsService: Bool = recording.hasService && !isInProtocol && failed.failure?.severity != .efficiency
+            explanation.isBrief = LabEnvironment.current.events == nil && !needsService
+        }
         if replay.recording?.hasService == true, series.scenario(seed).willStart == nil {
             explanation.diagnosis = diagnosis(of: replay)
             if explanation.diagnosis == nil { explanation.note = Self.undiagnosed }
@@ -55,6 +63,14 @@ struct Explainer {
         explanation.causes = replay.causes()
         explanation.variables = variables(atFailureOf: replay)
         return explanation
+    }
+
+    private func validatedReplay(seed: UInt64) -> RunResult {
+        RunOutput.discarding {
+            Inspector.validatingSteps {
+                series.scenario(seed).run(seed: seed, isRecorded: true, choices: .replayed(seed))
+            }
+        }
     }
 
     /// - Returns: the run as if the warning were its failure; nil if the warning does not repeat.
@@ -68,7 +84,13 @@ struct Explainer {
 
     /// Runs a seed with all that a record file or a timeline shows.
     func record(seed: UInt64) -> RunResult {
-        var result: RunResult = series.run(seed: seed, isRecorded: true)
+        var result: RunResult = Inspector.validatingSteps(Self.validatesPasses) {
+            series.run(seed: seed, isRecorded: true)
+        }
+        if result.failure != nil, !Self.validatesPasses {
+            let replay: RunResult = validatedReplay(seed: result.evidence.seed)
+            if replay.digest == result.digest { result.recording?.conformance = replay.recording?.conformance }
+        }
         let variables: ServerVariables? = variables(atFailureOf: result)
         result.recording?.variables = variables
         return result

@@ -4,11 +4,23 @@ import RunRecord
 final class Inspector {
     private var variables: ServerVariables?
     private var stuckTask: StuckTask?
+    private let recorder: Recorder
+    /// Only the tests' thread uses it.
+    nonisolated(unsafe) private static var validatesSteps: Bool = false
+
+    /// The recorded runs that `body` makes are compared with their lab's paper.
+    static func validatingSteps(_ isWanted: Bool = true, in body: () -> RunResult) -> RunResult {
+        validatesSteps = isWanted
+        defer { validatesSteps = false }
+        return body()
+    }
 
     /// Call it before the run. Nil unless the run is recorded.
     init?(of world: World, inspectsFailure: Bool) {
         FatalEnding.requestedVariables = nil
-        guard world.recorder != nil else { return nil }
+        guard let recorder = world.recorder else { return nil }
+        self.recorder = recorder
+        if Self.validatesSteps { recorder.validators = [] }
         if inspectsFailure { world.simulator.willShutDown = { [unowned world] in self.inspectFailure(in: world) } }
         guard let request = VariablesRequest.current else { return }
         world.simulator.probeTime = VirtualTime(nanoseconds: request.nanoseconds)
@@ -21,14 +33,26 @@ final class Inspector {
     private func inspectFailure(in world: World) {
         guard case .failure(let error)? = world.simulator.ending else { return }
         let failure: LabFailure? = error as? LabFailure ?? (error as? SimulationFailure).map { LabFailure($0) }
-        variables = ServerVariables(about: failure, in: world)
+        var subject: LabFailure? = failure
+        subject?.virtualTime = world.now.seconds
+        if let stall = conformance(for: subject)?.stall { subject?.nodes = stall.machines }
+        variables = ServerVariables(about: subject, in: world)
         stuckTask = failure.flatMap { StuckTask(behind: $0, in: world) }
     }
 
+    private func conformance(for failure: LabFailure?) -> Conformance? {
+        Conformance(merging: (recorder.validators ?? []).map { $0(failure) })
+    }
+
     func complete(_ result: inout RunResult) {
+        let found: Conformance? = conformance(for: result.failure)
+        result.recording?.conformance = found
+        // The validators refer to the world.
+        recorder.validators = nil
         result.recording?.requestedVariables = FatalEnding.requestedVariables
         guard let failure = result.failure else { return }
         result.recording?.variables = variables
+        result.recording?.violatesConsensus = recorder.service.consensusViolations.contains(failure.kind)
         if failure.severity == .liveness { result.recording?.backtrace = stuckTask?.backtrace }
     }
 }

@@ -75,6 +75,7 @@ extension RunResult {
                 if let variables = recording.variables { selection.append(("variables", variables.recordValue)) }
                 line.append("failure", .fields(fields(of: failure, verdict.finding?.citation) + selection))
             }
+            if let conformance = recording.conformance { line.append("conformance", conformance.recordValue) }
             if let requested = recording.requestedVariables { line.append("variables", requested.recordValue) }
             if !verdict.warnings.isEmpty {
                 line.append("warnings", .list(verdict.warnings.map { .fields(fields(of: $0.failure, $0.citation)) }))
@@ -107,14 +108,26 @@ extension RunResult {
 
     /// The events that led to the failure; nil if the run passed, was not recorded or ended the process.
     func causes() -> Causes? {
-        guard let failure, ![.blocked, .crashed].contains(failure.kind), let record = recordUntilFailure else {
+        guard var failure, ![.blocked, .crashed].contains(failure.kind), let record = recordUntilFailure else {
             return nil
+        }
+        // The events of healthy servers would only distract.
+        if let stall = recording?.conformance?.stall, recording?.hasService == false {
+            failure.nodes = Array(stall.machines.prefix(1))
         }
         return Causes(
             in: record, of: .fields(fields(of: failure, nil)),
             isAtStep: failure.since == nil
                 && (failure.isOfRule || failure.severity == .safety || failure.isMisbehaviour),
             limit: LabEnvironment.current.events)
+    }
+
+    /// When a problem began. A server can be stuck long before the test waits for it.
+    private func start(of failure: LabFailure) -> VirtualTime? {
+        guard failure.kind == self.failure?.kind, let stall = recording?.conformance?.stall else {
+            return failure.since
+        }
+        return VirtualTime(nanoseconds: stall.since)
     }
 
     func nanoseconds(_ seconds: Double) -> UInt64 { UInt64((max(0, seconds) * 1e9).rounded()) }
@@ -126,7 +139,7 @@ extension RunResult {
             ("kind", .text(failure.kind.rawValue)), ("t", .number(Int(time))),
             ("severity", .text(failure.severity.rawValue)), ("requirement", .optional(citation?.requirement)),
             ("requirementText", .optional(citation?.sentence)),
-            ("since", .optional(failure.since.map { Int($0.nanoseconds) })),
+            ("since", .optional(start(of: failure).map { Int($0.nanoseconds) })),
             ("on", .list(failure.nodes.map { .text(evidence.name(of: $0)) })),
             ("term", .optional(failure.term)), ("index", .optional(failure.index)),
             ("message", .text(failure.message)), ("question", .optional(failure.question)),

@@ -1,3 +1,5 @@
+import RunRecord
+
 /// What any run leaves for its report. The `Explainer` finds out more by replaying it.
 package struct RunEvidence: Codable, Sendable {
     /// The run's own seed. A `Series` derives several from each seed of its test.
@@ -44,4 +46,8 @@ struct Recording: Sendable {
     var backtrace: Backtrace?
     /// Whether the solution runs a service on a replicated log.
     var hasService: Bool = false
+    /// Whether the failure is one of that log's invariants.
+    var violatesConsensus: Bool = false
+    /// Nil unless the run's steps were compared with the lab's paper.
+    var conformance: Conformance?
 }

@@ -24,15 +24,20 @@ extension FailureReport {
         add("Scenario", source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" })
         addProblem(finding, of: run, explanation)
         // A story names the machines and the times itself.
-        if !isStory { addPlace(of: finding.failure, in: run) }
-        // The options are the seed's choices, whereas a story shows the test's own faults too.
-        var options: String = run.evidence.options
-        if isStory { options = options.replacing(", nothing else goes wrong", with: "") + "; the test may add faults" }
-        add("Run", "seed \(LabEnvironment.name(ofSeed: seed)), \(options)")
+        if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }
+        add("Run", "seed \(LabEnvironment.name(ofSeed: seed)), \(run.evidence.options)")
+        if !isStory, let gaps = explanation.conformance?.gaps, !gaps.isEmpty {
+            add("Not checked", gaps.joined(separator: " "))
+        }
         addSeeds(of: verdicts, skipped: isStory ? 0 : skipped)
         commands = explanation.timeline.map { ["", "  The timeline of this run:", $0] } ?? []
         commands += Self.commands(for: run, test: test, isWarning: isWarning, isBrief: isStory)
         if run.beginning == nil { excerpt = Self.excerpt(of: run, explanation) }
+        if isStory || explanation.isBrief {
+            width = LineWidth.ofStory
+            commands = [""] + commands.filter { !$0.isEmpty }
+        }
+        evidence = lines(of: explanation.conformance)
         if isStory { addStory(explanation) } else { addEvents(before: finding.failure, in: run, explanation) }
     }
 
@@ -54,32 +59,37 @@ extension FailureReport {
         let isStory: Bool = explanation.isStory
         add("Problem", failure.message)
         add("Note", explanation.note)
+        facts += Self.facts(of: explanation.conformance)
         add("Requirement", finding.citation.requirement.map { "\($0): \(finding.citation.sentence ?? "")" })
         let clues: [Clue] = explanation.diagnosis?.clues ?? []
         for clue in clues { add("Hint", clue.fact) }
         let questions: [String] = clues.map(\.question) + [failure.question].compactMap(\.self)
         // A student who has written nothing yet has no code to check.
         let check: String = run.beginning?.sentence ?? questions.joined(separator: " ")
-        if !check.isEmpty { add("Check", check) }
+        // A stall's question is a guess, which an observed departure replaces.
+        let hasDeparture: Bool = explanation.conformance?.departures.isEmpty == false
+        if !check.isEmpty, !hasDeparture || explanation.conformance?.stall == nil { add("Check", check) }
         if let section = failure.section, section.hasPrefix("step") || !isStory {
             let part: String = section.first?.isNumber == true ? "section \(section)" : section
             add(section.hasPrefix("step") ? "See" : "Paper", "\(part) of \(run.evidence.paper)")
         }
         add("Afterwards", run.restOfTest?.sentence)
         // An earlier warning often reveals the cause.
-        for warning in run.warnings.prefix(isStory ? 1 : 3) {
-            add("Warning", "\(Report.words(for: warning)) \(warning.failure.question ?? "")")
+        for warning in run.warnings.prefix(isStory ? 1 : explanation.isBrief ? 2 : 3) {
+            add("Warning", "\(Report.words(for: warning)) \(hasDeparture ? "" : warning.failure.question ?? "")")
         }
         for hint in run.evidence.hints + (explanation.causes?.hints ?? []) { add("Hint", hint) }
     }
 
-    private mutating func addPlace(of failure: LabFailure, in run: RunResult) {
-        if !failure.nodes.isEmpty { add("Machines", failure.nodes.map(run.evidence.name).joined(separator: ", ")) }
-        add("Term", failure.term?.description)
-        add("Index", failure.index?.description)
+    private mutating func addPlace(of failure: LabFailure, in run: RunResult, isBrief: Bool) {
+        if !isBrief {
+            if !failure.nodes.isEmpty { add("Machines", failure.nodes.map(run.evidence.name).joined(separator: ", ")) }
+            add("Term", failure.term?.description)
+            add("Index", failure.index?.description)
+        }
         // A crash or block that was seen only from outside the run has no virtual time.
         guard ![.blocked, .crashed].contains(failure.kind) || failure.virtualTime > 0 else { return }
-        let beginning: String = failure.since.map { "; the problem began at \($0)" } ?? ""
+        let beginning: String = failure.since.map { "; the check covers the time since \($0)" } ?? ""
         add("Time", "\(VirtualTime(nanoseconds: run.nanoseconds(failure.virtualTime))) of virtual time" + beginning)
     }
 
@@ -102,23 +112,28 @@ extension FailureReport {
         if let failure = run.failure, failure.kind == .nondeterminism, !failure.picture.isEmpty {
             return Fact("Evidence", failure.picture.suffix(2).joined(separator: "; "))
         }
+        if !explanation.isStory, let found = explanation.conformance, found.stall != nil || !found.departures.isEmpty {
+            return nil
+        }
         let text: String? = explanation.isStory ? explanation.diagnosis?.excerpt : explanation.causes?.excerpt
         return text.map { Fact("Evidence", $0) } ?? run.evidence.events.last.map { Fact("Last event", $0) }
     }
 
+    /// A narrow terminal gets more lines instead of less evidence.
+    private var height: Int { Self.storyHeight * LineWidth.widestStory / width }
+
     private mutating func addStory(_ explanation: Explanation) {
-        width = LineWidth.ofStory
-        commands = [""] + commands.filter { !$0.isEmpty }
-        evidence = explanation.backtrace?.text ?? []
-        // A narrow terminal gets more lines instead of less evidence.
-        let height: Int = Self.storyHeight * LineWidth.widestStory / width - lines.count
-        evidence += explanation.diagnosis?.lines(width: width, height: height) ?? []
+        evidence += explanation.backtrace?.text ?? []
+        evidence += explanation.diagnosis?.lines(width: width, height: height - lines.count) ?? []
     }
 
     private mutating func addEvents(before failure: LabFailure, in run: RunResult, _ explanation: Explanation) {
-        evidence = explanation.diagnosis?.lines(width: LineWidth.ofStory, height: .max) ?? []
+        evidence += explanation.diagnosis?.lines(width: LineWidth.ofStory, height: .max) ?? []
         if !failure.picture.isEmpty { evidence += [""] + failure.picture.map { "  " + $0.plain } }
         evidence += explanation.backtrace?.text ?? []
+        if explanation.isBrief, explanation.causes?.entries.isEmpty == false {
+            return fill(to: height, from: explanation)
+        }
         if let causes = explanation.causes, !causes.entries.isEmpty {
             evidence += [""] + causes.text.flatMap { Report.folded($0.plain) }
         } else if !run.evidence.events.isEmpty {

@@ -31,7 +31,10 @@ struct FailureReport: Codable, Sendable {
     /// What the last screen shows.
     var mainFacts: [Fact] {
         func first(_ label: String) -> Fact? { facts.first { $0.label == label } }
-        return [first("Problem"), first("Note"), first("Hint"), excerpt, first("Check")].compactMap(\.self)
+        // An excerpt beside a departure is about something else, such as the service, and so is its question.
+        let advice: Fact? = excerpt == nil && first("Stuck") == nil ? first("Rule") ?? first("Check") : first("Check")
+        return ["Problem", "Note", "Departure", "Stuck", "Exchange", "Hint"].compactMap(first)
+            + [excerpt, advice].compactMap(\.self)
     }
 
     var lines: [String] { ["\(test) \(outcome)", ""] + facts.flatMap { $0.lines(width: width) } + evidence + commands }

@@ -1,0 +1,56 @@
+import RunRecord
+
+// The part of a report that compares the run's steps with the paper.
+extension FailureReport {
+    /// The fewest lines that events and variables get, however long the rest is.
+    private static let leastRoom: Int = 14
+
+    static func facts(of conformance: Conformance?) -> [Fact] {
+        guard let conformance else { return [] }
+        let texts: [(String, String?)] = [
+            ("Departure", conformance.departures.first?.fact), ("Rule", conformance.departures.first?.rule),
+            ("Stuck", conformance.stall?.fact), ("Exchange", conformance.stall?.exchange),
+        ]
+        return texts.compactMap { label, text in text.map { Fact(label, $0) } }
+    }
+
+    /// The first departure's sentence and rule are among the facts.
+    func lines(of conformance: Conformance?) -> [String] {
+        guard let departures = conformance?.departures.prefix(Conformance.mostShown), let first = departures.first
+        else { return [] }
+        let time: VirtualTime = VirtualTime(nanoseconds: first.time)
+        var lines: [String] = ["", "  \(first.machine)'s step at \(time), which departs from the paper:"]
+        lines += first.details.flatMap { wrapped($0, indent: 4) }
+        if departures.count > 1 { lines += ["", "  Other departures, which may follow from it:"] }
+        for other in departures.dropFirst() {
+            lines += wrapped(other.fact, indent: 4) + other.paragraphs.dropFirst().flatMap { wrapped($0, indent: 6) }
+        }
+        return lines
+    }
+
+    /// Adds the most telling events and variables, until the report has this many lines.
+    mutating func fill(to height: Int, from explanation: Explanation) {
+        let room: Int = max(Self.leastRoom, height - lines.count)
+        func events(in room: Int) -> [String] {
+            guard var causes = explanation.causes, !causes.entries.isEmpty else { return [] }
+            var text: [String] { [""] + causes.text.flatMap { Report.folded($0.plain) } }
+            while text.count > room, causes.dropLeastTelling() {}
+            return text
+        }
+        var variables: [String] = []
+        if let all = explanation.variables {
+            var kept: [[String]] = all.lines.map { wrapped($0, indent: 4) }
+            let share: Int = room - events(in: room * 3 / 5).count - 2
+            while kept.count > 1, kept.joined().count > share { kept.removeLast() }
+            let omission: String = kept.count < all.lines.count ? " (labs replay --variables shows all)" : ""
+            variables = ["", "  Your variables at \(all.time)\(omission):"] + kept.joined()
+        }
+        evidence += events(in: room - variables.count) + variables
+    }
+
+    private func wrapped(_ text: String, indent: Int) -> [String] {
+        ColumnText.wrapped(text.plain, to: width - indent - 2).enumerated().map { row, line in
+            String(repeating: " ", count: row == 0 ? indent : indent + 2) + line
+        }
+    }
+}

@@ -1,0 +1,107 @@
+import Harness
+import RunRecord
+import Wire
+
+/// The fields of a request or a reply that the paper names, read without the solution's types.
+struct MessageFields: Decodable {
+    private struct Key: CodingKey {
+        let stringValue: String
+        var intValue: Int? { nil }
+
+        init(stringValue: String) { self.stringValue = stringValue }
+        init?(intValue: Int) { nil }
+    }
+
+    private struct Entry: Decodable { let term: Int }
+
+    private static let names: [String: [PaperName]] = PaperName.allCases.reduce(into: [:]) { names, name in
+        for spelling in name.spellings { names[spelling, default: []].append(name) }
+    }
+
+    private var numbers: [PaperName: Int] = [:]
+    private var entryTerms: [Int]?
+    /// `voteGranted`, `success` or `done`.
+    private(set) var flag: Bool?
+
+    init(_ bytes: [UInt8]) { if let read = try? WireDecoder().decode(Self.self, from: bytes) { self = read } }
+
+    init(from decoder: any Decoder) throws {
+        let fields: KeyedDecodingContainer<Key> = try decoder.container(keyedBy: Key.self)
+        for key in fields.allKeys {
+            for name in Self.names[key.stringValue] ?? [] {
+                switch name {
+                case .entries: entryTerms = (try? fields.decode([Entry].self, forKey: key))?.map { $0.term }
+                case .voteGranted, .success, .done: flag = try? fields.decode(Bool.self, forKey: key)
+                default:
+                    // The paper's own spelling wins. Sums of 32-bit numbers cannot overflow.
+                    guard numbers[name] == nil || key.stringValue == name.rawValue else { continue }
+                    numbers[name] = (try? fields.decode(Int32.self, forKey: key)).map { Int($0) }
+                }
+            }
+        }
+    }
+
+    subscript(name: PaperName) -> Int {
+        get throws {
+            guard let number = numbers[name] else { throw name }
+            return number
+        }
+    }
+
+    /// The terms of the entries.
+    var entries: [Int] {
+        get throws {
+            guard let entryTerms else { throw PaperName.entries }
+            return entryTerms
+        }
+    }
+
+    /// Any message in the solution's own names, such as `(term: 2, entries: [3 items])`.
+    static func words(_ bytes: [UInt8]) -> String {
+        let json: JSONText = JSONText()
+        json.append(wire: bytes)
+        let text: String = RecordParser.value(of: json.bytes[...])?.literal(isShort: true) ?? ""
+        let short: String = text.count > 160 ? "\(text.prefix(160))…)" : text
+        return short.hasPrefix("(") ? short : "(\(short))"
+    }
+}
+
+/// One of the paper's three requests.
+final class PaperRequest {
+    let kind: PaperName
+    let fields: MessageFields
+    let term: Int
+    /// The names of its sender and its receiver.
+    let from, to: String
+    private let bytes: [UInt8]
+
+    init(_ kind: PaperName, _ bytes: [UInt8], from: String, to: String) throws {
+        self.kind = kind
+        self.bytes = bytes
+        self.from = from
+        self.to = to
+        fields = MessageFields(bytes)
+        term = try fields[.term]
+    }
+
+    subscript(name: PaperName) -> Int { get throws { try fields[name] } }
+
+    /// The last index that a leader's request covers.
+    var end: Int {
+        get throws {
+            try kind == .appendEntries ? self[.prevLogIndex] + fields.entries.count : self[.lastIncludedIndex]
+        }
+    }
+
+    /// Its first entry that a log lacks or has with another term, apart from those in the snapshot.
+    func firstEntry(notIn state: ServerState) throws -> (index: Int, term: Int)? {
+        try zip((self[.prevLogIndex] + 1)..., fields.entries).first { state.holds($0.0, term: $0.1) == false }
+    }
+
+    var words: String {
+        guard let terms = try? fields.entries, !terms.isEmpty, let previous = try? self[.prevLogIndex] else {
+            return kind.rawValue + MessageFields.words(bytes)
+        }
+        return "\(kind.rawValue)\(MessageFields.words(bytes)), with \(ServerState.words(terms, after: previous))"
+    }
+}

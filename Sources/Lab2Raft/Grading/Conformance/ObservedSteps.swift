@@ -1,0 +1,104 @@
+import Harness
+
+// The kinds of step that the rules are about.
+
+/// A server has sent a request.
+struct Sending {
+    let request: PaperRequest
+    let state: ServerState
+    /// Whether it has been a candidate, or the leader, in the request's term. A request can leave late.
+    let hasCampaigned, hasLed: Bool
+    /// A leader's commit index some heartbeats earlier.
+    let earlierCommitIndex: Int
+
+    func isLeaders(_ kind: PaperName) -> Bool { request.kind == kind && state.leads(request.term) }
+}
+
+/// A server has handled a request, and nothing else.
+struct Handling {
+    let request: PaperRequest
+    let sender: Int
+    let before, after: ServerState
+    /// Nil if the run ended first.
+    let reply: MessageFields?
+    let hasSaved, hasSavedSnapshot: Bool
+    /// Whether a lease or a change of membership can be a reason to disregard candidates (section 6).
+    let mayDisregardCandidates: Bool
+    /// The highest index that any server has committed.
+    let highestCommitIndex: Int
+
+    /// Whether the request is of this kind, and not of an older term. An AppendEntries that brings a snapshot and an
+    /// early chunk of a snapshot do not count.
+    func isCurrent(_ kind: PaperName) -> Bool {
+        request.kind == kind && request.term >= before.term
+            && (kind == .installSnapshot ? request.fields.flag != false : after.snapshotIndex == before.snapshotIndex)
+    }
+
+    var isDisregarded: Bool {
+        request.kind == .requestVote && mayDisregardCandidates && after.term == before.term && reply?.flag != true
+    }
+
+    /// The reply's `voteGranted` or `success`. Without a reply, new entries count as success.
+    var isAccepted: Bool? {
+        get throws {
+            guard let reply else { return after.firstIndex(notIn: before) == nil ? nil : true }
+            guard let flag = reply.flag else { throw request.kind == .requestVote ? PaperName.voteGranted : .success }
+            return flag
+        }
+    }
+
+    /// Whether the log held the entry at `prevLogIndex`; nil if the snapshot hides it.
+    var isConsistent: Bool? { get throws { try before.holds(request[.prevLogIndex], term: request[.prevLogTerm]) } }
+
+    /// The first entry of the log that has another term in the request.
+    var conflict: Int? {
+        get throws { try request.firstEntry(notIn: before).flatMap { $0.index <= before.lastIndex ? $0.index : nil } }
+    }
+}
+
+/// A server has received the reply to a request of its current term. It need not act at once, so the rules are applied
+/// again after each step, and report only what lasts.
+struct Reaction {
+    let request: PaperRequest
+    let reply: MessageFields
+    /// All that this peer has replied in the term.
+    let peer: PeerReplies
+    /// The servers that have granted their votes, if they make a majority with the candidate.
+    let electors: [String]?
+    /// The highest index that a majority has acknowledged.
+    let majorityIndex: Int
+    var state: ServerState
+    var matchIndex: Int?
+}
+
+/// A leader has initialised or changed its `nextIndex` or `matchIndex` for a follower.
+struct Bookkeeping {
+    struct Indexes: Equatable { var next, match: Int? }
+
+    let peer: String
+    /// Nil at the start of the term.
+    let old: Indexes?
+    let new: Indexes
+    let leader, follower: ServerState
+    let lastIndexAtElection: Int
+    /// The highest index that the follower has acknowledged in this term.
+    let acknowledged: Int
+    /// The terms of the requests whose replies have just arrived from the follower.
+    let answeredTerms: [Int]
+    let hasFixedMembers: Bool
+}
+
+/// A server of a fixed membership has sent no request for some time, by its own clock.
+struct Silence {
+    /// The follower that a leader has not sent anything; nil if the server neither leads nor has a leader.
+    let peer: String?
+    let duration: Duration
+    /// The requests that it has received meanwhile.
+    let requests: Int
+}
+
+/// A server has restarted. Its last reply had revealed all of the persistent state with which it crashed.
+struct Restart {
+    let server: Int
+    let before, after: ServerState
+}

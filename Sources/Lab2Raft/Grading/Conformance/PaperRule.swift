@@ -1,0 +1,30 @@
+import Harness
+
+/// A rule of the paper, as a predicate on one kind of observed step.
+final class PaperRule<Step>: Sendable {
+    let wording: RuleWording
+    /// What the server did instead, as a sentence without its subject; nil if the step follows the rule.
+    let departure: @Sendable (Step) throws -> String?
+
+    /// - Parameters:
+    ///   - source: its place in the paper.
+    ///   - step: the step on the lab's page that teaches it.
+    ///   - invariants: the failures that say the same if they occur in the same step.
+    init(
+        _ source: String, lab: Int = 2, step: Int, for purpose: RuleWording.Purpose, invariants: [LabFailure.Kind] = [],
+        _ text: String, departure: @escaping @Sendable (Step) throws -> String?
+    ) {
+        wording = RuleWording(
+            source: source, text: "\(text) See step \(step) of Lab \(lab).", purpose: purpose, invariants: invariants)
+        self.departure = departure
+    }
+}
+
+struct RuleWording {
+    /// What a departure puts at risk. A report leaves out those that cannot have caused its failure.
+    enum Purpose { case safety, progress, durability }
+
+    let source, text: String
+    let purpose: Purpose
+    let invariants: [LabFailure.Kind]
+}

@@ -1,0 +1,142 @@
+import Harness
+import RunRecord
+
+/// Finds the server that was stuck when a run ended, and the exchange that repeated. It needs no names of the paper.
+struct StallFinder {
+    let group: ObservedGroup
+    let failure: LabFailure
+
+    /// A server that has lagged for less time may be waiting for a message in flight.
+    private static let shortest: Duration = .milliseconds(700)
+
+    private var now: VirtualTime { group.world.now }
+    private var names: [String] { group.names }
+
+    var stall: Stall? {
+        guard failure.severity == .liveness, !failure.isMisbehaviour, failure.virtualTime == now.seconds else {
+            return nil
+        }
+        let running: [Int] = names.indices.filter { group.isRunning[$0] }
+        func reach(_ id: Int) -> [Int] { running.filter { $0 != id && isOpen(id, $0) && isOpen($0, id) } }
+        let able: [Int] = running.filter { reach($0).count >= (group.hasFixedMembers ? names.count / 2 : 1) }
+        let leaders: [Int] = able.filter { group.states[$0].role == .leader }
+        guard let leader = leaders.max(by: { group.states[$0].term < group.states[$1].term }) else {
+            return group.hasFixedMembers ? election(among: able) : nil
+        }
+        // If members change, only the leader's requests show who belongs to them.
+        let followers: [Int] = reach(leader).filter {
+            group.hasFixedMembers || group.channels[leader][$0].lastSending.map { !isOld($0) } == true
+        }
+        let stalls: [Stall?] =
+            followers.map { log(of: $0, behind: leader) } + [commit(of: leader, with: followers)]
+            + followers.map { commit(of: $0, behind: leader) } + ([leader] + followers).map(applier)
+        return stalls.compactMap(\.self).first
+    }
+
+    /// An adversary blocks messages without cutting links.
+    private func isOpen(_ from: Int, _ to: Int) -> Bool {
+        let channel: ObservedGroup.Channel = group.channels[from][to]
+        let isBlocked: Bool =
+            channel.undelivered > 3 && isOld(channel.arrivals.last ?? .zero)
+            && isOld(group.channels[to][from].arrivals.last ?? .zero) && !isOld(channel.lastSending ?? .zero)
+        return !isBlocked && group.world.network.isLinkUp(from: group.numbers[from], to: group.numbers[to])
+    }
+
+    private func isOld(_ time: VirtualTime) -> Bool { now - time >= Self.shortest }
+
+    /// Since when a server's state has met a condition without a break; now if it does not.
+    private func since(_ id: Int, _ condition: (RaftState) -> Bool) -> VirtualTime {
+        group.histories[id].reversed().prefix { condition($0.state) }.last?.time ?? now
+    }
+
+    private func stall(of id: Int, since start: VirtualTime, _ fact: String, _ pair: (from: Int, to: Int)?) -> Stall? {
+        guard isOld(start) else { return nil }
+        return Stall(
+            machines: [id, pair?.from ?? id, pair?.to ?? id].uniqued().map { group.numbers[$0] },
+            since: start.nanoseconds, fact: "Since \(start), \(fact).",
+            exchange: pair.map { exchange(from: $0.from, to: $0.to, since: start) })
+    }
+
+    // MARK: - Kinds of stall
+
+    private func log(of id: Int, behind leader: Int) -> Stall? {
+        let own: ServerState = group.states[id]
+        guard let first = group.states[leader].firstIndex(notIn: own) else { return nil }
+        let index: Int = min(first, own.lastIndex + 1)
+        let start: VirtualTime = max(
+            since(id) { $0.lastIndex == own.lastIndex && $0.lastTerm == own.lastTerm },
+            since(leader) { $0.lastIndex >= index })
+        let fact: String =
+            "\(names[id]) has lacked entry \(index) of the leader \(names[leader]): \(own.words(at: index))"
+        return stall(of: id, since: start, fact, (leader, id))
+    }
+
+    private func commit(of leader: Int, with followers: [Int]) -> Stall? {
+        let own: ServerState = group.states[leader]
+        let start: VirtualTime = since(leader) {
+            $0.commitIndex == own.commitIndex && $0.lastIndex > own.commitIndex && $0.lastTerm == own.term
+        }
+        let fact: String = """
+            the leader \(names[leader]) has had uncommitted entries of its own term, and its commitIndex has stayed \
+            at \(own.commitIndex)
+            """
+        return stall(of: leader, since: start, fact, followers.first.map { (leader, $0) })
+    }
+
+    private func commit(of id: Int, behind leader: Int) -> Stall? {
+        let index: Int = group.states[id].commitIndex
+        let start: VirtualTime = max(since(id) { $0.commitIndex == index }, since(leader) { $0.commitIndex > index })
+        let fact: String =
+            "\(names[id])'s commitIndex has stayed at \(index), below that of the leader \(names[leader])"
+        return stall(of: id, since: start, fact, (leader, id))
+    }
+
+    /// Only the tests' own service shows what is applied.
+    private func applier(of id: Int) -> Stall? {
+        let applied: [Int?] = group.numbers.map { group.world.recorder?.value(of: "lastApplied", on: $0)?.number }
+        guard applied.contains(where: { $0 != nil }) else { return nil }
+        let index: Int = applied[id] ?? 0
+        let fact: String = "\(names[id])'s commitIndex has been above \(index), the last index that it has applied"
+        return stall(of: id, since: since(id) { $0.commitIndex > index }, fact, nil)
+    }
+
+    /// No server may refuse the most up-to-date log, so its owner is the one that should win.
+    private func election(among able: [Int]) -> Stall? {
+        func rank(_ id: Int) -> (Int, Int, Int) {
+            (group.states[id].lastTerm, group.states[id].lastIndex, group.campaignTerms[id].count)
+        }
+        guard let best = able.max(by: { rank($0) < rank($1) }) else { return nil }
+        let start: VirtualTime = able.map { since($0) { $0.role != .leader } }.reduce(failure.since ?? .zero, max)
+        let terms: Set<Int> = Set(
+            group.histories[best].filter { $0.time >= start && $0.state.role == .candidate }.map(\.state.term))
+        let pairs: [(from: Int, to: Int)] = names.indices.filter { $0 != best }.map {
+            terms.isEmpty ? ($0, best) : (best, $0)
+        }
+        .filter { group.channels[$0.from][$0.to].arrivals.last ?? .zero > start }
+        let refusal: (from: Int, to: Int)? = pairs.first {
+            MessageFields(group.channels[$0.from][$0.to].lastReply?.reply ?? []).flag != true
+        }
+        let fact: String = """
+            none of \(able.map { names[$0] }.joined(separator: ", ")) has led. \(names[best]), whose log is at least \
+            as up-to-date as the others', has started \(counted(terms.count, "election"))
+            """
+        return stall(of: best, since: start, fact, refusal ?? pairs.first)
+    }
+
+    private func exchange(from: Int, to: Int, since start: VirtualTime) -> String {
+        let channel: ObservedGroup.Channel = group.channels[from][to]
+        let count: Int = channel.arrivals.count { $0 >= start }
+        guard count > 0, let request = channel.lastRequest, let time = channel.arrivals.last else {
+            return "No request from \(names[from]) has reached \(names[to]) since then."
+        }
+        let received: String = """
+            \(names[to]) received \(counted(count, "request")) from \(names[from]), the last at \(time): \
+            \(request.method.name)\(MessageFields.words(request.arguments)).
+            """
+        guard channel.lastReply?.requestNumber == request.number, let reply = channel.lastReply?.reply else {
+            return "\(received) It has not replied."
+        }
+        let copies: Int = channel.replies.count { $0.time >= start && $0.bytes == reply }
+        return "\(received) It replied \(MessageFields.words(reply))\(copies > 1 ? ", \(copies) times in all" : "")."
+    }
+}

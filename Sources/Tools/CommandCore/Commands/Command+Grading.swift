@@ -23,7 +23,7 @@ extension Command {
                 "--format FORMAT",
                 "text (the default), json, junit, gradescope, classroom50, prairielearn or autolab."),
             Option("--seeds N", "Run each test with this many new random seeds (default 10)."),
-            Option("--seeds-file FILE", "Use the seeds in this file, which is created if it does not exist."),
+            Option("--seeds-file FILE", "Use the seeds in this file. Without --shard, a missing file is created."),
             Option("--hidden DIR", "Also run the hidden tests in this folder. May be repeated."),
             Option(
                 "--hidden-tells rule|name|points",
@@ -66,7 +66,7 @@ extension Command {
             """,
         options: [
             Option("--to OUT", "Write the combined grades into this folder."),
-            Option("--assignment PARTS", "Write the gradebook for this assignment only, such as Lab2A or Lab3A+Lab3B."),
+            Option("--assignment PARTS", "Write the gradebook for this assignment, such as Lab2A or Lab3A+Lab3B."),
             roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
         ])
 

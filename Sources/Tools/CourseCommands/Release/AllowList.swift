@@ -31,8 +31,7 @@ struct AllowList {
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
         "building", "commands", "comparing", "concepts", "debugging", "determinism", "histories", "installing",
-        "service-reports",
-        "own-tests", "playing", "puzzles", "scoring", "serving",
+        "older-versions", "own-tests", "playing", "puzzles", "scoring", "service-reports", "serving",
     ]
     /// The additional files of an installed kit, which instructors need for grading.
     private static let forGrading: [String] =

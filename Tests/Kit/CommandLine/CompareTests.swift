@@ -106,9 +106,13 @@ final class CompareTests: XCTestCase {
         XCTAssertEqual(try RecordedRun(reading: Array(record.utf8)).handledMessage, "RequestVote.Reply")
     }
 
-    private func layers(of test: String, run: @escaping Layers.Run) throws -> String {
+    private func layers(of test: String, failures: Int = 20, isLowerBroken: Bool = false, run: @escaping Layers.Run)
+        throws -> String
+    {
         var violations = ViolatedRequirement.all(in: [result(test, violating: "3A.2")])
-        try Layers(solution: "Labs", run: run).explain(&violations)
+        let own = (0..<20).map { result(test, violating: $0 < failures ? "3A.2" : nil) }
+        let lower = [result("Lab2ATests.A/testLower", violating: isLowerBroken ? "2A.1" : nil)]
+        try Layers(solution: "Labs", run: run, rerun: { _ in own }, check: { _ in lower }).explain(&violations)
         return violations.flatMap(\.layers).joined(separator: " ")
     }
 
@@ -116,18 +120,32 @@ final class CompareTests: XCTestCase {
         var replaced: [[String]] = []
         let text = try layers(of: "Lab4BTests.A/test") { _, folders, tests in
             replaced.append(folders.filter { $0.value.hasSuffix("/Reference") }.keys.sorted())
-            return [self.result(tests[0], violating: replaced.count == 1 ? "3A.2" : nil)]
+            return Array(repeating: self.result(tests[0], violating: replaced.count == 1 ? "3A.2" : nil), count: 20)
         }
         XCTAssertEqual(replaced, [["Lab2Raft"], ["Lab2Raft", "Lab3KVRaft"]])
-        XCTAssert(text.contains(/also fails on the reference's Raft.*only on yours.*your Lab3KVRaft/), text)
+        XCTAssert(text.contains(/also fails on the reference's Raft.*20 of 20 runs.*Look at your Lab3KVRaft/), text)
     }
 
     func testDependencyStaysSuspectIfItsReplacementDoesNotBuild() throws {
         let text = try layers(of: "Lab4ATests.A/test") { name, _, tests in
             if name.hasSuffix("Lab2Raft") { throw CommandError("", status: 3) }
-            return [self.result(tests[0])]
+            return Array(repeating: self.result(tests[0]), count: 20)
         }
-        XCTAssert(text.contains("look at your Raft and Lab3KVRaft"), text)
+        XCTAssert(text.contains("Look at your Raft and Lab3KVRaft"), text)
+    }
+
+    func testRareFailureBlamesOnlyALayerThatFailsItsOwnTests() throws {
+        let passes: Layers.Run = { _, _, tests in Array(repeating: self.result(tests[0]), count: 20) }
+        let text = try layers(of: "Lab3ATests.A/test", failures: 1, run: passes)
+        XCTAssert(text.contains(/1 of 20 runs.*0 of 20.*Timing may explain/) && !text.contains("Look at"), text)
+        let broken = try layers(of: "Lab3ATests.A/test", failures: 1, isLowerBroken: true, run: passes)
+        XCTAssert(broken.hasSuffix("Look at your Raft first: it fails its own testLower."), broken)
+    }
+
+    func testViolationShowsTheEvidenceOfItsReport() {
+        var violation = ViolatedRequirement.all(in: [result("Lab3ATests.A/test", violating: "3A.2")])[0]
+        violation.addEvidence(from: "  Hint:     Twice.\n  Evidence: S0 applies\n            entry 2\n  Check:    Why?")
+        XCTAssertEqual(violation.paragraphs.suffix(3).map(\.text), ["Twice.", "S0 applies entry 2", "Why?"])
     }
 
     func testInconclusiveRerunBlamesNoDependency() throws {

@@ -15,6 +15,10 @@ struct Layers {
     /// The folder of the learner's solution.
     let solution: String
     let run: Run
+    /// Runs all seeds of a test on the learner's own solution, even after one has failed.
+    let rerun: (_ test: String) throws -> [ResultLine]
+    /// Runs a lab's own tests on the learner's solution.
+    let check: (_ lab: CourseLab) throws -> [ResultLine]
     /// Gets each finding as soon as it is made.
     var show: (_ sentence: String, _ subject: String) -> Void = { _, _ in }
 
@@ -43,25 +47,25 @@ struct Layers {
         var folders = Dictionary(uniqueKeysWithValues: (lower + [lab]).map { ($0.name, folder(of: $0)) })
         var open = tests.indices.filter { !tests[$0].isEmpty }
         // The labs that have been replaced since the last run.
-        var suspects: [String] = []
+        var suspects: [CourseLab] = []
         func add(_ sentence: String, to index: Int) {
             violations[index].layers.append(sentence)
             show(sentence, violations[index].citation.subject)
         }
         for layer in lower where !open.isEmpty {
-            let name = layer.name == "Lab2Raft" ? "Raft" : layer.name
+            let name = Self.name(of: [layer])
             guard Self.code(in: folder(of: layer)) != Self.code(in: layer.reference) else {
                 for index in open { add("Your \(name) is the reference's.", to: index) }
                 continue
             }
             folders[layer.name] = layer.reference
-            suspects.append(name)
-            let replaced = suspects.joined(separator: " and ")
+            suspects.append(layer)
+            let replaced = Self.name(of: suspects)
             do {
                 let results = try run("\(lab.name)-on-\(layer.name)", folders, Set(open.flatMap { tests[$0] }).sorted())
-                suspects = []
+                defer { suspects = [] }
                 for index in open {
-                    let verdict = Self.verdict(on: replaced, for: violations[index].citation, tests[index], results)
+                    let verdict = try verdict(on: suspects, for: violations[index], tests[index], results)
                     add(verdict.sentence, to: index)
                     if !verdict.remains { open.removeAll { $0 == index } }
                 }
@@ -90,9 +94,15 @@ struct Layers {
         return FileManager.default.fileExists(atPath: own) ? own : Kit.path("Labs/\(lab.name)")
     }
 
-    private static func verdict(
-        on layer: String, for citation: Citation, _ tests: [String], _ results: [ResultLine]
-    ) -> (sentence: String, remains: Bool) {
+    private static func name(of labs: [CourseLab]) -> String {
+        labs.map { $0.name == "Lab2Raft" ? "Raft" : $0.name }.joined(separator: " and ")
+    }
+
+    private func verdict(
+        on labs: [CourseLab], for violation: ViolatedRequirement, _ tests: [String], _ results: [ResultLine]
+    ) throws -> (sentence: String, remains: Bool) {
+        let layer: String = Self.name(of: labs)
+        let citation: Citation = violation.citation
         let runs = results.filter { tests.contains($0.test) }
         let same = Set(runs.filter { $0.failure?.citation.subject == citation.subject }.map(\.test))
         let theirs = "the reference's \(layer)"
@@ -107,8 +117,29 @@ struct Layers {
             return (sentence, false)
         }
         guard Set(runs.map(\.test)) == Set(tests) else { return ("Some tests gave no result on \(theirs).", false) }
-        let passes = counted(runs.count, "run")
-        return ("It fails only on yours: \(passes) passed on \(theirs), so look at your \(layer) first.", false)
+        return (try blame(labs, for: violation, passes: runs.count { $0.test == violation.test }), false)
+    }
+
+    /// Explains a failure that is gone. Other timing alone can hide a rare one.
+    private func blame(_ labs: [CourseLab], for violation: ViolatedRequirement, passes: Int) throws -> String {
+        let layer: String = Self.name(of: labs)
+        let own: [ResultLine] = try rerun(violation.test)
+        let failures: Int = own.count { $0.failure?.citation.subject == violation.citation.subject }
+        let counts: String = """
+            \(TestName(violation.test).method) fails like this in \(failures) of \(counted(own.count, "run")) on your \
+            solution, and in 0 of \(passes) on the reference's \(layer).
+            """
+        if min(failures, passes) >= 5, 10 * failures >= 9 * own.count {
+            return "\(counts) Look at your \(layer) first."
+        }
+        for lab in labs {
+            guard let failed = try check(lab).first(where: { $0.failure?.citation.severity.isSlip == false }) else {
+                continue
+            }
+            let test: Substring = TestName(failed.test).method
+            return "\(counts) Look at your \(Self.name(of: [lab])) first: it fails its own \(test)."
+        }
+        return "\(counts) Timing may explain that, so these counts blame no layer."
     }
 }
 
@@ -119,13 +150,34 @@ func addLayers(to violations: inout [ViolatedRequirement], _ options: CompareOpt
     let solution = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
     // Prebuilt graders cannot be rebuilt, because their source is unknown.
     guard options.graders == nil, solution != "reference" else { return }
+    // The same seed gives a different run with a different Raft, so a rare failure needs more seeds to recur.
+    let seeds: Int = max(6, 2 * options.seeds)
+    var checked: [String: [ResultLine]] = [:]
+    func grader(of lab: String) throws -> Grader {
+        Grader(
+            bundle: try TestBundle.build(for: lab, with: TestBundle.limit(to: TestBundle.labs(of: lab)), progress),
+            lab: lab)
+    }
     var layers = Layers(solution: Kit.path(solution.isEmpty ? "Labs" : solution)) { name, folders, tests in
         let mixed = Kit.path(".build/layers/\(name)")
         for (lab, folder) in folders { try Folder.copyChanged(from: folder, to: "\(mixed)/\(lab)") }
         let bundle = try TestBundle.build(mixed, for: TestBundle.labs(of: options.name), progress)
         progress.say("running the failed tests with \(name)")
-        // The same seed gives a different run with a different Raft, so a rare failure needs more seeds to recur.
-        return try Grader(bundle: bundle).results(of: tests, seeds: max(6, 2 * options.seeds))
+        return try Grader(bundle: bundle).results(of: tests, seeds: seeds)
+    } rerun: { test in
+        let own: Grader = try grader(of: options.name)
+        var environment: [String: String] = Grader.untilFailure(seeds: seeds)
+        environment["LAB_FAILURES"] = "\(seeds)"
+        progress.say("counting the failures of \(TestName(test).method)")
+        return try own.start([test], environment: environment).finish()
+    } check: { lab in
+        if let known = checked[lab.name] { return known }
+        let parts: [String] = TestCatalogue(kit: Kit.root).folders.filter { $0.value == lab.name }.keys.sorted()
+        let own: Grader = try grader(of: parts.count == 1 ? parts[0] : lab.number)
+        progress.say("running the tests of \(lab.name)")
+        // A course may have none of them.
+        checked[lab.name] = try own.results(of: (try? own.tests()) ?? [], seeds: options.seeds)
+        return checked[lab.name] ?? []
     }
     var heading: [String] =
         ["", "Which layer to look at"] + ColumnText.wrapped(Layers.caveat, to: 98).map { "  \($0)" }

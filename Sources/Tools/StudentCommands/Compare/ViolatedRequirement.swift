@@ -10,7 +10,9 @@ struct ViolatedRequirement: Encodable {
     let seed: UInt64
     /// What the solution did in that run, and what to check.
     let message: String
-    let question: String?
+    var question: String?
+    /// The first hint and the marked step of that run's report.
+    var hint, evidence: String?
     /// The tests that failed on this requirement; empty if it caused only warnings.
     var failedTests: [String]
     /// The outcomes of rerunning the failed tests with the reference's versions of the lab's dependencies.
@@ -42,6 +44,21 @@ struct ViolatedRequirement: Encodable {
         }
     }
 
+    /// Takes the evidence from what the test printed for the example's seed.
+    mutating func addEvidence(from output: String) {
+        let lines: [String] = output.components(separatedBy: "\n")
+        func paragraph(_ label: String) -> String? {
+            guard let start = lines.firstIndex(where: { $0.hasPrefix("  \(label): ") }) else { return nil }
+            let rest: ArraySlice<String> = lines[(start + 1)...].prefix { $0.hasPrefix("     ") }
+            return ([String(lines[start].dropFirst(label.count + 3))] + rest).flatMap { $0.split(separator: " ") }
+                .joined(separator: " ")
+        }
+        hint = paragraph("Hint")
+        // The full report is not above it here.
+        evidence = (paragraph("Evidence") ?? paragraph("Your code"))?.replacing(" (more above)", with: "")
+        question = paragraph("Check") ?? question
+    }
+
     var replay: String { "swift run labs replay \(test) --seed 0x\(String(seed, radix: 16))" }
 
     /// The paragraphs below its heading.
@@ -50,7 +67,8 @@ struct ViolatedRequirement: Encodable {
         let more = failedTests.count > 3 ? " and \(failedTests.count - 3) more" : ""
         let all: [(label: String, text: String)] = [
             ("Fails", failedTests.isEmpty ? "no test; this is a warning" : names + more), ("Yours", message),
-            ("Check", question ?? ""), ("Layer", layers.joined(separator: " ")), ("Design", design ?? ""),
+            ("Hint", hint ?? ""), ("Evidence", evidence ?? ""), ("Check", question ?? ""),
+            ("Layer", layers.joined(separator: " ")), ("Design", design ?? ""),
         ]
         return all.filter { !$0.text.isEmpty }
     }

@@ -52,6 +52,7 @@ struct ViolationSearch {
     private mutating func explain(_ violation: ViolatedRequirement) throws {
         guard !violations.contains(where: { $0.citation.subject == violation.citation.subject }) else { return }
         var violation: ViolatedRequirement = violation
+        if !violation.failedTests.isEmpty { violation.addEvidence(from: try report(of: violation)) }
         if let number = violation.citation.requirement, try CourseLab.hasReference(),
             let found = try finder.find(number, in: record(of: violation))
         {
@@ -60,6 +61,14 @@ struct ViolationSearch {
         }
         violations.append(violation)
         progress.print([""] + violation.lines)
+    }
+
+    /// What `swift test` prints for the example.
+    private func report(of violation: ViolatedRequirement) throws -> String {
+        var environment: [String: String] = ["LAB_SEED": "\(violation.seed)", "LAB_JOBS": "1"]
+        for name in ["RESULTS", "PICTURES", "TRACE", "EVENTS", "REPLAY", "STEP"] { environment["LAB_\(name)"] = "" }
+        progress.say("explaining \(TestName(violation.test).method)")
+        return try Shell.run([grader.bundle, violation.test], environment: environment).output
     }
 
     /// Only a safety violation has a violating step to look at.

@@ -5,7 +5,7 @@ import MIT5ShardKVSolution
 /// The types under test.
 typealias Sharded = ShardedStoreCluster<SingleServer, ShardServer, ShardController, ShardClerk>
 
-/// MIT5A: a controller moves shards between groups. These are MIT's tests.
+/// MIT5A: a controller moves shards between groups. These are MIT's tests, and one extra test.
 ///
 /// In every test, at most one group may serve a shard, and the clients' history must be linearizable.
 final class ShardTests: LabTestCase {
@@ -199,5 +199,11 @@ final class ShardTests: LabTestCase {
     /// Ten clients compete to write a key while eight groups join and leave, on an unreliable network.
     func testManyConcurrentClerkUnreliable() {
         shardedStore(Sharded.self, isUnreliable: true, points: 3) { try await $0.joinAndLeave(withClients: 10) }
+    }
+
+    /// A shard's deletion is delayed. One client writes at its new owner, and another then asks the old one, which must
+    /// not return the frozen value (MIT5A.6).
+    func testDelayedDeletionAsExtra() {
+        shardedStore(Sharded.self, points: 0) { try await $0.readWhileDeletionIsDelayed() }
     }
 }

@@ -4,7 +4,8 @@ extension TestName {
     private static let extraSuffix: String = "AsExtra"
     /// The suffix alone is not enough, because an instructor's hidden test may have it too.
     private static let extraMethods: Set<Substring> = [
-        "testCommandRatesAsExtra", "testOldRequestsAfterRestartsAsExtra", "testRewrittenKeysAsExtra",
+        "testCommandRatesAsExtra", "testDelayedDeletionAsExtra", "testOldRequestsAfterRestartsAsExtra",
+        "testRewrittenKeysAsExtra",
     ]
 
     /// If this variable is 1, every selected extra test runs. `labs zoo` and the project's tests set it.

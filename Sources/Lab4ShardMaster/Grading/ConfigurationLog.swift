@@ -204,6 +204,7 @@ package struct ConfigurationLog: Sendable {
             asked.first { $0.value.leads(to: config, from: former) }
             ?? asked.first { $0.value.mayLead(to: config, from: former) }
         guard let (number, request) = cause else {
+            let pending: [ShardRequest] = (asked + executed).sorted { $0.key < $1.key }.map(\.value)
             let isCopy: Bool = former.groups == config.groups && former.shards == config.shards
             let change: String =
                 isCopy
@@ -214,7 +215,7 @@ package struct ConfigurationLog: Sendable {
                 message: """
                     configuration \(config.number) \(change). No pending request explains this \
                     \(isCopy ? "configuration" : "change").\(serversThatDiffer(in: config, from: former)) \
-                    Pending: \(describe(asked.map(\.value))).
+                    Pending: \(describe(pending)).\(executed.isEmpty ? "" : " A request can explain only one change.")
                     """,
                 question: """
                     Was a request executed twice, after a lost reply or a late duplicate? Does a join, leave or move \
@@ -228,11 +229,14 @@ package struct ConfigurationLog: Sendable {
             executed[number] = outstanding.removeValue(forKey: number)
         }
         if case .move = request { return }
-        checkBalance(of: config, after: request, nodes)
-        checkMoves(from: former, to: config, after: request, nodes)
+        // A change that keeps the groups could come from any redundant request, or from a late copy of an earlier one.
+        let isCertain: Bool = request.leads(to: config, from: former) && executed[number] != nil
+        let change: String = isCertain ? "the \(request)" : "the change from configuration \(former.number)"
+        checkBalance(of: config, after: change, nodes)
+        checkMoves(from: former, to: config, after: change, nodes)
     }
 
-    private mutating func checkBalance(of config: ShardConfig, after request: ShardRequest, _ nodes: [Int]) {
+    private mutating func checkBalance(of config: ShardConfig, after change: String, _ nodes: [Int]) {
         guard !config.groups.isEmpty else { return }
         let counts = config.groups.keys.sorted().map { group in (group, config.shards.count { $0 == group }) }
         guard let most = counts.max(by: { $0.1 < $1.1 }), let fewest = counts.min(by: { $0.1 < $1.1 }),
@@ -243,7 +247,7 @@ package struct ConfigurationLog: Sendable {
             LabFailure(
                 .unbalanced, nodes: nodes, index: config.number,
                 message: """
-                    after the \(request), configuration \(config.number) gives \(most.1) shards to group \(most.0) and \
+                    after \(change), configuration \(config.number) gives \(most.1) shards to group \(most.0) and \
                     \(fewest.1) to group \(fewest.0), but two groups may differ by at most one. The configuration is \
                     \(describe(config)).
                     """,
@@ -254,7 +258,7 @@ package struct ConfigurationLog: Sendable {
     }
 
     private mutating func checkMoves(
-        from former: ShardConfig, to config: ShardConfig, after request: ShardRequest, _ nodes: [Int]
+        from former: ShardConfig, to config: ShardConfig, after change: String, _ nodes: [Int]
     ) {
         let moved = zip(former.shards, config.shards).count { $0 != $1 }
         let needed = Self.fewestMoves(of: former.shards, among: Set(config.groups.keys))
@@ -263,7 +267,7 @@ package struct ConfigurationLog: Sendable {
             LabFailure(
                 .needlessMoves, nodes: nodes, index: config.number,
                 message: """
-                    the \(request) moved \(moved) of \(config.shards.count) shards, but \(needed) would have been \
+                    \(change) moved \(moved) of \(config.shards.count) shards, but \(needed) would have been \
                     enough. Configuration \(config.number) is \(describe(config)), and configuration \(former.number) \
                     was \(describe(former)).
                     """,

@@ -40,6 +40,14 @@ final class ConfigurationLogTests: XCTestCase {
         XCTAssertNil(see(.leave([1, 2, 3]), config(5, Array(repeating: 0, count: 10), [])))
     }
 
+    func testRedundantRequestIsNotNamedAsTheCause() {
+        see(.join(names([1, 2])), config(1, halves, [1, 2]))
+        let message = see(.leave([3]), config(2, allOfOne, [1, 2]))?.message ?? ""
+        XCTAssert(message.hasPrefix("after the change from configuration 1,"), message)
+        let next = see(nil, config(3, halves, [1, 2]))?.message ?? ""
+        XCTAssert(next.contains(/Pending: .*the leave of group 3/), next)
+    }
+
     func testDifferentConfigurationsWithSameNumberAreReported() {
         see(.join(names([1])), config(1, allOfOne, [1]))
         see(.join(names([2])), config(2, halves, [1, 2]))

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # marks.sh [--sample]: two correct designs of each lab that has marks pass its tests and reach every mark, and the
-# diagnosis of their runs gives no hint. The sample has one each of Labs 2, 4A and 7. The step `tests` checks the
-# reference. Needs the project's build.
+# servers of a service never seem to diverge. The sample has one each of Labs 2, 4A and 7, and only 4A is a service.
+# The step `tests` checks the reference, and its DiagnosisTests the reports of failing runs.
+# Needs the project's build.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh

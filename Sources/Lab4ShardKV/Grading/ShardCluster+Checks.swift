@@ -1,3 +1,4 @@
+import Diagnosis
 import Harness
 import Lab2RaftGrading
 import Lab3KVRaftGrading
@@ -173,7 +174,7 @@ extension ShardCluster {
             question: question(about: shard, of: owner, isAnyGroupBehind: isBehind))
         // The relevant events are those around the time when progress stopped.
         failure.lastEvent = standstill + .seconds(2)
-        return failure
+        return failure.concerning(shard: shard, key: waiting.input.key)
     }
 
     /// What to check if a client gets no answer about a shard.
@@ -221,7 +222,7 @@ extension ShardCluster {
                 \(waiting.since) for an answer about key '\(waiting.input.key)'. \(situation)
                 """,
             question: "Which group owns the key's shard, and what does it reply? Which server does the clerk try next?"
-        ).citing(isForgotten ? "4B.7" : nil)
+        ).citing(isForgotten ? "4B.7" : nil).concerning(key: waiting.input.key)
     }
 
     /// Runs clients, and reports a failure if they do not finish in time. If the run continues, it waits for them.

@@ -2,6 +2,7 @@ import Diagnosis
 import Harness
 
 extension ShardCluster: ShardedService {
+    package var numberOfShards: Int { master.configurations.log.latest.shards.count }
     package func shard(holding key: String) -> Int { master.configurations.log.latest.shard(of: key) }
 
     package var ownersByConfiguration: [[Int]] {

@@ -1,3 +1,4 @@
+import Diagnosis
 import Harness
 import Lab2RaftGrading
 import Lab3KVRaftGrading
@@ -132,7 +133,8 @@ struct ShardRules: Sendable {
             question: """
                 Does the group stop serving a shard in the same command that applies the new configuration? Does a \
                 snapshot restore the configuration and the shards together?
-                """)
+                """
+        ).concerning(shard: shard)
     }
 
     /// Checks that a group still serves a shard that it served before and has owned ever since.
@@ -153,7 +155,8 @@ struct ShardRules: Sendable {
                     \(name) served shard \(shard) in configuration \(former.number) but does not serve it in \
                     configuration \(current.number), although its group has owned the shard throughout (challenge 2).
                     """,
-                question: "Does a new configuration affect only the shards whose owner changes?"))
+                question: "Does a new configuration affect only the shards whose owner changes?"
+            ).concerning(shard: shard))
     }
 
     /// Checks that a shard's previous owner has given it up. That group must have applied the configuration that moves
@@ -179,7 +182,8 @@ struct ShardRules: Sendable {
                         Does the new owner wait for the shard's data? Does the old owner send the data only after it \
                         has stopped serving the shard? Does a group still know a shard's previous owner after a \
                         restart or a snapshot?
-                        """)
+                        """
+                ).concerning(shard: shard)
             }
             number -= 1
         }

@@ -29,6 +29,7 @@ public final class SingleServerCluster<Server: VersionedServer, Clerk: Versioned
             raise the version by one? Does the clerk keep trying until it has a reply?
             """
         clients.questionOfOrder = """
+            Does a get keep trying until it has a reply, and return exactly that reply? \
             Does the clerk return maybe, and not ok or wrongVersion, when a put that it has sent again is rejected for \
             its version? Does every copy carry the caller's version? Does the server compare the version and store the \
             value without an await in between?

@@ -51,6 +51,7 @@ extension ShardedStoreCluster: Cluster {
 }
 
 extension ShardedStoreCluster: ShardedService {
+    package var numberOfShards: Int { ShardMap.shardCount }
     package func shard(holding key: String) -> Int { ShardMap.shard(of: key) }
     /// These groups follow no configurations. A controller tells them which shards to serve.
     package var ownersByConfiguration: [[Int]] { [] }

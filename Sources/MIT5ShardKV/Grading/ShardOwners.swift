@@ -1,3 +1,4 @@
+import Diagnosis
 import Harness
 import MITKit
 
@@ -59,7 +60,8 @@ struct ShardOwners {
                     Is a shard installed only after its owner has executed the freeze? Does a group ignore an \
                     installation that is late or repeated, also after it has deleted the shard? Can two controllers \
                     move shards for different configurations with the same number?
-                    """)
+                    """
+            ).concerning(shard: shard)
         }
     }
 
@@ -75,7 +77,8 @@ struct ShardOwners {
                 Does the state change only when a request is executed? Does a snapshot hold the status of each shard, \
                 and the number of executed requests?
                 """
-        ).citing(Rubric.honestReports)
+        ).citing(Rubric.honestReports).concerning(
+            shard: first.state.serves.symmetricDifference(second.state.serves).min())
     }
 }
 

@@ -1,4 +1,4 @@
-import Diagnosis
+@testable import Diagnosis
 import Lab3KVRaft
 import LabKit
 import XCTest
@@ -33,16 +33,42 @@ final class DiagnosisTests: XCTestCase {
             body: body)
     }
 
+    override func tearDown() {
+        FlatStoreTrait.names = [:]
+        FlatStoreTrait.isCluttered = false
+    }
+
+    /// Also checks the report against the run's record, and that neither names nor statistics change its main facts.
     private func assertReport(
-        with trait: FlatStoreTrait, says phrases: [String], line: UInt = #line, in chosen: Scenario<Flat>? = nil
+        with trait: FlatStoreTrait, says phrases: [String], marks step: String, line: UInt = #line,
+        in chosen: Scenario<Flat>? = nil
     ) throws {
         FlatStoreTrait.current = trait
         let scenario = chosen ?? scenario { try await Self.retryAcrossRestart($0) }
-        let result = scenario.run(seed: 1)
-        let report = FailureReport(of: result, test: "T.C/m", explanation: Explainer(of: scenario).explain(result)).text
+        let result = scenario.run(seed: 1, isRecorded: true)
+        let diagnosis = try XCTUnwrap(Explainer(of: scenario).diagnosis(of: result), line: line)
+        let report = FailureReport(of: result, test: "T.C/m", explanation: Explanation(diagnosis: diagnosis)).text
         let words = report.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        for phrase in phrases { XCTAssert(words.contains(phrase), "\(phrase) is not in\n\(report)", line: line) }
+        for phrase in phrases + [try XCTUnwrap(result.failure?.question)] {
+            XCTAssert(words.contains(phrase), "\(phrase) is not in\n\(report)", line: line)
+        }
         for name in ["AppendEntries", "votedFor"] { XCTAssertFalse(words.contains(name), report, line: line) }
+        XCTAssert(try diagnosis.excerpt?.contains(Regex(step)) == true, diagnosis.excerpt ?? report, line: line)
+        let lines = diagnosis.lines(width: 10_000, height: 10_000)
+        let trimmed = diagnosis.lines(width: 10_000, height: 0)
+        XCTAssertEqual(lines.filter { $0.hasPrefix("  *") && !trimmed.contains($0) }, [], line: line)
+
+        let audit = try ReportAudit(of: lines, against: result.recording?.record ?? [])
+        XCTAssertEqual(audit.falseClaims, [], report, line: line)
+        XCTAssertGreaterThan(audit.claims, 4, report, line: line)
+
+        let names = ["client": "serial", "seq": "cid", "data": "snapshotCache", "seen": "waiters"]
+        FlatStoreTrait.names = names
+        FlatStoreTrait.isCluttered = true
+        let other = try XCTUnwrap(
+            Explainer(of: scenario).diagnosis(of: scenario.run(seed: 1, isRecorded: true)), line: line)
+        let facts = [diagnosis, other].map { $0.clues.flatMap { [$0.fact, $0.question] } + [$0.excerpt ?? ""] }
+        XCTAssertEqual(facts[1].map { names.reduce($0) { $0.replacing($1.value, with: $1.key) } }, facts[0], line: line)
     }
 
     func testCorrectDesignsGetNoHint() throws {
@@ -62,17 +88,22 @@ final class DiagnosisTests: XCTestCase {
 
     func testStateThatAllServersLoseInARestartIsNamed() throws {
         try assertReport(
-            with: .forgetsTableInSnapshot, says: ["differed in `seen`.", "Does a snapshot hold `seen`", "absent"])
+            with: .forgetsTableInSnapshot,
+            says: ["differed in `tables.seen`.", "Does a snapshot hold `tables.seen`", "absent"],
+            marks: "snapshot of index .* tables.seen")
     }
 
     func testStateThatChangesOutsideTheLogIsNamed() throws {
         let chosen = scenario(maxRaftState: nil) { (cluster: Flat) in try await Self.retryAcrossRestart(cluster) }
-        try assertReport(with: .recordsInHandler, says: ["differed in `seen`.", "such as a handler"], in: chosen)
+        try assertReport(
+            with: .recordsInHandler, says: ["differed in `tables.seen`.", "such as a handler"],
+            marks: "without a new commit.* adds tables.seen", in: chosen)
     }
 
     func testSecondExecutionIsMarked() throws {
         try assertReport(
-            with: .ignoresTable, says: ["took effect twice", "Is `seen` consulted", #"data["k"] "a" -> "aa""#])
+            with: .ignoresTable, says: ["took effect twice", "Is `tables.seen` consulted"],
+            marks: #"entry 7.*"a" -> "aa""#)
     }
 
     func testReplacedEntryIsMarked() throws {
@@ -90,8 +121,26 @@ final class DiagnosisTests: XCTestCase {
             try await second.expect("ab", at: "k")
         }
         try assertReport(
-            with: .ignoresTerm, says: ["its entry 2 of term", "matched by its index alone", "replaces it as entry 2"],
+            with: .ignoresTerm, says: ["its entry 2 of term", "matched by its index alone", "stops leading"],
+            marks: "lost: another entry 2",
             in: chosen)
+    }
+
+    func testStallShowsTheFirstCopyWithoutAResult() throws {
+        try assertReport(
+            with: .ignoresRepeats, says: ["request was committed", "the replay stops here", "becomes the leader"],
+            marks: "entry 7.*no change seen")
+    }
+
+    func testEachObjectIsReadOnceAndASampleKeepsItsBudget() {
+        final class Part { var others: [Part] = [] }
+        let parts = (0..<20).map { _ in Part() }
+        for part in parts { part.others = parts }
+        let reader = StateReader(of: parts[0])
+        XCTAssertNotNil(reader.state(of: parts[0], without: self, inspected: 0))
+        XCTAssertLessThan(reader.cost, 500)
+        parts[0].others = (0..<20_000).map { _ in Part() }
+        XCTAssertNil(reader.state(of: parts[0], without: self, inspected: 0))
     }
 
     func testCrashOfTheReplayLeavesTheOrdinaryReport() throws {

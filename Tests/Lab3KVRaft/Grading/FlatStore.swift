@@ -8,9 +8,13 @@ enum FlatStoreTrait {
     case keepsLocalState
     /// Correct: applies each entry some time after it was committed.
     case appliesLate
-    case forgetsTableInSnapshot, recordsInHandler, ignoresTable, ignoresTerm, hasDanglingReference
+    case forgetsTableInSnapshot, recordsInHandler, ignoresTable, ignoresTerm, hasDanglingReference, ignoresRepeats
 
     nonisolated(unsafe) static var current = keepsLocalState
+    /// Other names for the variables and the fields of requests.
+    nonisolated(unsafe) static var names: [String: String] = [:]
+    /// Whether the store keeps statistics by term, key and client, and objects that all refer to each other.
+    nonisolated(unsafe) static var isCluttered = false
 }
 
 struct FlatRequest: RPC {
@@ -18,6 +22,12 @@ struct FlatRequest: RPC {
     var seq: Int
     var key, suffix: String
     struct Reply: Codable, Sendable { var value: String? }
+
+    enum CodingKeys: String, CodingKey {
+        case client, seq, key, suffix
+
+        var stringValue: String { FlatStoreTrait.names[rawValue] ?? rawValue }
+    }
 }
 
 actor FlatStore: KeyValueServer {
@@ -25,7 +35,16 @@ actor FlatStore: KeyValueServer {
         var data: [String: String]
         var seen: [UInt64: Int]
     }
-    private final class Owner {}
+    private struct Tables: CustomReflectable {
+        var data: [String: String] = [:]
+        var seen: [UInt64: Int] = [:]
+
+        var customMirror: Mirror {
+            let all: [(String, Any)] = [("data", data), ("seen", seen)]
+            return Mirror(self, children: all.map { (FlatStoreTrait.names[$0] ?? $0, $1) }, displayStyle: .struct)
+        }
+    }
+    private final class Owner { var others: [Owner] = [] }
     private struct Dangling { unowned let owner: Owner }
 
     nonisolated let node: Node
@@ -34,8 +53,11 @@ actor FlatStore: KeyValueServer {
     private let me: Int
     private let limit: Int?
     private let messages: AsyncStream<ApplyMessage>
-    private var data: [String: String] = [:]
-    private var seen: [UInt64: Int] = [:]
+    private var perTerm: [Int: Int] = [:]
+    private var perKey: [String: Int] = [:]
+    private var perClient: [UInt64: Int] = [:]
+    private var owners: [Owner] = []
+    private var tables = Tables()
     private var results: [Int: (term: Int, value: String)] = [:]
     private var applied = 0
     private var dangling: Dangling?
@@ -49,10 +71,14 @@ actor FlatStore: KeyValueServer {
         raft = Raft(node: node, peers: peers, me: me) { inbox.yield($0) }
     }
 
-    func inspect() -> KeyValueServerState { KeyValueServerState(duplicateTableEntries: seen.count, waitingRequests: 0) }
+    func inspect() -> KeyValueServerState {
+        KeyValueServerState(duplicateTableEntries: tables.seen.count, waitingRequests: 0)
+    }
 
     func run() async throws {
         if trait == .hasDanglingReference { dangling = Dangling(owner: Owner()) }
+        if FlatStoreTrait.isCluttered { owners = (0..<4).map { _ in Owner() } }
+        for owner in owners { owner.others = owners }
         node.serve(FlatRequest.self) { FlatRequest.Reply(value: try? await self.handle($0)) }
         async let running: Void = raft.run()
         for await message in messages {
@@ -66,7 +92,7 @@ actor FlatStore: KeyValueServer {
         let entry = try await raft.start(WireEncoder().encode(request))
         guard entry.isLeader else { return nil }
         while results[entry.index] == nil { try await node.clock.sleep(for: .milliseconds(5)) }
-        if trait == .recordsInHandler { seen[request.client] = request.seq }
+        if trait == .recordsInHandler { tables.seen[request.client] = request.seq }
         return results[entry.index].flatMap { $0.term == entry.term || trait == .ignoresTerm ? $0.value : nil }
     }
 
@@ -74,17 +100,24 @@ actor FlatStore: KeyValueServer {
         switch message {
         case .snapshot(_, _, let bytes):
             let snapshot = try WireDecoder().decode(Snapshot.self, from: bytes)
-            (data, seen) = (snapshot.data, trait == .forgetsTableInSnapshot ? [:] : snapshot.seen)
+            (tables.data, tables.seen) = (snapshot.data, trait == .forgetsTableInSnapshot ? [:] : snapshot.seen)
         case .command(let index, let term, let bytes):
             let request = try WireDecoder().decode(FlatRequest.self, from: bytes)
             applied += 1
-            if !request.suffix.isEmpty, request.seq > seen[request.client] ?? 0 || trait == .ignoresTable {
-                data[request.key, default: ""] += request.suffix
-                if trait != .recordsInHandler { seen[request.client] = request.seq }
+            if FlatStoreTrait.isCluttered {
+                perTerm[term, default: 0] += 1
+                perKey[request.key, default: 0] += 1
+                perClient[request.client, default: 0] += 1
             }
-            results[index] = (term, data[request.key] ?? "")
+            if trait == .ignoresRepeats, request.seq == tables.seen[request.client] { return results[index] = (0, "") }
+            if !request.suffix.isEmpty, request.seq > tables.seen[request.client] ?? 0 || trait == .ignoresTable {
+                tables.data[request.key, default: ""] += request.suffix
+                if trait != .recordsInHandler { tables.seen[request.client] = request.seq }
+            }
+            results[index] = (term, tables.data[request.key] ?? "")
             guard let limit, node.disk.raftState.count > limit else { return }
-            try await raft.snapshot(upTo: index, state: WireEncoder().encode(Snapshot(data: data, seen: seen)))
+            try await raft.snapshot(
+                upTo: index, state: WireEncoder().encode(Snapshot(data: tables.data, seen: tables.seen)))
         }
     }
 }

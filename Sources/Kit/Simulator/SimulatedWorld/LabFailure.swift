@@ -59,6 +59,10 @@ public struct LabFailure: Error, Sendable, Equatable {
     public let term: Int?
     /// The log index involved, if any.
     public let index: Int?
+    /// The key involved, if any.
+    package var key: String?
+    /// The number of the part of the key space that is involved, if the service divides its keys.
+    package var keyRange: Int?
     /// When the failure was detected, in seconds of virtual time. The run sets this value.
     public package(set) var virtualTime: Double = 0
     /// Whether an invariant was violated. Otherwise, one of the test's own expectations failed.

@@ -19,7 +19,11 @@ struct Section: Codable {
         let time: UInt64?
         let mark, text: String
         let details: [String]
-        var importance: Importance
+        let importance: Importance
+
+        var summary: String {
+            (time.map { "At \(VirtualTime(nanoseconds: $0)), " } ?? "") + text + " " + details.joined(separator: "; ")
+        }
 
         func lines(width: Int) -> [String] {
             let start: String = "  \(mark) " + (time.map { "\(VirtualTime(nanoseconds: $0))  " } ?? "")
@@ -44,22 +48,12 @@ struct Section: Codable {
         _ text: String, at time: VirtualTime? = nil, mark: String = " ", details: [String] = [],
         _ importance: Importance
     ) {
-        guard !items.contains(where: { $0.text == text && $0.time == time?.nanoseconds }) else { return }
+        if let same = items.firstIndex(where: { $0.text == text && $0.time == time?.nanoseconds }) {
+            guard mark == "*", items[same].mark != mark else { return }
+            items.remove(at: same)
+        }
         items.append(Item(time: time?.nanoseconds, mark: mark, text: text, details: details, importance: importance))
     }
-
-    /// The section as mere background to another.
-    var demoted: Section {
-        var section: Section = self
-        section.items.removeAll { $0.importance.rawValue < Importance.important.rawValue }
-        section.omitted += items.count - section.items.count
-        for index in section.items.indices {
-            section.items[index].importance = section.items[index].importance == .essential ? .important : .optional
-        }
-        return section
-    }
-
-    mutating func sortByTime() { items.sort { $0.time ?? .max < $1.time ?? .max } }
 
     func lines(width: Int) -> [String] {
         guard !items.isEmpty else { return [] }

@@ -1,36 +1,39 @@
 import SimulatedWorld
 
-/// What the replay of a service's failed run shows about the cause. It never affects a verdict.
+/// What the replays of a service's failed run show about the cause. It never affects a verdict.
 package struct ServiceDiagnosis: Codable, Sendable {
     package private(set) var clues: [Clue] = []
     /// Whether it replaces the report's events and variables, which are mostly Raft's.
     package private(set) var isWholeStory: Bool = false
+    /// The marked step, to show if there is room for no more.
+    package private(set) var excerpt: String?
     private var sections: [Section] = []
 
     /// - Parameter tellsStory: whether the log and the clients' requests are enough to explain this service.
     package init(of history: RunHistory, in cluster: AnyObject, tellsStory: Bool) {
-        history.shards = cluster as? any ShardedService
-        ReplicatedState.shareProperties(among: history.groups.filter { $0.number != nil })
-        let story: Story? = tellsStory ? history.failure.flatMap { Story(of: $0, in: history) } : nil
-        if let divergence = Divergence.first(in: history) {
-            clues = [divergence.clue]
-            sections = [divergence.section(story?.focus ?? Focus())]
+        history.prepare(shards: cluster as? any ShardedService)
+        let story: Story? = history.failure.map { Story(of: $0, in: history) }
+        if tellsStory, let story, story.sections.contains(where: { !$0.items.isEmpty }) {
+            isWholeStory = true
+            clues = [story.clue].compactMap(\.self)
+            sections = story.sections
+            excerpt = story.timeline.excerpt ?? sections.flatMap(\.items).last { $0.importance == .essential }?.summary
         }
-        guard let story else { return }
-        // What follows a divergence is mostly its consequence, so asking about that would lead away from the cause.
-        let hasDiverged: Bool = !clues.isEmpty
-        clues += story.clues.prefix(1).map { hasDiverged ? Clue($0.fact, "") : $0 }
-        sections += story.sections.map { hasDiverged ? $0.demoted : $0 }
-        isWholeStory = true
-    }
-
-    /// The one item to show if there is room for no more.
-    package var excerpt: String? {
-        let items: [Section.Item] = sections.flatMap(\.items)
-        let item: Section.Item? =
-            items.first { $0.mark == "*" } ?? items.first { $0.mark == ">" }
-            ?? items.first { $0.importance == .essential }
-        return item?.lines(width: 10_000).joined(separator: ";").dropFirst(4).description
+        let focus: Focus = story?.focus ?? Focus()
+        // A table by client or shard may be a mere statistic, so it never displaces another hint.
+        if let divergence = Divergence(.visible(value: story?.valuePath), focus, in: history)
+            ?? (clues.isEmpty ? Divergence(.related, focus, in: history) : nil)
+        {
+            let timeline: Timeline = divergence.timeline
+            clues.insert(divergence.clue, at: 0)
+            sections = [divergence.values(.essential), timeline.section] + sections
+            excerpt = timeline.excerpt ?? excerpt
+        } else if isWholeStory, let other = Divergence(.any, focus, in: history) {
+            sections.append(other.values(.useful))
+        }
+        // The second replay need not go far beyond the last mark.
+        let last: UInt64 = sections.flatMap(\.items).filter { $0.mark == "*" }.compactMap(\.time).max() ?? 0
+        history.stepsToNarrow.removeAll { $0.isExact || $0.from.time > VirtualTime(nanoseconds: last) + .seconds(0.2) }
     }
 
     /// - Parameter height: the number of lines, which only essential items may exceed.
@@ -43,8 +46,7 @@ package struct ServiceDiagnosis: Codable, Sendable {
                 while excess > 0,
                     let item = sections[section].items.firstIndex(where: {
                         $0.importance == importance && $0.time != nil
-                    })
-                        ?? sections[section].items.lastIndex(where: { $0.importance == importance })
+                    }) ?? sections[section].items.lastIndex(where: { $0.importance == importance })
                 {
                     excess -= sections[section].items.remove(at: item).lines(width: width).count
                     sections[section].omitted += 1

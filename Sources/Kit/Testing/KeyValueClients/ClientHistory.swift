@@ -13,7 +13,7 @@ package struct ClientHistory<Object: RecordedModel>: Sendable {
     /// The numbers by which reports name clients, where they differ from those in the history.
     private var shownNumbers: [Int: Int] = [:]
     /// The record's number for each operation, by its index; empty if the run is not recorded.
-    var recordNumbers: [Int: Int] = [:]
+    package internal(set) var recordNumbers: [Int: Int] = [:]
     private var lastTime = -1
     /// The indexes of completed operations whose delayed duplicates may still take effect.
     private var lateCopies: [Int] = []

@@ -43,7 +43,7 @@ extension RecordedClients where Object == VersionedRegisterModel {
             let reached: KeyVersion = KeyVersion(operation.input.key, left)
             since[reached] = min(since[reached] ?? end, end)
         }
-        for operation in operations where operation.output == .maybe {
+        for (index, operation) in operations.enumerated() where operation.output == .maybe {
             guard case .put(let key, _, let version) = operation.input, let end = operation.end,
                 version == 0 || since[KeyVersion(key, version), default: .max] < operation.call,
                 until[KeyVersion(key, version), default: .min] > end
@@ -62,7 +62,7 @@ extension RecordedClients where Object == VersionedRegisterModel {
                     return maybe only after that server has rejected the put?
                     """)
             abandoned.lastEvent = VirtualTime(nanoseconds: UInt64(end))
-            throw abandoned
+            throw abandoned.showing(operations: [history.recordNumbers[index]])
         }
     }
 }

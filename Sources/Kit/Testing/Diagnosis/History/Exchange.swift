@@ -1,8 +1,8 @@
 import SimulatedWorld
 
-/// One copy of a request from outside a group, with its reply.
+/// One copy of a request of the service, with its reply.
 final class Exchange {
-    let sender, receiver: Int
+    let number, sender, receiver: Int
     let server: ServerHistory?
     let method: String
     let request: Payload
@@ -14,10 +14,14 @@ final class Exchange {
     /// When the reply reached a caller that was still waiting.
     var completion: VirtualTime?
 
-    init(_ message: Message, to server: ServerHistory?, method: String, sent: VirtualTime, operation: Int?) {
+    init(
+        _ message: Message, _ request: Payload, to server: ServerHistory?, method: String, sent: VirtualTime,
+        operation: Int?
+    ) {
         sender = message.sender
         receiver = message.receiver
-        request = Payload(message.arguments)
+        number = message.number
+        self.request = request
         self.server = server
         self.method = method
         self.sent = sent
@@ -27,11 +31,22 @@ final class Exchange {
     var words: String { method + (request.text.hasPrefix("(") ? request.text : "(\(request.text))") }
     var reachedLeader: Bool { arrival.map { server?.status(at: $0).isLeader == true } == true }
 
+    var replyWords: String {
+        guard let (time, payload) = reply else { return arrival == nil ? "does not arrive" : "no reply seen" }
+        return "replies \(payload.text(length: 70))\(time == entry?.commitTime ? "" : " at \(time)")"
+            + (completion == nil ? " (not received)" : "")
+    }
+
+    func outcome(until end: VirtualTime) -> String {
+        (entry.map { "entry \($0.index), \($0.fate(until: end)); " }
+            ?? (reachedLeader && bypassesLog ? "appends no entry; " : "")) + replyWords
+    }
+
     /// The entries that were appended while the server was handling the request.
     private lazy var candidates: [Entry] = {
         guard let arrival, let server, reachedLeader || reply?.time != arrival else { return [] }
         let end: VirtualTime = reply?.time ?? arrival + .seconds(1)
-        return Array(server.group.entries.drop { $0.time < arrival }.prefix { $0.time <= end })
+        return Array(server.group.entries.suffix { $0.time >= arrival }.prefix { $0.time <= end })
     }()
 
     /// The entry that holds the request. Nothing links the two, so they are matched by their contents.

@@ -21,6 +21,13 @@ final class Entry {
     /// The entry that was committed at its index instead.
     var replacement: Entry? { commitTime == nil ? server.group.committed[index] : nil }
     var words: String { "entry \(index)" + (command.map { ": \($0.text)" } ?? "") }
+    var place: String { "entry \(index)" + (server.group.number.map { " of group \($0)" } ?? "") }
+
+    func fate(until end: VirtualTime) -> String {
+        if let commitTime, commitTime <= end { return "committed at \(commitTime)" }
+        guard let time = replacement?.commitTime, time <= end else { return "not committed by \(end)" }
+        return "lost: another entry \(index) is committed at \(time)"
+    }
 
     func isCommitted(by time: VirtualTime) -> Bool { commitTime.map { $0 <= time } == true }
 }
@@ -35,14 +42,12 @@ final class GroupHistory {
     private var commitIndex: Int = 0
     /// The indexes at which some server has a sample.
     var sampledIndexes: Set<Int> = []
-    /// Read it only after the run.
-    private(set) lazy var state: ReplicatedState = ReplicatedState(of: self)
 
     /// 100 for `S100.2`; nil if the group stores no shards.
-    var number: Int? {
+    private(set) lazy var number: Int? = {
         guard let name = servers.first?.name, name.contains(".") else { return nil }
         return Int(name.dropFirst().prefix { $0 != "." })
-    }
+    }()
     var name: String { number.map { "group \($0)" } ?? "the group" }
 
     func entry(at index: Int, term: Int) -> Entry? { byIndex[index]?.first { $0.term == term } }

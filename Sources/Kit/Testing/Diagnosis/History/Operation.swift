@@ -12,7 +12,9 @@ final class Operation {
     let end: VirtualTime?
     let output: RecordValue
     let exchanges: [Exchange]
-    private let version: Int?
+    let version: Int?
+    /// The server on which the test has made the call itself.
+    let target: String?
 
     init(_ call: RecordedService.Operation, client: String, exchanges: [Exchange], horizon: VirtualTime) {
         let fields: RecordValue = .fields(call.fields.map { ("\($0.name)", $0.value) })
@@ -21,6 +23,7 @@ final class Operation {
         key = fields["key"]?.text
         value = fields["value"]?.text
         version = fields["version"]?.number
+        target = fields["at"]?.text
         start = call.start
         end = call.end.flatMap { $0 <= horizon ? $0 : nil }
         output = call.output
@@ -50,44 +53,26 @@ final class Operation {
     /// The entries that hold it, each once.
     private(set) lazy var entries: [Entry] = {
         var seen: Set<ObjectIdentifier> = []
-        return attempts.compactMap(\.entry).filter { seen.insert(ObjectIdentifier($0)).inserted }.sorted {
-            $0.time < $1.time
-        }
+        return attempts.compactMap(\.entry).sorted { $0.time < $1.time }.filter { seen.insert(.init($0)).inserted }
     }()
 
     /// The exchange whose reply made the clerk return.
     var answer: Exchange? { end == nil ? nil : attempts.last { $0.completion == end } }
 
-    /// Whether another write was sent under the same ID by another client, or with the same number by this one.
-    func confusion(among operations: [Operation]) -> Clue? {
-        guard !isRead, let id = clientID else { return nil }
-        let others: [Operation] = operations.filter { $0 !== self && !$0.isRead && $0.start <= end ?? $0.start }.suffix(
-            1000
-        )
-        .filter { $0.clientID == id }
-        if let other = others.first(where: { $0.machine != machine }) {
-            return Clue(
-                "\(client) and \(other.client) both send the ID \(id.withShortIDs).",
-                "Does each clerk draw its own ID from all 64 bits of `node.random`?")
-        }
-        guard let number, let other = others.last(where: { $0.start < start && $0.number?.text == number.text }) else {
-            return nil
-        }
-        return Clue(
-            "\(words) has the same ID and the same `\(number.name)`, \(number.text), as its earlier \(other.call).",
-            "Does the clerk use a new number for every kind of write? Does a clerk that restarts get a new ID?")
+    func attempt(of entry: Entry) -> Exchange? {
+        answer?.entry === entry ? answer : attempts.first { $0.entry === entry }
     }
 
-    private var number: (name: String, text: String)? {
-        attempts.first?.request.scalars.first { name, _ in
-            ["seq", "serial", "requestid"].contains(where: name.lowercased().contains)
+    /// The values in its first request that are long enough for an ID, and are not the call's arguments.
+    private(set) lazy var longValues: [String] = {
+        let arguments: [String] = [key, value].compactMap { $0?.isEmpty == false ? "\"\($0?.prefix(8) ?? "")" : nil }
+        return (attempts.first?.request.scalars ?? []).map(\.text).filter { text in
+            text.hasPrefix("\"")
+                ? text.utf8.count > 12 && !arguments.contains(where: text.hasPrefix) : text.utf8.count > 5
         }
-    }
+    }()
 
-    /// The ID under which servers know the clerk, if its request has a field that looks like one.
-    var clientID: String? {
-        let scalars: [(name: String, text: String)] = attempts.first?.request.scalars ?? []
-        let named = scalars.first { name, _ in ["client", "clerk"].contains(where: name.lowercased().contains) }
-        return (named ?? scalars.first { $0.text.hasPrefix("0x") })?.text
-    }
+    /// What could tell its request from another with the same arguments.
+    private(set) lazy var tags: [String] =
+        (attempts.first?.request.scalars ?? []).map(\.text).filter { !$0.hasPrefix("\"") || longValues.contains($0) }
 }

@@ -3,7 +3,7 @@ import SimulatedWorld
 
 /// Observes the replay of a run: each group's log, the requests that it receives, and samples of its servers'
 /// variables. Reflection can crash, and nothing here is ever freed, so use it only in a disposable process.
-package final class RunHistory {
+package final class RunHistory: TraceListener {
     let world: World
     let service: RecordedService
     /// The failure that the run is known to end in.
@@ -16,10 +16,13 @@ package final class RunHistory {
     private(set) var notes: [(time: VirtualTime, machine: Int, text: String)] = []
     /// When each machine last crashed, up to the failure.
     private(set) var crashes: [Int: VirtualTime] = [:]
-    /// The variables when the run ended, which may be in the middle of an instant.
-    private(set) var finalSamples: [Int: Sample] = [:]
+    /// Whether the replay stopped before the run's end, because it had seen enough.
+    package private(set) var isCutShort: Bool = false
+    /// When the last request arrived.
+    package private(set) var lastArrival: VirtualTime = .zero
 
-    private let reader: StateReader = StateReader()
+    private var stop: VirtualTime
+    private var sampler: Sampler = Sampler()
     private var logReader: LogReader = LogReader()
     private var inspectors: [Int: () -> (consensus: AnyObject, service: () -> Any)?] = [:]
     /// The machines that have acted at this instant.
@@ -27,22 +30,36 @@ package final class RunHistory {
     private var latestOperations: [Int: Int] = [:]
     private var operationCount: Int = 0
 
-    /// How many values may be read in all. Half of that is kept for the moments that matter most.
-    private static let budget: Int = 600_000
-    /// How often a server is sampled while it applies nothing.
-    static let interval: Duration = .milliseconds(150)
+    /// No fault of a test lasts longer, so the rest of a stall only repeats itself.
+    private static let longestStall: Duration = .seconds(22)
 
     /// Call it before the cluster is created. Nil unless the run is recorded.
-    /// - Parameter duration: the run's length in seconds.
-    package init?(observing world: World, endingIn failure: LabFailure?, after duration: Double) {
+    /// - Parameters:
+    ///   - duration: the run's length in seconds.
+    ///   - earlier: the first replay, if this one only fills its gaps.
+    package init?(
+        observing world: World, endingIn failure: LabFailure?, after duration: Double, narrowing earlier: RunHistory?
+    ) {
         guard let recorder = world.recorder else { return nil }
         self.world = world
         self.failure = failure
         service = recorder.service
         let end: VirtualTime = VirtualTime(nanoseconds: UInt64(((failure?.virtualTime ?? duration) * 1e9).rounded()))
         horizon = failure?.severity == .liveness ? end : failure?.lastEvent ?? end
+        // Later samples only show whether a difference persists.
+        stop = horizon + .milliseconds(500)
+        if failure?.severity == .liveness, failure?.isMisbehaviour == false,
+            failure?.evidence.operations.isEmpty == true,
+            let since = failure?.since, since + Self.longestStall * 1.5 < end
+        {
+            stop = since + Self.longestStall
+        }
+        if let steps = earlier?.stepsToNarrow {
+            sampler = Sampler(narrowing: steps)
+            stop = steps.map(\.to.time).max() ?? .zero
+        }
         recorder.didChange = { self.update($0, with: $1) }
-        recorder.didRecord = { self.add($0) }
+        world.simulator.trace.listener = self
         let didStep: ((Machine, Bool) -> Void)? = world.simulator.didStep
         world.simulator.didStep = { machine, isIsolated in
             didStep?(machine, isIsolated)
@@ -67,24 +84,25 @@ package final class RunHistory {
         return servers[machine]
     }
 
-    private func activate(_ machine: Int) { if active.last != machine { active.append(machine) } }
+    private func activate(_ machine: Int) { if !active.contains(machine) { active.append(machine) } }
 
-    /// An operation that the failure rests on can return after it, such as a put that was seen and is then refused.
-    private func extendHorizon() {
-        guard world.now > horizon, failure?.severity == .safety else { return }
-        for number in failure?.evidence.operations ?? [] where number <= service.operations.count {
-            let operation: RecordedService.Operation = service.operations[number - 1]
-            if let end = operation.end, operation.output != .none { horizon = max(horizon, end) }
-        }
+    /// The operations that the failure rests on, as far as they have begun.
+    private var evidence: [RecordedService.Operation] {
+        (failure?.evidence.operations ?? []).compactMap { service.operations.dropFirst($0 - 1).first }
     }
+    private var isEvidencePending: Bool { evidence.contains { $0.end == nil } }
 
     // MARK: - Events
 
-    private func add(_ event: TraceEvent) {
+    package func traceDidRecord(_ event: TraceEvent) {
+        guard !isCutShort else { return }
+        if event.kind.code == TraceKind.requestArrived.code { lastArrival = event.time }
+        // Writing the record again would be slow. The recorder only needs to forget a crashed machine's state.
+        if event.kind.code == TraceKind.crashed.code { world.recorder?.traceDidRecord(event) }
         guard event.time <= horizon || event.message == nil || isEvidencePending else { return }
         if let message = event.message {
+            guard sampler.plan == nil else { return }
             let receiver: ServerHistory? = server(on: message.receiver)
-            guard receiver == nil || receiver?.group !== servers[message.sender]?.group else { return }
             while operationCount < service.operations.count {
                 latestOperations[service.operations[operationCount].machine] = operationCount
                 operationCount += 1
@@ -101,8 +119,11 @@ package final class RunHistory {
     }
 
     private func update(_ machine: Int, with variables: [(name: String, value: RecordValue)]) {
-        guard let server = server(on: machine), world.machine(machine) != nil else { return }
+        guard !isCutShort, let server = server(on: machine), world.machine(machine) != nil else { return }
         activate(machine)
+        if traffic.consensusModule == nil {
+            traffic.consensusModule = inspectors[machine]?().map { Traversal.module(of: $0.consensus) }
+        }
         let old: Status = server.status
         var new: Status = old
         var unchanged: Int = server.log.count
@@ -123,7 +144,7 @@ package final class RunHistory {
         }
         new.isRunning = true
         if !old.isRunning { new.incarnation += 1 }
-        if !old.isRunning || new.snapshotIndex > old.index { new.epoch += 1 }
+        if !old.isRunning || new.snapshotIndex > old.index && !new.isLeader { new.epoch += 1 }
         server.status = new
         for offset in unchanged..<server.log.count { addEntry(at: offset + 1, of: server) }
         server.group.noteCommits(of: server, at: world.now)
@@ -131,7 +152,7 @@ package final class RunHistory {
 
     private func addEntry(at index: Int, of server: ServerHistory) {
         let term: Int = server.log[index - 1]
-        guard term > 0, server.group.entry(at: index, term: term) == nil,
+        guard sampler.plan == nil, term > 0, server.group.entry(at: index, term: term) == nil,
             let raft = inspectors[server.machine]?()?.consensus
         else { return }
         let command: [UInt8]? = logReader.command(at: index, term: term, in: raft, status: server.status)
@@ -142,64 +163,84 @@ package final class RunHistory {
     // MARK: - Samples
 
     private func instantDidEnd() {
-        extendHorizon()
-        guard world.simulator.ending == nil else {
-            for server in groups.flatMap(\.servers) {
-                server.instantDidEnd(at: world.now)
-                finalSamples[server.machine] = sample(of: server)
-            }
-            return
+        // Such an operation can return after the failure, as a put does that was seen and is then refused.
+        if world.now > horizon, evidence.contains(where: { $0.end == world.now && $0.output != .none }) {
+            horizon = world.now
         }
-        world.simulator.probe = instantDidEnd
-        while let machine = active.popLast() {
+        let hasEnded: Bool = world.simulator.ending != nil
+        let isUrgent: Bool = sampler.plan == nil && isEvidencePending
+        isCutShort = !hasEnded && world.now >= stop && !isUrgent
+        let isLast: Bool = hasEnded || isCutShort
+        let progress: Double = min(1, world.now.seconds / max(stop.seconds, 0.001))
+        for machine in isLast ? servers.keys.sorted() : active {
             guard let server = servers[machine] else { continue }
             server.instantDidEnd(at: world.now)
-            guard isSampleDue(of: server), let sample = sample(of: server) else { continue }
-            server.samples.append(sample)
-            server.group.sampledIndexes.insert(sample.index)
+            let isDue: Bool =
+                isLast
+                ? sampler.plan == nil : sampler.isDue(server, at: world.now, progress: progress, isUrgent: isUrgent)
+            if isDue { sample(server, isInterrupted: hasEnded && server.indexSince == world.now) }
         }
+        active.removeAll(keepingCapacity: true)
+        if !isLast { world.simulator.probe = instantDidEnd }
+        guard isCutShort else { return }
+        horizon = min(horizon, world.now)
+        world.simulator.stop(with: LabFailure(.init(harm: "replayEnded"), message: ""))
     }
 
-    private func isSampleDue(of server: ServerHistory) -> Bool {
-        // Later samples only show whether a difference persists.
-        guard reader.cost < Self.budget, world.now <= horizon + .seconds(1),
-            world.machine(server.machine)?.isPaused == false
-        else { return false }
-        guard let last = server.samples.last, last.status.epoch == server.status.epoch else { return true }
-        guard last.time < world.now else { return false }
-        let share: Double = 0.25 + 0.25 * min(1, world.now.seconds / max(horizon.seconds, 0.001))
-        let isAffordable: Bool = Double(reader.cost) < share * Double(Self.budget)
-        if last.status.serves != server.status.serves { return true }
-        guard last.index == server.status.index else {
-            return isAffordable || server.group.sampledIndexes.contains(server.status.index) || isEvidencePending
-        }
-        // Early, frequent samples reveal a service that applies its entries with a delay.
-        let isEarly: Bool = last.index > 0 && server.samples.count < 40
-        return isAffordable && (isEarly || world.now - last.time >= max(Self.interval, last.time - last.since))
+    private func sample(_ server: ServerHistory, isInterrupted: Bool) {
+        guard world.machine(server.machine)?.isPaused == false, let actor = world.server(on: server.machine),
+            let (raft, inspect) = inspectors[server.machine]?(),
+            let state = sampler.state(of: actor, without: raft, inspected: inspect())
+        else { return }
+        server.samples.append(Sample(of: server, at: world.now, state: state, isInterrupted: isInterrupted))
+        server.group.sampledIndexes.insert(server.status.index)
     }
 
-    private var isEvidencePending: Bool {
-        failure?.evidence.operations.contains {
-            $0 <= service.operations.count && service.operations[$0 - 1].end == nil
-        }
-            == true
-    }
+    /// Whether a second replay could date a step of the diagnosis more exactly.
+    package var hasGaps: Bool { !stepsToNarrow.isEmpty }
 
-    private func sample(of server: ServerHistory) -> Sample? {
-        guard let actor = world.server(on: server.machine), let (raft, inspect) = inspectors[server.machine]?() else {
-            return nil
+    package func addSamples(of second: RunHistory) {
+        for server in groups.flatMap(\.servers) {
+            let added: [Sample] = second.servers[server.machine]?.samples ?? []
+            for sample in added { sample.server = server }
+            server.samples = (server.samples + added).sorted { $0.instant < $1.instant }
         }
-        return Sample(of: server, at: world.now, state: reader.state(of: actor, without: raft, inspected: inspect()))
-    }
-
-    /// A server's variables at a time, or shortly before it.
-    func sample(of server: ServerHistory, at time: VirtualTime) -> Sample? {
-        time >= world.now ? finalSamples[server.machine] : server.sample(at: time)
     }
 
     // MARK: - After the run
 
     var shards: (any ShardedService)?
+    var columns: ShardColumns?
+    /// Whether the service applies entries some time after Raft commits them. No change is then credited to an entry.
+    var isDelayed: Bool = false
+    var tallies: Set<[String]> = []
+    /// This rules out waiting requests and a leader's bookkeeping.
+    var writtenByFollowers: Set<[String]> = []
+    /// The steps that the diagnosis rests on, the most important first.
+    var stepsToNarrow: [Transition] = []
+
+    /// The machines that have sent each value that may be an ID.
+    private(set) lazy var identifiers: [String: Set<Int>] = operations.reduce(into: [:]) { senders, operation in
+        for value in operation.longValues { senders[value, default: []].insert(operation.machine) }
+    }
+
+    /// The requests to groups with shards that are not for a client's key.
+    private(set) lazy var moves: [Exchange] = traffic.exchanges.filter { exchange in
+        exchange.server?.group.number != nil
+            && exchange.operation.flatMap { operations.dropFirst($0).first?.key } == nil
+    }
+
+    /// The entries of those groups that no clerk has caused, each with its request or else its command.
+    private(set) lazy var ownCommands: [ObjectIdentifier: Payload] = {
+        let arrivals: Set<VirtualTime?> = Set(operations.filter { $0.key != nil }.flatMap(\.exchanges).map(\.arrival))
+        var commands: [ObjectIdentifier: Payload] = [:]
+        for entry in groups.filter({ $0.number != nil }).flatMap(\.entries)
+        where entry.time <= horizon && !arrivals.contains(entry.time) {
+            commands[ObjectIdentifier(entry)] = entry.command ?? Payload([])
+        }
+        for move in moves { if let entry = move.entry { commands[ObjectIdentifier(entry)] = move.request } }
+        return commands
+    }()
 
     /// Each shard's owner, in the configurations that existed at the failure.
     private(set) lazy var owners: [[Int]] = {

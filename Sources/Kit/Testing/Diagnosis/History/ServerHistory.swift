@@ -22,14 +22,23 @@ struct Status: Equatable {
 
 /// A server's variables at a moment when none of its tasks was ready to run.
 final class Sample {
-    let server: ServerHistory
+    /// What the labs define as replicated in the result of `inspect()`.
+    static let replicated: [[String]] =
+        [".serves", ".configuration", ".configurations", ".duplicateTableEntries"].map { [StateReader.inspection, $0] }
+
+    var server: ServerHistory
     let time: VirtualTime
     let status: Status
     let state: Value
     /// When the server reached this index.
     let since: VirtualTime
+    let instant: Int
+    /// Whether the run ended in the middle of this instant.
+    let isInterrupted: Bool
 
-    init(of server: ServerHistory, at time: VirtualTime, state: Value) {
+    init(of server: ServerHistory, at time: VirtualTime, state: Value, isInterrupted: Bool) {
+        self.isInterrupted = isInterrupted
+        instant = server.instant
         self.server = server
         self.time = time
         self.state = state
@@ -38,6 +47,12 @@ final class Sample {
     }
 
     var index: Int { status.index }
+    var words: String { "\(server.name)\(status.isLeader ? " (leader)" : "") at \(time)" }
+
+    func change(of path: [String], to other: Sample) -> Change? {
+        let change: Change = Change(path: path, old: state[path], new: other.state[path])
+        return change.old?.fingerprint == change.new?.fingerprint ? nil : change
+    }
 
     /// Whether the server has only applied entries, if anything, since an earlier sample.
     func continues(_ earlier: Sample) -> Bool { server === earlier.server && status.epoch == earlier.status.epoch }
@@ -46,7 +61,7 @@ final class Sample {
 /// The change from one sample of a server to its next.
 final class Transition {
     let from, to: Sample
-    private(set) lazy var changes: [Change] = from.state.changes(to: to.state)
+    lazy var changes: [Change] = from.state.changes(to: to.state)
 
     init(from: Sample, to: Sample) {
         self.from = from
@@ -57,6 +72,12 @@ final class Transition {
     var indexes: Range<Int> { to.continues(from) && from.index < to.index ? from.index + 1..<to.index + 1 : 0..<0 }
     var isOfFollower: Bool { !from.status.isLeader && !to.status.isLeader }
     var entries: [Entry] { indexes.compactMap { to.server.group.committed[$0] } }
+    var isRestoration: Bool { !to.continues(from) }
+    /// Whether all its changes happened at one instant.
+    var isExact: Bool { to.instant <= from.instant + 1 }
+    var words: String { indexes.count == 1 ? "entry \(to.index)" : "entries \(indexes.lowerBound) to \(to.index)" }
+
+    func change(of path: [String]) -> Change? { from.change(of: path, to: to) }
 }
 
 /// One server, through all its restarts.
@@ -70,7 +91,11 @@ final class ServerHistory {
     /// Its status at the end of each instant that changed it.
     private(set) var statuses: [(time: VirtualTime, status: Status)] = []
     private(set) var indexSince: VirtualTime = .zero
+    /// Counts the instants at which it has acted.
+    private(set) var instant: Int = 0
+    private(set) var commitInstants: [Int] = []
     var samples: [Sample] = []
+    var steps: [Transition] = []
 
     init(machine: Int, name: String, group: GroupHistory) {
         self.machine = machine
@@ -79,36 +104,38 @@ final class ServerHistory {
     }
 
     func instantDidEnd(at time: VirtualTime) {
+        if status.isRunning { instant += 1 }
         let last: Status = statuses.last?.status ?? Status()
         guard status != last else { return }
-        if (status.index, status.epoch) != (last.index, last.epoch) { indexSince = time }
+        if (status.index, status.epoch) != (last.index, last.epoch) {
+            indexSince = time
+            commitInstants.append(instant)
+        }
         statuses.append((time, status))
     }
 
     func status(at time: VirtualTime) -> Status {
-        var range: Range<Int> = statuses.indices
-        while !range.isEmpty {
-            let middle: Int = range.lowerBound + range.count / 2
-            range = statuses[middle].time <= time ? middle + 1..<range.upperBound : range.lowerBound..<middle
-        }
-        return range.lowerBound == 0 ? Status() : statuses[range.lowerBound - 1].status
+        let next: Int = statuses.suffix { $0.time > time }.startIndex
+        return next == 0 ? Status() : statuses[next - 1].status
     }
 
-    /// Its latest variables; nil if it has applied entries or crashed since they were read.
-    func sample(at time: VirtualTime) -> Sample? {
-        let now: Status = status(at: time)
-        guard now.isRunning, let last = samples.last(where: { $0.time <= time }) else { return nil }
-        return (last.index, last.status.epoch) == (now.index, now.epoch) ? last : nil
+    /// The last step that changed a value, or whether the server serves a shard.
+    func lastChange(of path: [String]?, shard: Int? = nil, until end: VirtualTime) -> Transition? {
+        steps.last { step in
+            step.from.time < end && (step.to.time <= end || !step.isExact)
+                && (path.flatMap(step.change) != nil
+                    || shard.map(step.from.status.isServing) != shard.map(step.to.status.isServing))
+        }
     }
 
     /// Its restarts, and the snapshots that it received.
-    var restorations: [(time: VirtualTime, status: Status, words: String)] {
+    var restorations: [(time: VirtualTime, words: String)] {
         zip(statuses, statuses.dropFirst()).compactMap { old, new in
             guard new.status.isRunning, new.status.epoch != old.status.epoch else { return nil }
             let snapshot: String = "snapshot of index \(new.status.snapshotIndex)"
             let restart: String = new.status.snapshotIndex > 0 ? "restarts from its \(snapshot)" : "restarts"
             let isRestart: Bool = new.status.incarnation != old.status.incarnation
-            return (new.time, new.status, "\(name) \(isRestart ? restart : "installs a \(snapshot)")")
+            return (new.time, isRestart ? restart : "installs a \(snapshot)")
         }
     }
 }

@@ -1,25 +1,48 @@
+import Foundation
 import SimulatedWorld
 
-/// The messages that enter or leave a group. Those within a group belong to Raft.
+/// The messages of the service. Those of Raft are only counted.
 struct ServiceTraffic {
+    typealias Request = (time: VirtualTime, sender: Int, method: String, bytes: Int)
+
+    /// The module that declares Raft.
+    var consensusModule: String?
+    private(set) var sent: [Request] = []
     private(set) var exchanges: [Exchange] = []
     /// The copies of each request, and the exchange of each reply, by the message's number.
     private var requests: [Int: [Exchange]] = [:]
     private var replies: [Int: Exchange] = [:]
-    private var methods: [ObjectIdentifier: String] = [:]
+    private var methods: [ObjectIdentifier: (name: String, isRafts: Bool)] = [:]
+    private var payloads: [[UInt8]: Payload] = [:]
+
+    /// Equal bytes share an object, and are decoded once.
+    private mutating func payload(_ bytes: [UInt8]) -> Payload {
+        let payload: Payload = payloads[bytes] ?? Payload(bytes)
+        payloads[bytes] = payload
+        return payload
+    }
 
     /// - Parameters:
     ///   - server: the receiver, if it belongs to a group.
     ///   - operation: the index of the sender's latest operation.
     mutating func add(_ event: TraceEvent, of message: Message, to server: ServerHistory?, operation: Int?) {
+        let (method, isRafts): (String, Bool) =
+            methods[ObjectIdentifier(message.method)]
+            ?? (
+                message.method.name,
+                consensusModule.map { String(reflecting: message.method).contains($0 + ".") } == true
+            )
+        methods[ObjectIdentifier(message.method)] = (method, isRafts)
+        if event.kind.code == TraceKind.requestSent.code {
+            sent.append((event.time, message.sender, method, message.arguments.count))
+        }
+        guard !isRafts else { return }
         if let request = message.requestNumber { return add(event, ofReply: message, to: request) }
         let isArrival: Bool = event.kind.code == TraceKind.requestArrived.code
         let last: Exchange? = requests[message.number]?.last
         if last == nil || isArrival && last?.arrival != nil {
-            let method: String = methods[ObjectIdentifier(message.method)] ?? message.method.name
-            methods[ObjectIdentifier(message.method)] = method
             let copy: Exchange = Exchange(
-                message, to: server, method: method, sent: last?.sent ?? event.time,
+                message, payload(message.arguments), to: server, method: method, sent: last?.sent ?? event.time,
                 operation: last?.operation ?? operation)
             exchanges.append(copy)
             requests[message.number, default: []].append(copy)
@@ -32,7 +55,8 @@ struct ServiceTraffic {
         if replies[message.number] == nil {
             let open: [Exchange] = requests[request, default: []].filter { $0.reply == nil }
             replies[message.number] = open.first { $0.arrival == event.time } ?? open.first
-            replies[message.number]?.reply = (event.time, Payload(bytes))
+            let payload: Payload = payload(bytes)
+            replies[message.number]?.reply = (event.time, payload)
         }
         if event.kind.code == TraceKind.replyArrived.code { replies[message.number]?.completion = event.time }
     }

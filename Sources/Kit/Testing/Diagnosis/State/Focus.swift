@@ -6,40 +6,31 @@ struct Focus {
     /// The IDs that the clerks send.
     var clients: [String] = []
     var shard: Int?
+    var columns: ShardColumns?
 
     func isKey(_ label: String) -> Bool { key.map { label == "[\"\($0)\"]" } == true }
 
     func isClient(_ label: String) -> Bool {
-        clients.contains { label == "[\($0)]" || $0.utf8.count > 6 && label.contains($0) }
+        clients.contains { label.utf8.count > $0.utf8.count && label.hasPrefix("[") && label.contains($0) }
     }
 
-    func isShard(_ label: String) -> Bool {
-        guard let shard, label.hasPrefix("[") else { return false }
-        return label == "[\(shard)]"
-            || label.hasPrefix("[(") && [",", ")"].contains { label.contains("hard: \(shard)\($0)") }
+    /// The start of a path that leads to the row of the key or of a client.
+    func row(in path: [String]) -> [String]? {
+        path.firstIndex { isKey($0) || isClient($0) }.map { Array(path[...$0]) }
     }
 
-    /// Whether a row of a collection is about the shard. An index is a shard's number only in a list of all shards.
-    func isShard(_ row: Value.Child, in collection: Value) -> Bool {
-        guard let shard else { return false }
-        if let named = row.value.properties.first(where: { $0.path.last == ".shard" }) {
-            return named.value.text == "\(shard)"
-        }
-        return isShard(row.label) && (collection.kind == .table || collection.children.count >= 10)
+    func concerns(_ change: Change, in state: Value) -> Bool {
+        row(in: change.path) != nil || shard.flatMap { columns?.isChange(change, of: $0, in: state) } == true
+            || change.new?.find { isKey($0.label) }.isEmpty == false
     }
 
-    func concernsShard(_ change: Change, of step: Transition) -> Bool {
-        [step.from.state, step.to.state].contains { state in
-            let isBelowRow: Bool = change.path.indices.contains { level in
-                guard let collection = state[Array(change.path[..<level])], collection.isCollection,
-                    let row = collection[[change.path[level]]]
-                else { return false }
-                return isKey(change.path[level]) || isShard((change.path[level], row), in: collection)
-            }
-            guard let table = state[change.path], table.kind == .table else { return isBelowRow }
-            return isBelowRow || table.children.contains { isShard($0, in: table) }
-        }
+    func concerns(_ payload: Payload) -> Bool {
+        key.map { payload.texts.contains("\"\($0)\"") } == true
+            || shard.flatMap { columns?.likelyShards(in: payload).contains($0) } == true
     }
+
+    /// It only chooses the rows to show of a long table.
+    private func holdsShard(_ label: String) -> Bool { shard.map(label.numbers.contains) == true }
 
     // MARK: - Text
 
@@ -69,10 +60,10 @@ struct Focus {
         }
         guard levels > 0 || value.children.isEmpty else { return "[\(value.children.count) in all]" }
         let isFlat: Bool =
-            value.children.count <= 12 && value.children.allSatisfy { $0.value.size <= 9 && $0.value.kind == .scalar }
+            value.children.count <= 12 && value.children.allSatisfy { $1.text.utf8.count <= 8 && $1.kind == .scalar }
         if value.kind == .list, isFlat { return "[\(value.children.map(\.value.text).joined(separator: ", "))]" }
         let all: [Value.Child] = value.children.sorted { ($0.label.count, $0.label) < ($1.label.count, $1.label) }
-        let wanted: [Value.Child] = all.filter { isKey($0.label) || isClient($0.label) || isShard($0, in: value) }
+        let wanted: [Value.Child] = all.filter { isKey($0.label) || isClient($0.label) || holdsShard($0.label) }
         let shown: [Value.Child] =
             wanted.isEmpty || isFlat && rows > 2 ? all.suffix(isFlat ? 2 * rows : rows) : wanted.suffix(rows + 1)
         let items: [String] = shown.map { label, child in
@@ -95,10 +86,17 @@ struct Focus {
         return (rest(old), rest(new))
     }
 
+    func text(of changes: [Change]) -> String {
+        func rank(_ change: Change) -> Int { change.path.contains(where: isKey) ? 0 : change.new == nil ? 2 : 1 }
+        let all: [Change] = changes.sorted { rank($0) < rank($1) }
+        let shown: [String] = all.prefix(3).map(text) + (all.count > 3 ? ["\(all.count - 3) more"] : [])
+        return all.isEmpty ? "no change seen" : shown.joined(separator: "; ")
+    }
+
     /// For example `values["k"] "a" -> "ab"`.
     func text(of change: Change) -> String {
-        if change.new == nil { return "removes \(change.path.name)" }
-        if change.old == nil { return "adds \(change.path.name) = \(text(of: change.new, length: 130))" }
+        if change.new == nil { return "removes \(change.path.name) = \(text(of: change.old, length: 60))" }
+        if change.old == nil { return "adds \(change.path.name) = \(text(of: change.new, length: 110))" }
         let (old, new): (String, String) = texts(of: change, length: 70)
         return "\(change.path.name) \(old) -> \(new)"
     }
@@ -127,6 +125,9 @@ extension [String] {
 }
 
 extension String {
+    /// The numbers in the label of a row.
+    var numbers: [Int] { split { "[](), ".contains($0) }.compactMap { Int($0) } }
+
     /// Leaves out the middle of a long text.
     func clipped(to length: Int) -> String {
         count <= length ? self : "\(prefix(length / 2))…\(suffix(length / 2 - 3))"

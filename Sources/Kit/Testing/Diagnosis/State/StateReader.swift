@@ -1,15 +1,10 @@
 import Foundation
 import SimulatedWorld
 
-/// Copies a server's variables by reflection, without those of its Raft.
+/// Copies a server's variables, without those of its Raft.
 final class StateReader {
     /// The label under which a state holds the result of `inspect()`.
     static let inspection: String = ".inspect()"
-
-    private enum Shape {
-        case text, number, plain, bytes, peer, optional, structure, object, enumeration, opaque
-        case collection(Mirror.DisplayStyle, hasBuffer: Bool)
-    }
 
     private struct Buffer: Hashable {
         let type: ObjectIdentifier
@@ -18,141 +13,103 @@ final class StateReader {
 
     /// How many values have been read. It measures the cost without a clock.
     private(set) var cost: Int = 0
-    private var shapes: [ObjectIdentifier: Shape] = [:]
+    private let traversal: Traversal
+    private var hasBuffer: [ObjectIdentifier: Bool] = [:]
     /// Keeping a collection makes its owner copy it before a change, so the same address means the same contents.
     private var buffers: [Buffer: (original: Any, copy: Value)] = [:]
-    private var visited: Set<ObjectIdentifier> = []
+    /// This sample's objects that hold no others. Two tables may share one on this server, and hold copies on another.
+    private var leaves: [ObjectIdentifier: Value] = [:]
     private var references: Int = 0
-    private var module: String?
 
+    /// All small samples cost the same, so that one more variable does not change when they are taken.
+    private static let costs: ClosedRange<Int> = 150...30_000
     private static let mostLevels: Int = 24
     private let opaque: Value = Value(.scalar, "…")
 
-    func state(of server: Any, without raft: AnyObject, inspected: Any) -> Value {
-        module = module ?? Self.module(of: server)
-        visited = [ObjectIdentifier(raft)]
+    init(of server: Any) { traversal = Traversal(of: server, budget: 0) }
+
+    /// Nil if the state is too large, since a part of it would seem to lack rows.
+    func state(of server: Any, without raft: AnyObject, inspected: Any) -> Value? {
+        traversal.visited = [ObjectIdentifier(raft)]
+        traversal.budget = Self.costs.upperBound
+        leaves = [:]
         let own: [Value.Child] = read(server, level: 0)?.children ?? []
-        return Value(.fields, children: own + [(Self.inspection, read(inspected, level: 0) ?? opaque)])
+        let state: Value = Value(.fields, children: own + [(Self.inspection, read(inspected, level: 0) ?? opaque)])
+        cost += max(Self.costs.lowerBound, Self.costs.upperBound - max(0, traversal.budget))
+        return traversal.budget < 0 ? nil : state
     }
 
-    /// Nil for a value with nothing to compare, such as a closure, a task or the node.
+    /// Nil for a value with nothing to compare.
     private func read(_ value: Any, level: Int) -> Value? {
-        cost += 1
         guard level < Self.mostLevels else { return nil }
-        switch shape(of: value) {
-        case .opaque: return nil
-        case .text: return Value(.scalar, "\"" + (value as? String ?? "") + "\"")
-        case .number: return Value(.scalar, Self.text(ofNumber: value))
-        case .plain: return Value(.scalar, "\(value)")
-        case .bytes: return Value(.scalar, oneLine(value))
-        case .peer: return Value(.scalar, (value as? Peer)?.name ?? "")
-        case .optional:
-            guard let wrapped = Mirror(reflecting: value).children.first else { return Value(.scalar, "nil") }
-            return read(wrapped.value, level: level + 1) ?? opaque
-        case .structure: return fields(of: value, level: level + 1)
-        case .object:
+        func copy(_ inner: Any) -> Value { read(inner, level: level + 1) ?? opaque }
+        switch traversal.open(value) {
+        case .opaque, .overBudget: return nil
+        case .scalar: return Self.text(of: value).map { Value(.scalar, $0) }
+        case .optional(let wrapped): return wrapped.map(copy) ?? Value(.scalar, "nil")
+        case .visited:
             references += 1
-            let object: ObjectIdentifier = ObjectIdentifier(value as AnyObject)
-            guard visited.insert(object).inserted else { return nil }
-            // Only cycles are cut. Two tables may share an object on one server, and hold copies on another.
-            defer { visited.remove(object) }
-            return fields(of: value, level: level + 1)
-        case .enumeration:
-            guard let payload = Mirror(reflecting: value).children.first else { return Value(.scalar, "\(value)") }
-            let inner: Value = read(payload.value, level: level + 1) ?? opaque
-            return Value(.fields, payload.label ?? "", children: inner.isStructure ? inner.children : [(".0", inner)])
-        case .collection(let style, let hasBuffer):
-            guard hasBuffer else { return rows(of: value, style, level: level + 1) }
-            func address<Whole>(of whole: Whole) -> UInt { withUnsafeBytes(of: whole) { $0.load(as: UInt.self) } }
-            let buffer: Buffer = Buffer(
-                type: ObjectIdentifier(type(of: value)), address: _openExistential(value, do: address))
-            if let known = buffers[buffer] { return known.copy }
-            let before: Int = references
-            let copy: Value = rows(of: value, style, level: level + 1)
-            // An object can change inside an unchanged collection.
-            if references == before { buffers[buffer] = (value, copy) }
-            return copy
-        }
-    }
-
-    private func fields(of value: Any, level: Int) -> Value? {
-        var children: [Value.Child] = []
-        var mirror: Mirror? = Mirror(reflecting: value)
-        while let current = mirror {
-            for (label, child) in current.children {
-                guard let label, let copy = read(child, level: level) else { continue }
-                children.append((label.utf8.first == UInt8(ascii: ".") ? label : "." + label, copy))
+            return leaves[ObjectIdentifier(value as AnyObject)]
+        case .fields(let properties, _): return fields(properties, of: value, level: level + 1)
+        case .enumeration(let name, let payload):
+            let inner: Value = copy(payload)
+            return Value(.fields, name, children: inner.isStructure ? inner.children : [(".0", inner)])
+        case .list(let elements):
+            return collection(value, count: elements.count) {
+                Value(.list, children: elements.enumerated().map { ("[\($0)]", copy($1.value)) })
             }
-            mirror = current.superclassMirror
+        case .table(let count, let rows):
+            return collection(value, count: count) {
+                Value(.table, children: rows().map { ("[\(copy($0).inFull)]", $1.map(copy) ?? Value(.scalar)) })
+            }
         }
-        return children.isEmpty ? nil : Value(.fields, children: children)
     }
 
-    private func rows(of value: Any, _ style: Mirror.DisplayStyle, level: Int) -> Value {
-        func copy(_ value: Any) -> Value { read(value, level: level) ?? opaque }
-        if let table = value as? any Table {
-            return Value(.table, children: table.rows.map { ("[\(copy($0).inFull)]", copy($1)) })
+    private func fields(_ properties: [Traversal.Property], of value: Any, level: Int) -> Value? {
+        let before: Int = references
+        var children: [Value.Child] = []
+        for (name, child) in properties {
+            guard let copy = read(child, level: level) else { continue }
+            children.append((name.isEmpty ? ".\(children.count)" : "." + name, copy))
         }
-        let elements: [Value] = Mirror(reflecting: value).children.map { copy($0.value) }
-        return style == .set
-            ? Value(.table, children: elements.map { ("[\($0.inFull)]", Value(.scalar)) })
-            : Value(.list, children: elements.enumerated().map { ("[\($0)]", $1) })
+        let copy: Value? = children.isEmpty ? nil : Value(.fields, children: children)
+        guard type(of: value) is AnyClass else { return copy }
+        if references == before { leaves[ObjectIdentifier(value as AnyObject)] = copy }
+        references += 1
+        return copy
     }
 
-    /// A random ID is written as in the record of a message, so that the two can be matched.
-    private static func text(ofNumber value: Any) -> String {
-        guard
-            let number = value as? Int ?? (value as? UInt64).flatMap(Int.init(exactly:))
-                ?? (value as? Int64).map(Int.init)
-        else { return "0x" + String(value as? UInt64 ?? 0, radix: 16) }
-        return number >> 53 > 0 ? "0x" + String(number, radix: 16) : String(number)
-    }
-
-    private func shape(of value: Any) -> Shape {
-        let type: ObjectIdentifier = ObjectIdentifier(type(of: value))
-        if let known = shapes[type] { return known }
-        let shape: Shape = classify(value)
-        shapes[type] = shape
-        return shape
-    }
-
-    private func classify(_ value: Any) -> Shape {
-        let style: Mirror.DisplayStyle? = Mirror(reflecting: value).displayStyle
-        if style == .optional { return .optional }
-        if value is String { return .text }
-        if value is Int || value is UInt64 || value is Int64 { return .number }
-        if value is any Numeric || value is Bool || value is Duration || value is UUID { return .plain }
-        if type(of: value) == [UInt8].self || value is Data { return .bytes }
-        if value is Peer { return .peer }
-        // Each server has its own clock.
-        if value is NodeClock.Instant || value is NodeClock || value is NodeRandom || value is Disk { return .opaque }
-        let owner: String = Self.module(of: value)
-        let isOwn: Bool = owner == module || LabName(startOf: owner) != nil
-        switch style {
-        case .collection, .dictionary, .set:
+    private func collection(_ value: Any, count: Int, read: () -> Value) -> Value? {
+        func address<Whole>(of whole: Whole) -> UInt { withUnsafeBytes(of: whole) { $0.load(as: UInt.self) } }
+        let kind: ObjectIdentifier = ObjectIdentifier(type(of: value))
+        if hasBuffer[kind] == nil {
             let name: Substring = String(reflecting: type(of: value)).prefix { $0 != "<" }
-            return .collection(
-                style ?? .set, hasBuffer: ["Swift.Array", "Swift.Dictionary", "Swift.Set"].contains(name))
-        case .tuple: return .structure
-        case .enum: return .enumeration
-        case .struct: return isOwn || ["LabKit", "MITKit"].contains(owner) ? .structure : .opaque
-        case .class: return isOwn ? .object : .opaque
-        default: return .opaque
+            hasBuffer[kind] = ["Swift.Array", "Swift.Dictionary", "Swift.Set"].contains(name)
+        }
+        let buffer: Buffer? =
+            hasBuffer[kind] == true ? Buffer(type: kind, address: _openExistential(value, do: address)) : nil
+        if let buffer, let known = buffers[buffer] { return known.copy }
+        if count > traversal.budget { traversal.budget = -1 }
+        guard traversal.budget >= 0 else { return nil }
+        let before: Int = references
+        let copy: Value = read()
+        // An object can change inside an unchanged collection.
+        if let buffer, references == before, traversal.budget >= 0 { buffers[buffer] = (value, copy) }
+        return copy
+    }
+
+    private static func text(of scalar: Any) -> String? {
+        // A random ID is written as in the record of a message, so that the two can be matched.
+        switch scalar {
+        case let number as Int: number >> 53 > 0 ? "0x" + String(number, radix: 16) : String(number)
+        case let text as String: "\"" + text + "\""
+        case let number as UInt64: number >> 53 > 0 ? "0x" + String(number, radix: 16) : String(number)
+        case let number as Int64: text(of: Int(number))
+        case let peer as Peer: peer.name
+        case is [UInt8], is Data: oneLine(scalar)
+        // Each server has its own clock.
+        case is NodeClock.Instant: nil
+        default: "\(scalar)"
         }
     }
-
-    private static func module(of value: Any) -> String {
-        String(String(reflecting: type(of: value)).prefix { $0 != "." })
-    }
-}
-
-/// Reads a dictionary without a mirror for each row.
-protocol Table {
-    var rows: [(Any, Any)] { get }
-    func row(_ key: Int) -> Any?
-}
-
-extension Dictionary: Table {
-    var rows: [(Any, Any)] { map { ($0.key, $0.value) } }
-    func row(_ key: Int) -> Any? { (key as? Key).flatMap { self[$0] }.map { $0 } }
 }

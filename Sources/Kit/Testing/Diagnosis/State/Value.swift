@@ -10,8 +10,6 @@ final class Value {
     let children: [Child]
     /// Equal for equal values, whatever the order of a dictionary or a set.
     let fingerprint: Int
-    /// Roughly its length as text.
-    let size: Int
 
     private lazy var byLabel: [String: Value] = Dictionary(children.map { ($0.label, $0.value) }) { first, _ in first }
 
@@ -20,19 +18,20 @@ final class Value {
         self.text = text
         self.children = children
         var fingerprint: Int = text.hashValue
-        var size: Int = text.utf8.count + 1
-        for (label, value) in children {
-            fingerprint &+= (label.hashValue ^ value.fingerprint).hashValue
-            size += value.size
-        }
+        for (label, value) in children { fingerprint &+= (label.hashValue ^ value.fingerprint).hashValue }
         self.fingerprint = fingerprint
-        self.size = size
     }
 
     var isCollection: Bool { kind == .table || kind == .list }
+    var holdsTable: Bool { kind == .table || children.contains(where: \.value.holdsTable) }
     var isStructure: Bool { kind == .fields && text.isEmpty }
+    var isConfiguration: Bool { children.count == 3 && children.map(\.label) == [".number", ".shards", ".groups"] }
 
-    var isConfiguration: Bool { children.map(\.label) == [".number", ".shards", ".groups"] }
+    /// The first text that it holds, without its quotation marks.
+    var string: String? {
+        text.hasPrefix("\"")
+            ? String(text.dropFirst().dropLast()) : isCollection ? nil : children.lazy.compactMap(\.value.string).first
+    }
 
     subscript(path: [String]) -> Value? { path.reduce(self as Value?) { $0?.byLabel[$1] } }
 
@@ -53,12 +52,18 @@ final class Value {
     /// The smallest parts in which another value differs.
     func changes(to other: Value, at path: [String] = []) -> [Change] {
         guard fingerprint != other.fingerprint else { return [] }
-        // A short list of numbers is often used as a set, whose indexes mean nothing.
-        let isShortList: Bool =
-            kind == .list && max(children.count, other.children.count) <= 12
-            && (children + other.children).allSatisfy { Int($0.value.text) != nil }
-        guard kind != .scalar, kind == other.kind, text == other.text, !isShortList else {
+        guard kind != .scalar, kind == other.kind, text == other.text else {
             return [Change(path: path, old: self, new: other)]
+        }
+        // Removing an element from a list shifts the others, which is no change of theirs.
+        if kind == .list, children.count != other.children.count {
+            return other.children.map(\.value.fingerprint).difference(from: children.map(\.value.fingerprint)).map {
+                switch $0 {
+                case .remove(let index, _, _): Change(path: path + ["[\(index)]"], old: children[index].value, new: nil)
+                case .insert(let index, _, _):
+                    Change(path: path + ["[\(index)]"], old: nil, new: other.children[index].value)
+                }
+            }
         }
         var changes: [Change] = []
         for (index, child) in children.enumerated() {
@@ -70,10 +75,10 @@ final class Value {
                 changes.append(Change(path: path + [child.label], old: child.value, new: nil))
             }
         }
-        guard isCollection else { return changes }
-        return changes
-            + other.children.filter { byLabel[$0.label] == nil }
+        guard kind == .table else { return changes }
+        changes += other.children.filter { byLabel[$0.label] == nil }
             .map { Change(path: path + [$0.label], old: nil, new: $0.value) }
+        return changes.sorted { $0.path[path.count] < $1.path[path.count] }
     }
 }
 

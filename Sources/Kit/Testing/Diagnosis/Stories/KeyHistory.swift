@@ -7,67 +7,66 @@ final class KeyHistory {
     private let history: RunHistory
     private let writes: [Operation]
     private let writers: [ObjectIdentifier: Operation]
-    /// Where a server stores the value, as the first write shows.
+    private let steps: [Transition]
+    /// Where a server stores the value: the first row under the key that came to hold a text.
     private(set) var path: [String]?
 
     init(_ focus: Focus, in history: RunHistory) {
         self.focus = focus
         self.history = history
         writes = history.operations.filter { $0.key == focus.key && !$0.isRead }
-        writers = Dictionary(writes.flatMap { write in write.entries.map { (ObjectIdentifier($0), write) } }) {
-            first, _ in first
-        }
-        for entry in writes.prefix(20).flatMap(\.entries) where path == nil {
-            let changes: [Change] = entry.server.group.state.application(of: entry)?.changes ?? []
-            let paths: [[String]] = changes.compactMap { change in
-                guard let new = change.new else { return nil }
-                return change.path.firstIndex(where: focus.isKey).map { Array(change.path[...$0]) }
-                    ?? new.find { focus.isKey($0.label) }.first.map { change.path + $0.path }
+        writers = Dictionary(writes.flatMap { write in write.entries.map { (ObjectIdentifier($0), write) } }) { $1 }
+        steps = history.groups.flatMap(history.progress).sorted { $0.to.time < $1.to.time }
+        for step in steps where path == nil && focus.key != nil && focus.shard.map(step.to.status.isServing) != false {
+            let rows: [[String]] = step.changes.flatMap { change in
+                [change.path] + (change.new?.find { focus.isKey($0.label) } ?? []).map { change.path + $0.path }
             }
-            if Set(paths).count == 1 { path = paths[0] }
+            guard !step.indexes.isEmpty || history.isDelayed else { continue }
+            path = rows.first { $0.last.map(focus.isKey) == true && step.to.state[$0]?.string != nil }
         }
     }
 
-    private func change(in step: Transition) -> Change? {
-        guard let path, step.from.state[path]?.fingerprint != step.to.state[path]?.fingerprint else { return nil }
-        return Change(path: path, old: step.from.state[path], new: step.to.state[path])
-    }
-
-    /// The number of a transition's entries that may write the key.
+    /// The number of a step's entries that may write the key.
     private func writeCount(in step: Transition) -> Int {
         step.indexes.count - step.entries.count
-            + step.entries.count { entry in
-                writers[ObjectIdentifier(entry)] != nil || entry.command?.isStructured != true
-            }
+            + step.entries.count { writers[ObjectIdentifier($0)] != nil || $0.command?.isStructured != true }
     }
 
-    /// Whether applying an entry carried out a write; nil if the samples do not show that.
+    /// Whether applying an entry changed the key's value; nil if the samples do not show that.
     func didExecute(_ entry: Entry, of write: Operation) -> Bool? {
-        let group: GroupHistory = entry.server.group
-        guard entry.isCommitted(by: history.horizon),
-            let step = group.state.application(of: entry)
-                ?? history.transitions(of: group).last(where: { $0.indexes.contains(entry.index) })
-        else { return nil }
+        guard let step = history.application(of: entry) else { return nil }
         guard write.key != nil else {
-            let added: Int = (step.to.status.configuration ?? 0) - (step.from.status.configuration ?? 0)
-            return added == 0 ? false : added == writeCount(in: step) ? true : nil
+            guard let old = step.from.status.configuration, let new = step.to.status.configuration else { return nil }
+            return new == old ? false : new - old == writeCount(in: step) ? true : nil
         }
-        guard path != nil, step.from.status.serves == step.to.status.serves else { return nil }
-        guard writeCount(in: step) > 1 else { return change(in: step) != nil }
-        // Among several writes, an append can still be recognised by its value.
-        guard let value = write.value, let change = change(in: step), let new = change.new?.text else { return nil }
-        let copies: Int = step.entries.count { writers[ObjectIdentifier($0)]?.value?.contains(value) == true }
-        if copies == 1, new.contains(value), change.old?.text.contains(value) != true { return true }
-        guard
-            step.entries.allSatisfy({ other in
-                writers[ObjectIdentifier(other)].map {
-                    $0.verb == "append" && ($0 === write || $0.value?.contains(value) == false)
-                } ?? true
-            })
+        guard let path, step.from.status.serves == step.to.status.serves else { return nil }
+        guard let change = step.change(of: path) else {
+            return writeCount(in: step) == 1 || write.verb == "append" ? false : nil
+        }
+        if step.indexes.count == 1 { return true }
+        // Among several entries, a write can still be recognised by its value.
+        guard let value = write.value,
+            step.entries.count(where: { writers[ObjectIdentifier($0)]?.value?.contains(value) == true }) == 1
         else { return nil }
-        let added: Int =
-            new.components(separatedBy: value).count - (change.old?.text ?? "").components(separatedBy: value).count
-        return step.entries.count { writers[ObjectIdentifier($0)] === write && $0.index <= entry.index } <= added
+        return growth(of: value, in: change) > 0 ? true : nil
+    }
+
+    /// How many more times a text occurs after a change. `6.1` does not occur in `6.11`.
+    private func growth(of text: String, in change: Change) -> Int {
+        let counts: [Int] = [change.old, change.new].map { value in
+            (value?.string ?? "").components(separatedBy: text).dropFirst().count { $0.first?.isNumber != true }
+        }
+        return counts[1] - counts[0]
+    }
+
+    /// Marks the last step that added an append's text to the value, or removed it.
+    func markLastTrace(of append: Operation, in timeline: inout Timeline) {
+        guard let path, let text = append.value else { return }
+        let step: Transition? = steps.last {
+            $0.from.status.serves == $0.to.status.serves
+                && $0.change(of: path).map { growth(of: text, in: $0) } ?? 0 != 0
+        }
+        if let step { timeline.mark(step, path: path) }
     }
 
     /// The operations to show beside a wrong result: a write that took effect twice, those that the check names, or
@@ -83,88 +82,59 @@ final class KeyHistory {
         return Array(all.filter { seen.insert(ObjectIdentifier($0)).inserted }.prefix(3))
     }
 
-    /// The first time that the value of a shard's key changed when it should not have.
-    var damage: (time: VirtualTime, clue: Clue)? {
-        guard let path, let shard = focus.shard else { return nil }
-        let steps: [Transition] = history.groups.flatMap(history.progress).sorted { $0.to.time < $1.to.time }
-        /// The last transition that began while the shard was served.
+    /// Marks the first step after which the value is not what the clients' writes explain.
+    func markDamage(in timeline: inout Timeline) -> (time: VirtualTime, clue: Clue)? {
+        guard let path else { return nil }
+        /// The last step that began while the key was served.
         var served: Transition?
         for step in steps {
-            let (wasServing, isServing): (Bool, Bool) = (
-                step.from.status.isServing(shard), step.to.status.isServing(shard)
-            )
-            defer { if wasServing, !step.indexes.isEmpty { served = step } }
-            if !isServing, let clue = foreignWrite(in: step, of: shard) { return (step.to.time, clue) }
-            guard isServing, writeCount(in: step) == 0 else { continue }
-            if wasServing, !step.indexes.isEmpty, let change = change(in: step) {
-                let clue: Clue = Clue(
-                    """
-                    \(step.to.server.name) was already serving shard \(shard) when \(step.words), which no \
-                    client sent for this key, changed its data: \(focus.text(of: change)).
-                    """,
-                    """
-                    Does the group execute such a command only once, and only for the configuration that it \
-                    belongs to? A late or repeated copy must be ignored when it is executed.
-                    """
-                )
-                return (step.to.time, clue)
-            }
-            guard !wasServing, let served else { continue }
-            let change: Change = Change(path: path, old: served.from.state[path], new: step.to.state[path])
-            if change.old?.fingerprint != change.new?.fingerprint, change.new == nil || writeCount(in: served) == 0 {
-                return (step.to.time, clue(about: change, of: shard, from: served.from, to: step))
-            }
+            let serves: [Bool] = [step.from, step.to].map { focus.shard.map($0.status.isServing) != false }
+            defer { if serves[0] { served = step } }
+            let clue: Clue? =
+                serves == [false, true]
+                ? served.flatMap { handOver(of: path, from: $0, to: step) }
+                : serves[0] == serves[1]
+                    ? step.change(of: path).flatMap { damage($0, in: step, isServed: serves[0]) } : nil
+            guard let clue else { continue }
+            timeline.mark(step, path: path)
+            return (step.to.time, clue)
         }
         return nil
     }
 
-    /// A client's write that took effect in a group that no longer served the shard, or not yet.
-    private func foreignWrite(in step: Transition, of shard: Int) -> Clue? {
-        let applied: [Operation] = step.entries.compactMap { writers[ObjectIdentifier($0)] }
-        guard !applied.isEmpty, let change = change(in: step), let new = change.new?.text else { return nil }
-        // If the shard left within these entries, an append came after that only if it found the old value gone.
-        let isForeign: Bool =
-            step.from.status.isServing(shard)
-            ? applied.allSatisfy { $0.verb == "append" } && !new.hasPrefix(change.old?.text.dropLast() ?? "")
-            : step.from.status.configuration == step.to.status.configuration
-        guard isForeign else { return nil }
+    private func damage(_ change: Change, in step: Transition, isServed: Bool) -> Clue? {
+        guard !history.isDelayed else { return nil }
+        let fact: String = "\(step.to.server.name) changed \(change.path.name)"
+        let count: Int = writeCount(in: step)
+        if !isServed {
+            guard count > 0, step.indexes.count == 1, let shard = focus.shard else { return nil }
+            return Clue(
+                "\(fact) with \(step.words), while it did not serve shard \(shard).", ShardStory.questionOfService)
+        }
+        if step.indexes.isEmpty {
+            return Clue("\(fact) without a new commit.", "Does anything but a committed entry change the store?")
+        }
+        guard count == 0 else { return nil }
         return Clue(
-            """
-            \(step.to.server.name) executed a write while it did not serve shard \(shard), in \(step.words): \
-            \(focus.text(of: change)).
-            """,
-            """
-            Does the group check that it serves the shard when it executes a command, and not only when the \
-            request arrives?
-            """
-        )
+            "\(fact) with \(step.words), where no client's write of that key was found.",
+            "Should that command change this key? Is a late or repeated copy ignored when it is executed?")
     }
 
-    private func clue(about change: Change, of shard: Int, from giver: Sample, to arrival: Transition) -> Clue {
-        let (old, new): (String, String) = focus.texts(of: change)
-        let fact: String =
-            """
-            \(change.path.name) was \(old) when \(giver.server.name) last served shard \(shard), but \(new) when \
-            \(arrival.to.server.name) began to serve it, with \(arrival.words).
-            """
-        let between: [[Int]] = Array(
-            history.owners.prefix(arrival.to.status.configuration ?? 0).dropFirst(giver.status.configuration ?? 0))
-        guard between.contains(where: { $0[shard] == 0 }) else {
-            return Clue(
-                fact,
-                """
-                Does the old owner hand over the data as it was when it stopped serving the shard, for this very \
-                move, and keep it until it has arrived? Does the new owner wait for it, and replace whatever it \
-                still has of the shard?
-                """
-            )
+    private func handOver(of path: [String], from release: Transition, to arrival: Transition) -> Clue? {
+        guard let shard = focus.shard, let change = release.from.change(of: path, to: arrival.to) else { return nil }
+        history.stepsToNarrow += [release, arrival]
+        guard change.new == nil || writeCount(in: release) + writeCount(in: arrival) == 0 && !history.isDelayed else {
+            return nil
         }
+        let (old, new): (String, String) = focus.texts(of: change, length: 50)
         return Clue(
-            fact + " In between, the shard had no owner.",
             """
-            Does the last owner keep a shard that passes to no group? Does the next owner get it from there, \
-            instead of starting empty?
+            \(path.name) was \(old) on \(release.from.words), but \(new) once \(arrival.to.server.name) served \
+            shard \(shard).
+            """,
             """
-        )
+            Does the last owner hand over the data as it was when it stopped serving the shard, and keep it until it \
+            has arrived? Does the next owner wait for it, and replace whatever it still has?
+            """)
     }
 }

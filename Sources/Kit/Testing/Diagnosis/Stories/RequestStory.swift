@@ -1,151 +1,104 @@
 import RunRecord
 import SimulatedWorld
 
-/// What became of one operation: the entries that held it, their effects, and the reply that ended it.
+/// Looks for what went wrong with one operation. A method that finds something marks its evidence in the timeline.
 struct RequestStory {
     let operation: Operation
-    private(set) var clue: Clue?
-    /// Whether a correct solution could show the same.
-    private(set) var isTentative: Bool = false
-    let focus: Focus
-    let history: RunHistory
-    let key: KeyHistory
-    /// The entries that the clue rests on.
-    private(set) var evidence: [Entry] = []
+    private let focus: Focus
+    private let history: RunHistory
+    private let key: KeyHistory
+    /// The copies that changed the key's value.
+    private let executed: [Entry]
 
     init(of operation: Operation, key: KeyHistory, in history: RunHistory) {
         self.operation = operation
         self.history = history
         self.key = key
-        focus = Focus(key: operation.key, clients: [operation.clientID].compactMap(\.self))
-        let executed: [Entry] =
-            operation.isRead ? [] : operation.entries.filter { key.didExecute($0, of: operation) == true }
-        if executed.count > 1 {
-            evidence = Array(executed.prefix(2))
-            clue = repetition(executed[0], executed[1])
-        } else if let (first, copy) = lateCopy {
-            evidence = [first, copy]
-            clue = Clue(
-                """
-                \(operation.words) returned after entry \(first.index), which recorded nothing under the \
-                client's ID. A late copy, entry \(copy.index), was then taken for a new request.
-                """,
-                "Is every write recorded in the duplicate table, even one that changes nothing?")
-        } else if operation.end != nil {
-            evidence = [operation.answer?.entry].compactMap(\.self)
-            clue =
-                (executed.isEmpty ? operation.confusion(among: history.operations) : nil) ?? wrongAnswer
-                ?? wrongGroup(executed.first)
-            isTentative = clue == nil
-            clue = clue ?? skippedWrite ?? readFromMemory
-        }
+        focus = Focus(key: operation.key, clients: history.identifiers(of: operation))
+        executed = operation.isRead ? [] : operation.entries.filter { key.didExecute($0, of: operation) == true }
     }
 
-    // MARK: - Clues
-
-    /// The rows that a state has for the operation's client.
-    private func records(in sample: Sample?) -> [(path: [String], value: Value)] {
-        let all = sample?.state.find { focus.isClient($0.label) } ?? []
-        // Where each shard has a table of its own, only that of the key counts.
-        guard let path = key.path, let shard = path.dropLast().lastIndex(where: { $0.hasPrefix("[") }) else {
-            return all
-        }
-        return all.filter { $0.path.count { $0.hasPrefix("[") } == 1 || $0.path.contains(path[shard]) }
+    /// Something that no correct service does.
+    func markViolation(in timeline: inout Timeline) -> Clue? {
+        repetition(&timeline) ?? lateOrDenied(&timeline) ?? uncommittedAnswer(&timeline)
     }
 
-    /// The entry that answered a write without leaving a record of it, and a copy that left one afterwards.
-    private var lateCopy: (Entry, Entry)? {
-        guard !operation.isRead, let end = operation.end, let first = operation.answer?.entry,
-            let copy = operation.entries.first(where: { $0.time > end && $0.isCommitted(by: history.horizon) })
+    /// Something that a correct service may do too.
+    func markOddity(in timeline: inout Timeline) -> Clue? {
+        wrongGroup(&timeline) ?? skippedWrite(&timeline) ?? wrongRead(&timeline)
+    }
+
+    private var shard: Int? { operation.key.flatMap { history.shards?.shard(holding: $0) } }
+
+    private func repetition(_ timeline: inout Timeline) -> Clue? {
+        guard executed.count > 1, let first = history.application(of: executed[0]),
+            let second = history.application(of: executed[1])
         else { return nil }
-        func isRecorded(_ entry: Entry) -> Bool? {
-            guard entry.commitTime != nil else { return nil }
-            return history.transitions(of: entry.server.group).first { $0.indexes.contains(entry.index) }?
-                .changes.contains { $0.path.contains(where: focus.isClient) && $0.new != nil }
+        defer { for entry in executed.prefix(2).reversed() { timeline.add(entry, of: operation, nil) } }
+        let fact: String = "\(operation.words) took effect twice, as \(executed[0].place) and \(executed[1].place)."
+        let rows: [[String]] = first.changes.filter { $0.new != nil }.compactMap {
+            Focus(clients: focus.clients).row(in: $0.path)
         }
-        return isRecorded(first) == false && isRecorded(copy) == true ? (first, copy) : nil
-    }
-
-    private func repetition(_ first: Entry, _ second: Entry) -> Clue {
-        let (one, other): (GroupHistory, GroupHistory) = (first.server.group, second.server.group)
-        let places: String =
-            one === other
-            ? "entries \(first.index) and \(second.index)"
-            : "entry \(first.index) of \(one.name) and entry \(second.index) of \(other.name)"
-        let fact: String = "\(operation.words) took effect twice, as \(places)."
-        let requests: [Payload] = [first, second].compactMap { entry in
-            operation.attempts.first { $0.entry === entry }?.request
-        }
-        if let (old, new) = zip(requests[0].scalars, requests[1].scalars).first(where: {
-            $0 != $1 && !$0.name.lowercased().hasPrefix("config")
-        }) {
+        let isResent: Bool = operation.attempt(of: executed[0])?.request === operation.attempt(of: executed[1])?.request
+        let ofClerk: String = isResent ? "" : " The two requests differ: does a retry keep its ID and its number?"
+        guard !rows.isEmpty, first !== second else {
             return Clue(
                 fact
-                    + """
-                     The clerk sent `\(old.name)` as \(old.text.withShortIDs) the first time, and as \
-                    \(new.text.withShortIDs) the second.
-                    """,
-                "Does the clerk keep its ID and the command's number for all attempts of one operation?")
+                    + (focus.clients.isEmpty ? " No value in its request could be identified as the client's ID." : ""),
+                "Is every kind of write looked up in the duplicate table, and recorded there, when it is executed?"
+                    + ofClerk)
         }
-        let general: String =
-            "Is every kind of write looked up in the duplicate table, and recorded there, when it is executed?"
-        guard let execution = one.state.application(of: first), operation.clientID != nil,
-            let before = other.state.application(of: second)?.from
-                ?? second.server.samples.last(where: { $0.index == second.index - 1 }),
-            before !== execution.from
-        else { return Clue(fact, general) }
-        let recorded = records(in: execution.to).first {
-            execution.from.state[$0.path]?.fingerprint != $0.value.fingerprint
-        }
-        guard let (path, value) = recorded else {
-            return Clue(fact + " The first execution recorded nothing under the client's ID.", general)
-        }
+        let path: [String] = rows.first { first.to.change(of: $0, to: second.from) == nil } ?? rows[0]
         let table: String = "`\(Array(path.dropLast()).name)`"
-        guard before.state[path]?.fingerprint != value.fingerprint else {
+        let before: String =
+            "\(fact) Before the second, \(path.name) was \(focus.text(of: second.from.state[path], length: 50))"
+        if first.to.change(of: path, to: second.from) == nil {
             return Clue(
-                fact
-                    + """
-                     Before the second, \(before.server.name) had \(path.name) = \(focus.text(of: value)), as \
-                    the first had left it.
-                    """,
-                """
-                Is \(table) consulted when a committed entry is executed, and not only when a request arrives? \
-                Does the comparison catch an equal number?
-                """
-            )
+                "\(before), as the first had left it.",
+                "Is \(table) consulted when an entry is executed? Does the comparison catch an equal number?" + ofClerk)
         }
-        let change: String =
-            """
-             The first left \(path.name) = \(focus.text(of: value)). Before the second, it was \
-            \(focus.text(of: before.state[path])) on \(before.server.name).
-            """
-        let question: String =
-            if before.state[path] != nil, operation.end.map({ $0 < second.time }) == true {
-                """
-                The second copy came after the client had gone on. Does the check against \(table) also catch a \
-                number below the last one?
-                """
-            } else if one !== other {
-                "Does \(table) leave with the shard, and does the new owner install it without losing a newer number?"
-            } else {
-                "What removed or changed that row of \(table) in between?"
-            }
-        return Clue(fact + change, question)
+        if second.from.state[path] != nil, operation.end.map({ $0 < executed[1].time }) == true {
+            return Clue("\(before).", "Does the check against \(table) also catch a number below the last one?")
+        }
+        let loss: Transition? = second.to.server.lastChange(of: path, shard: shard, until: second.from.time)
+        if let loss { timeline.mark(loss, path: path) }
+        return Clue(
+            "\(before).",
+            first.to.server.group === second.to.server.group
+                ? "What removed or changed that row of \(table) in between?"
+                : "Does \(table) leave with the shard, and does the new owner install it without losing a newer number?"
+        )
     }
 
-    private var wrongAnswer: Clue? {
+    /// A write that took effect although its result denies that, or only after it had returned.
+    private func lateOrDenied(_ timeline: inout Timeline) -> Clue? {
+        guard let entry = executed.first, let end = operation.end else { return nil }
+        let isLate: Bool = entry.time > end && operation.output == .none && operation.answer?.entry?.commitTime != nil
+        guard isLate || operation.output == .text("wrong version") else { return nil }
+        timeline.add(entry, of: operation, nil)
+        let fact: String = "\(operation.words) took effect as \(entry.place)"
+        return isLate
+            ? Clue(
+                "\(fact), after it had returned.",
+                "Is every write recorded in the duplicate table, even one that changes nothing?")
+            : Clue(
+                "\(fact), but returned \(operation.output.literal()).",
+                "What does the clerk conclude from that copy's outcome, and does it remember that?")
+    }
+
+    private func uncommittedAnswer(_ timeline: inout Timeline) -> Clue? {
+        guard let end = operation.end else { return nil }
         guard let answer = operation.answer, let server = answer.server, let (time, reply) = answer.reply else {
             // A server may also deliver a result in a request of its own.
             guard !history.traffic.exchanges.contains(where: { $0.receiver == operation.machine }),
-                !operation.attempts.contains(where: { $0.completion != nil && $0.entry?.commitTime != nil })
+                !operation.exchanges.contains(where: {
+                    $0.completion == end || $0.completion != nil && $0.entry?.commitTime != nil
+                })
             else { return nil }
+            timeline.add("\(operation.client)'s clerk returns from \(operation.call)", at: end, nil)
             return Clue(
-                "\(operation.words) returned at a moment when no reply reached the clerk.",
-                """
-                Does the clerk give up, or answer from its own memory? It must return only with a server's \
-                answer, however long that takes.
-                """
-            )
+                "\(operation.words) returned at a moment when no reply to it reached the clerk.",
+                "Does the clerk give up, or answer from its own memory? It must wait for a server's answer.")
         }
         guard
             !operation.entries.contains(where: {
@@ -154,108 +107,101 @@ struct RequestStory {
         else { return nil }
         let replied: String =
             "\(server.name) replied \(reply.text(length: 60)) to \(operation.words), and the clerk returned"
-        if let entry = answer.entry, let other = entry.replacement, other.index <= server.status(at: time).index {
-            let isCovered: Bool = server.restorations.contains { $0.time == time }
-            return Clue(
-                """
-                \(replied), but its entry \(entry.index) of term \(entry.term) had been replaced by one of term \
-                \(other.term).
-                """,
-                isCovered
-                    ? """
-                    The reply came when the server installed a snapshot. What does it then tell the requests \
-                    that are waiting?
-                    """
-                    : """
-                    Is a waiting request matched by its index alone? If another command is committed there, the \
-                    clerk must try again.
-                    """
-            )
+        guard let entry = answer.entry else {
+            guard answer.bypassesLog, !operation.isRead else { return nil }
+            timeline.add(answer, nil)
+            return twin
+                ?? Clue(
+                    "\(replied), but no committed entry with that request was found.",
+                    "Did the handler decide without the log, or the clerk mistake a refusal for success?")
         }
-        if let entry = answer.entry {
+        timeline.add(entry, of: operation, nil)
+        timeline.addLeadership(of: server.group.servers, until: time)
+        guard let other = entry.replacement, other.index <= server.status(at: time).index else {
             return Clue(
                 "\(replied), but its entry \(entry.index) had not been committed.",
-                """
-                Does a handler wait until its own entry is executed? What does it reply when it stops waiting, \
-                and does the clerk then try again?
-                """
-            )
+                "What does a handler reply when it stops waiting for its entry, and does the clerk then try again?")
         }
-        guard answer.bypassesLog, !operation.isRead else { return nil }
         return Clue(
-            "\(replied), but no committed entry held that request.\(recordWords(in: server.sample(at: time)))",
-            """
-            Did the handler mistake it for a duplicate, or the clerk mistake a refusal for success? Does each \
-            clerk have its own ID, and each command a new number?
-            """
-        )
+            "\(replied), but its entry \(entry.index) of term \(entry.term) had been replaced.",
+            server.restorations.contains { $0.time == time }
+                ? "The reply came when the server installed a snapshot. What does it then tell the waiting requests?"
+                : "Is a waiting request matched by its index alone? Does the clerk try again if its entry is lost?")
     }
 
-    private func recordWords(in sample: Sample?) -> String {
-        records(in: sample).first.map { " The server had \($0.path.name) = \(focus.text(of: $0.value))." } ?? ""
-    }
-
-    private func wrongGroup(_ executed: Entry?) -> Clue? {
-        guard let shard = operation.key.flatMap({ history.shards?.shard(holding: $0) }),
-            let entry = executed ?? operation.answer?.entry,
-            executed != nil || operation.entries.count == 1 || operation.isRead,
-            let step = entry.server.group.state.application(of: entry), !step.from.status.isServing(shard),
-            !step.to.status.isServing(shard)
+    /// An earlier write that a duplicate table could not tell from this one.
+    var twin: Clue? {
+        guard !operation.isRead, operation.version == nil, !operation.tags.isEmpty,
+            let other = history.operations.last(where: {
+                $0 !== operation && !$0.isRead && $0.start <= operation.start && $0.tags == operation.tags
+            })
         else { return nil }
-        let reply: String =
-            operation.attempts.first { $0.entry === entry }?.reply.map {
-                ", and replied \($0.payload.text(length: 60))"
-            } ?? ""
+        let tags: String = operation.tags.prefix(4).joined(separator: ", ").withShortIDs
         return Clue(
-            """
-            \(step.to.server.name) did not serve shard \(shard) when it applied \(operation.words) as entry \
-            \(entry.index)\(reply).
-            """,
-            """
-            Does the group check that it serves the shard when it executes a command, and not only when the \
-            request arrives? Does a refusal reach the clerk, and make it try again?
-            """
-        )
+            "The requests for \(operation.words) and \(other.words) hold the same numbers: \(tags).",
+            "Does each clerk have its own ID, also after a restart, and each command a new number?")
     }
 
-    private var skippedWrite: Clue? {
+    private func wrongGroup(_ timeline: inout Timeline) -> Clue? {
+        guard let shard, let entry = executed.first ?? operation.answer?.entry,
+            !executed.isEmpty || operation.entries.count == 1 || operation.isRead,
+            let step = history.application(of: entry),
+            !step.to.server.statuses.contains(where: {
+                (step.from.time...step.to.time).contains($0.time) && $0.status.isServing(shard)
+            }),
+            !step.from.status.isServing(shard)
+        else { return nil }
+        timeline.add(entry, of: operation, nil)
+        return Clue(
+            "\(step.to.server.name) did not serve shard \(shard) at entry \(entry.index), \(operation.words).",
+            ShardStory.questionOfService)
+    }
+
+    private func skippedWrite(_ timeline: inout Timeline) -> Clue? {
         let committed: [Entry] = operation.entries.filter { $0.isCommitted(by: history.horizon) }
-        guard let value = operation.value, operation.output == .none, let last = committed.last, let path = key.path,
-            committed.allSatisfy({ key.didExecute($0, of: operation) == false }),
-            let before = last.server.group.state.application(of: last)?.from,
-            operation.verb == "append" ? !value.isEmpty : before.state[path]?.text ?? "\"\"" != "\"\(value)\""
+        guard !operation.isRead, operation.end != nil, [.none, .text("ok")].contains(operation.output),
+            operation.value?.isEmpty == false, let last = committed.last,
+            let before = history.application(of: last)?.from,
+            key.path == nil || committed.allSatisfy({ key.didExecute($0, of: operation) == false }),
+            operation.verb == "append" || key.path.flatMap({ before.state[$0]?.string }) != operation.value
         else { return nil }
-        let marking: Entry? = committed.dropLast().first { !effects(of: $0).isEmpty }
-        return Clue(
-            """
-            \(operation.words) was committed as entry \(last.index) and returned, but never changed \
-            \(path.name).\(recordWords(in: before))
-            """,
-            marking.map {
-                """
-                Entry \($0.index) recorded the command without executing it. Is a refused command kept out of \
-                the duplicate table?
-                """
-            }
-                ?? """
-                Why does the execution skip it? If it looks like a duplicate: does each clerk have its own ID, \
-                and each command a new number?
-                """
-        )
+        timeline.add(last, of: operation, nil)
+        let writes: [(step: Transition, path: [String])] = before.state.find { focus.isClient($0.label) }.compactMap {
+            row in
+            before.server.lastChange(of: row.path, until: before.time).map { ($0, row.path) }
+        }
+        if let (step, path) = writes.max(by: { $0.step.to.time < $1.step.to.time }) { timeline.mark(step, path: path) }
+        return twin
+            ?? Clue(
+                "\(operation.words) was committed and returned, but no copy was seen to change the key.",
+                "Why does the execution skip it, and why does the clerk take that reply for success?")
     }
 
-    private var readFromMemory: Clue? {
-        guard operation.isRead, let answer = operation.answer, answer.bypassesLog, let server = answer.server,
-            let time = answer.reply?.time
+    private func wrongRead(_ timeline: inout Timeline) -> Clue? {
+        guard operation.isRead, let answer = operation.answer, let server = answer.server,
+            let (time, reply) = answer.reply
         else { return nil }
-        let own: Int = server.status(at: time).index
-        let newest: Int = server.group.frontier.last { $0.time <= operation.start }?.status.index ?? 0
-        let lag: String =
-            own < newest ? " Its commit index was \(own), but entry \(newest) had been committed before the call." : ""
-        let earlier: String =
-            operation.entries.first.map { " An earlier copy of the request had become entry \($0.index)." } ?? ""
+        if answer.bypassesLog {
+            timeline.add(answer, nil)
+            timeline.addLeadership(of: server.group.servers, until: time)
+            let own: Int = server.status(at: time).index
+            let newest: Int = server.group.frontier.last { $0.time <= operation.start }?.status.index ?? 0
+            return Clue(
+                "\(server.name) answered \(operation.words) without appending an entry."
+                    + (own < newest
+                        ? " Its commit index was \(own), but entry \(newest) was committed before the call." : ""),
+                "Which path of the handler answers from memory, and how does it know that this answer is current?")
+        }
+        guard let entry = answer.entry, let step = history.application(of: entry), let path = key.path,
+            step.change(of: path) == nil, let stored = step.to.state[path]?.string, reply.value != nil,
+            !reply.bytes.contains(Array(stored.utf8))
+        else { return nil }
+        timeline.add(entry, of: operation, nil)
+        let earlier: Entry? = operation.entries.first { $0.time < entry.time && $0.commitTime != nil }
         return Clue(
-            "\(server.name) answered \(operation.words) without appending an entry.\(lag)\(earlier)",
-            "Which path of the handler answers from memory, and how does it know that this answer is current?")
+            """
+            \(path.name) was \(focus.text(of: step.to.state[path], length: 50)) at \(entry.place), but \(server.name) \
+            replied \(reply.text(length: 60)).\(earlier.map { " The same request was also \($0.place)." } ?? "")
+            """, "Where does the result of that \(earlier == nil ? "" : "repeated ")get come from?")
     }
 }

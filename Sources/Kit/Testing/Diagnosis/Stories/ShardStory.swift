@@ -1,15 +1,9 @@
-import KitSupport
 import SimulatedWorld
 
 /// Who owned and served one shard, and the entries that moved it.
 struct ShardStory {
-    /// A time in which a group served the shard.
-    private struct Period {
-        let group: GroupHistory
-        let start: VirtualTime
-        var end: VirtualTime?
-        var configurations: ClosedRange<Int>
-    }
+    static let questionOfService: String =
+        "Does the group check that it serves the shard when it executes each kind of command? Does the clerk retry?"
 
     let shard: Int
     private let focus: Focus
@@ -18,96 +12,97 @@ struct ShardStory {
     init?(_ focus: Focus, in history: RunHistory) {
         guard let shard = focus.shard, history.owners.allSatisfy({ $0.indices.contains(shard) }) else { return nil }
         self.shard = shard
-        self.focus = focus
+        self.focus = Focus(key: focus.key, shard: shard, columns: focus.columns)
         self.history = history
     }
 
-    // MARK: - Owners
-
-    private var periods: [Period] {
-        history.groups.flatMap { group in
-            group.frontier.prefix { $0.time <= history.horizon }.reduce(into: [Period]()) { periods, next in
-                let number: Int = next.status.configuration ?? 0
-                guard let last = periods.last, last.end == nil else {
-                    if next.status.isServing(shard) {
-                        periods.append(Period(group: group, start: next.time, configurations: number...number))
-                    }
-                    return
-                }
-                guard next.status.isServing(shard) else { return periods[periods.count - 1].end = next.time }
-                periods[periods.count - 1].configurations =
-                    last.configurations.lowerBound...max(number, last.configurations.upperBound)
-            }
-        }.sorted { $0.start < $1.start }
-    }
-
-    private func words(of period: Period) -> String {
-        let span: String = "served from \(period.start)" + (period.end.map { " to \($0)" } ?? " on")
-        let running: [ServerHistory] = period.group.servers.filter { $0.status(at: history.horizon).isRunning }
-        let others: [String] = running.filter { !$0.status(at: history.horizon).isServing(shard) }.map(\.name)
-        guard period.end == nil else { return span }
-        if running.isEmpty { return span + ", until the group went down" }
-        return others.isEmpty ? span : "\(span), but now not by \(others.joined(separator: ", "))"
-    }
-
-    /// A table of the few owners before and after a time.
+    /// The last few groups that served the shard by a time, and its owners from then on.
     func owners(around time: VirtualTime) -> Section {
-        let periods: [Period] = periods
-        let owners: [Int] = history.owners.map { $0[shard] }
-        var rows: [(start: VirtualTime?, text: String)] =
-            owners.isEmpty ? periods.map { ($0.start, "\($0.group.name)  \(words(of: $0))") } : []
-        for first in owners.indices.dropFirst() where owners[first] != owners[first - 1] {
-            let last: Int = first + owners[first...].prefix { $0 == owners[first] }.count - 1
-            let own: [Period] = periods.filter {
-                $0.group.number == owners[first] && $0.configurations.overlaps(first...last)
+        var periods: [(start: VirtualTime, configuration: Int, text: String)] = []
+        for group in history.groups {
+            var isServed: Bool = false
+            for (time, status, _) in group.frontier where time <= history.horizon && status.isServing(shard) != isServed
+            {
+                isServed.toggle()
+                if isServed { periods.append((time, status.configuration ?? 0, "\(group.name) served it")) }
+                periods[periods.count - 1].text += " \(isServed ? "from" : "to") \(time)"
             }
-            let service: String = own.isEmpty ? "never served" : own.suffix(2).map(words).joined(separator: "; ")
-            let numbers: String = first == last ? "configuration \(first)" : "configurations \(first)-\(last)"
-            rows.append(
-                (
-                    own.first?.start,
-                    numbers.leftAligned(in: 23)
-                        + (owners[first] == 0 ? "no owner" : "group \(owners[first])  \(service)")
-                ))
         }
-        let current: Int = rows.lastIndex { $0.start.map { $0 <= time } == true } ?? 0
-        var section: Section = Section("The owners of shard \(shard), by each group's most advanced server:")
-        for row in rows.dropFirst(max(0, current - 2)).prefix(5) { section.add(row.text, .essential) }
-        section.omitted = rows.count - section.items.count
+        periods = Array(periods.sorted(by: <).dropFirst(max(0, periods.count { $0.start <= time } - 3)).prefix(4))
+        var section: Section = Section("The recent owners of shard \(shard), by each group's most advanced server:")
+        let owners: [String] = history.owners.enumerated().dropFirst(max(1, periods.first?.configuration ?? 0))
+            .filter { $1[shard] != history.owners[$0 - 1][shard] }.prefix(6)
+            .map { "\($0) gives it to \($1[shard] == 0 ? "no group" : "group \($1[shard])")" }
+        if !owners.isEmpty { section.add("configuration \(owners.joined(separator: "; "))", .essential) }
+        for period in periods { section.add(period.text, .essential) }
         return section
     }
 
-    // MARK: - Entries
+    private func changes(in step: Transition) -> [Change] {
+        step.changes.filter { focus.concerns($0, in: step.to.state) }
+    }
 
-    /// Adds the last few entries before a time that changed the shard, apart from clients' commands, and the next one.
-    func addEntries(to section: inout Section, since start: VirtualTime, around time: VirtualTime) {
-        let arrivals: Set<VirtualTime?> = Set(
-            history.traffic.exchanges.filter { $0.operation.map { history.operations[$0].key } ?? nil != nil }.map(
-                \.arrival))
-        var found: [(step: Transition, entries: [Entry], effects: [Change])] = []
-        var seen: Set<[UInt8]?> = []
-        for group in history.groups where group.number != nil {
-            for step in history.progress(of: group) where step.to.time >= start {
-                let own: [Entry] = step.entries.filter {
-                    !arrivals.contains($0.time)
-                        && $0.command?.scalars.contains { $0.name == "key" && $0.text != "\"\"" } != true
+    func effect(of step: Transition) -> String {
+        let changes: [Change] = changes(in: step)
+        guard changes.isEmpty else { return focus.text(of: changes) }
+        let isServed: Bool = step.to.status.isServing(shard)
+        return step.from.status.isServing(shard) == isServed
+            ? "no change seen in shard \(shard), which it \(isServed ? "still serves" : "does not serve")"
+            : "it \(isServed ? "now" : "no longer") serves shard \(shard)"
+    }
+
+    /// Adds the last few steps that changed the shard, apart from clients' commands, or that left it unchanged although
+    /// a new command held its number.
+    /// - Parameter marks: whether to mark the step at which the shard's move stopped.
+    func addSteps(to timeline: inout Timeline, of groups: [GroupHistory], until end: VirtualTime, marks: Bool) {
+        var found: [(step: Transition, hasEffect: Bool)] = []
+        var local: [Transition] = []
+        func isLocal(_ change: Change) -> Bool { !history.writtenByFollowers.contains(change.property) }
+        for group in groups where group.number != nil {
+            var seen: Set<[UInt8]> = []
+            let steps: [Transition] = history.progress(of: group).filter { $0.to.time <= end }
+            for (step, previous) in zip(steps, steps.prefix(1).map(\.from) + steps.map(\.to)) {
+                // A server that catches up repeats what the group has done before.
+                let news: Transition = step.from.index < previous.index ? Transition(from: previous, to: step.to) : step
+                let own: [Payload] = step.entries.filter { $0.index > previous.index }.compactMap {
+                    history.ownCommands[ObjectIdentifier($0)]
                 }
-                guard !own.isEmpty || step.indexes.isEmpty else { continue }
-                let effects: [Change] = group.state.effects(of: step).filter { focus.concernsShard($0, of: step) }
-                let named: [Entry] = own.filter { $0.command?.names(shard: shard) == true }
-                let isNew: Bool = named.count { seen.insert($0.command?.bytes).inserted } > 0
-                let hasMoved: Bool = step.from.status.isServing(shard) != step.to.status.isServing(shard)
-                // A command may have a field for a shard that it does not use, which is then 0.
-                guard !effects.isEmpty || hasMoved || isNew && shard != 0 else { continue }
-                let service: [Change] = step.changes.filter { $0.isInspected && $0.path.contains(".serves") }
-                found.append((step, named.isEmpty ? own : named, effects.isEmpty && hasMoved ? service : effects))
+                let isNew: Bool =
+                    own.count {
+                        Focus(shard: shard, columns: focus.columns).concerns($0) && seen.insert($0.bytes).inserted
+                    } > 0
+                let hasEffect: Bool =
+                    news.from.status.isServing(shard) != step.to.status.isServing(shard)
+                    || (!own.isEmpty || step.indexes.isEmpty)
+                        && changes(in: news).contains { $0.new == nil && !own.isEmpty && news === step || !isLocal($0) }
+                if hasEffect || isNew && !history.isDelayed { found.append((step, hasEffect)) }
+            }
+            // What a leader has long kept outside the log can hold up a move.
+            guard marks,
+                let last = group.leader(at: end)?.steps.last(where: { changes(in: $0).contains(where: isLocal) })
+            else { continue }
+            if last.to.time + .seconds(2) < end, changes(in: last).contains(where: { isLocal($0) && $0.new != nil }) {
+                local.append(last)
             }
         }
         found.sort { $0.step.to.time < $1.step.to.time }
-        let turn: Int = found.lastIndex { $0.step.to.time <= time } ?? 0
-        for (position, event) in found.enumerated() where (turn - 4...turn + 1).contains(position) {
-            let importance: Section.Importance = (turn - 2...turn).contains(position) ? .important : .optional
-            section.add(event.step, showing: event.entries, effects: event.effects, focus: focus, importance)
+        if marks {
+            // A deletion of data comes first, then a command after the last change, and then each group's last change.
+            let stop: Int = found.lastIndex(where: \.hasEffect) ?? -1
+            let ignored: [Transition] = found[(stop + 1)...].prefix(1).map(\.step)
+            let latest: [Transition] = groups.compactMap { group in
+                found.last { $0.hasEffect && $0.step.to.server.group === group }?.step
+            }
+            let recent: [Transition] = Array(latest.sorted { $0.to.time > $1.to.time }.prefix(2))
+            let deletions: [Transition] = recent.filter { step in
+                changes(in: step).contains { $0.old?.holdsTable == true }
+                    && changes(in: step).allSatisfy { $0.new == nil }
+            }
+            for step in deletions + ignored + recent + local.suffix(2) {
+                timeline.add(step, effect: effect(of: step), nil)
+                history.stepsToNarrow += step.to.server.steps.suffix { $0.to.time > step.to.time }.prefix(2)
+            }
         }
+        for (step, _) in found.suffix(4) { timeline.add(step, effect: effect(of: step), .important) }
     }
 }

@@ -1,34 +1,38 @@
-import Foundation
 import SimulatedWorld
 
 /// A failure in the terms of the service: requests, log entries and shards.
 struct Story {
-    private(set) var focus: Focus = Focus()
-    /// The most telling one comes first.
-    private(set) var clues: [Clue] = []
+    private(set) var clue: Clue?
+    /// Empty if Raft's messages bear on the failure.
     private(set) var sections: [Section] = []
+    private(set) var timeline: Timeline
+    /// Where a server stores the failing key's value.
+    private(set) var valuePath: [String]?
     private let history: RunHistory
     private let failure: LabFailure
 
-    /// Nil if Raft's messages bear on the failure, or if there is nothing to tell.
-    init?(of failure: LabFailure, in history: RunHistory) {
+    var focus: Focus { timeline.focus }
+    private var end: VirtualTime { history.horizon }
+
+    init(of failure: LabFailure, in history: RunHistory) {
         self.history = history
         self.failure = failure
+        timeline = Timeline("What happened:", Focus(), in: history)
+        focus(on: [])
         let kind: String = failure.kind.rawValue
-        guard !history.service.consensusViolations.contains(failure.kind), kind != "tooManyBytes" else { return nil }
+        guard !history.service.consensusViolations.contains(failure.kind), kind != "tooManyBytes" else { return }
         if ["tooManyRPCs", "tooFewRPCs", "tooManySteps"].contains(kind) {
             sections = Exchanges(in: history).busiest(since: failure.since)
-        } else if failure.severity == .safety, let result = wrongResult {
+        } else if let result = wrongResult {
             tell(ofWrongResult: result)
         } else if failure.severity == .liveness && !failure.isMisbehaviour && kind != "logNeverCompacted"
             && (failure.index == nil || failure.since != nil)
             || kind == "tooSlow"
         {
-            guard tellOfStall() else { return nil }
+            tellOfStall()
         } else {
             tellOfServers()
         }
-        guard sections.contains(where: { !$0.items.isEmpty }) else { return nil }
     }
 
     private var namedServers: [ServerHistory] { failure.nodes.compactMap { history.servers[$0] } }
@@ -37,124 +41,132 @@ struct Story {
         failure.evidence.operations.filter { $0 <= history.operations.count }.map { history.operations[$0 - 1] }
     }
 
-    private var namedShard: Int? {
-        guard history.shards != nil else { return nil }
-        return failure.message.components(separatedBy: "shard ").dropFirst().compactMap {
-            Int($0.prefix(while: \.isNumber))
-        }.first
-    }
-
     /// The operation whose return showed the failure.
     private var wrongResult: Operation? {
-        let candidates: [Operation] = !evidence.isEmpty ? evidence : failure.isOfRule ? [] : namedOperations
+        let candidates: [Operation] =
+            !evidence.isEmpty || failure.isOfRule || failure.severity != .safety ? evidence : namedOperations
         return candidates.filter { $0.end != nil && $0.machine >= 0 }.max { $0.end ?? .zero < $1.end ?? .zero }
     }
 
     private mutating func focus(on operations: [Operation]) {
-        focus.key = operations.first?.key
-        focus.clients = operations.filter { !$0.isRead || $0.end == nil }.compactMap(\.clientID)
-        focus.shard = focus.key.flatMap { history.shards?.shard(holding: $0) }
+        let key: String? = failure.key ?? operations.first?.key
+        timeline.focus = Focus(
+            key: key, clients: operations.flatMap(history.identifiers),
+            shard: failure.keyRange ?? key.flatMap { history.shards?.shard(holding: $0) }, columns: history.columns)
     }
 
     private mutating func tell(ofWrongResult result: Operation) {
         focus(on: [result])
         let key: KeyHistory = KeyHistory(focus, in: history)
-        let others: [Operation] = key.suspects(named: evidence.filter { $0 !== result }, before: result)
-        focus(on: [result] + others)
-        let requests: [RequestStory] = ([result] + others).map { RequestStory(of: $0, key: key, in: history) }
-        var events: Section = Section("What happened to these requests:")
-        let explained: RequestStory? =
-            requests.first { $0.clue != nil && !$0.isTentative } ?? requests.first { $0.clue != nil }
-        for request in requests.sorted(by: { $0.operation.start < $1.operation.start }) {
-            let isResult: Bool = request.operation === result
-            let isMain: Bool = isResult || request.operation === explained?.operation ?? others.first
-            // Of several operations that contradict each other, any may be the wrong one.
-            let isWrong: Bool =
-                isResult && !evidence.isEmpty && evidence.count(where: \.isRead) <= (result.isRead ? 1 : 0)
-                && (result.isRead || evidence.count == 1 && (result.key == nil || result.output != .none))
-            request.add(to: &events, isWrong: isWrong, isMain ? .important : explained == nil ? .useful : .optional)
+        valuePath = key.path
+        let operations: [Operation] = [result] + key.suspects(named: evidence, before: result)
+        focus(on: operations)
+        let requests: [RequestStory] = operations.map { RequestStory(of: $0, key: key, in: history) }
+        var explained: Operation?
+        func search(_ mark: (RequestStory) -> (inout Timeline) -> Clue?) {
+            for request in requests where clue == nil {
+                clue = mark(request)(&timeline)
+                if clue != nil { explained = request.operation }
+            }
         }
-        let start: VirtualTime = (explained?.operation ?? others.first ?? result).start
-        let damage: (time: VirtualTime, clue: Clue)? = key.damage
-        clues = [explained?.clue, damage?.clue].compactMap(\.self)
-        if explained?.isTentative == true { clues.reverse() }
-        if let shard = ShardStory(focus, in: history) {
-            let turn: VirtualTime = damage?.time ?? explained?.operation.entries.last?.commitTime ?? history.horizon
-            sections.append(shard.owners(around: turn))
-            shard.addEntries(to: &events, since: min(start, turn), around: turn)
+        search(RequestStory.markViolation)
+        let damage: (time: VirtualTime, clue: Clue)? = clue == nil ? key.markDamage(in: &timeline) : nil
+        clue = clue ?? damage?.clue
+        search(RequestStory.markOddity)
+        let server: ServerHistory? = result.answer?.server
+        let replied: VirtualTime = result.answer?.reply?.time ?? end
+        if clue == nil, let write = evidence.first(where: { $0.verb == "append" }) {
+            key.markLastTrace(of: write, in: &timeline)
         }
-        if let server = result.answer?.server,
-            let (time, _, words) = server.restorations.last(where: { $0.time >= start && $0.time <= history.horizon })
+        if damage == nil, explained?.isRead != false, let path = key.path,
+            let step = server?.lastChange(of: path, shard: focus.shard, until: replied)
         {
-            events.add(words, at: time, .useful)
+            timeline.mark(step, path: path)
         }
-        add(events)
-        guard let answer = result.answer, let server = answer.server, let time = answer.reply?.time else { return }
-        sections.append(
-            Variables(focus: focus, history: history).section(
-                of: [[server]], at: time, clues.isEmpty ? .important : .useful))
+        if timeline.excerpt == nil, let entry = result.answer?.entry { timeline.add(entry, of: result, nil) }
+        // Of several operations that contradict each other, any may be the wrong one.
+        let isWrong: Bool =
+            !evidence.isEmpty && evidence.count(where: \.isRead) <= (result.isRead ? 1 : 0)
+            && (result.isRead || evidence.count == 1 && (result.key == nil || result.output != .none))
+        let main: Operation = explained ?? operations.dropFirst().first ?? result
+        for operation in operations.sorted(by: { $0.start < $1.start }) {
+            let isResult: Bool = operation === result
+            timeline.add(
+                operation, isWrong: isWrong && isResult, isResult || operation === main ? .essential : .optional)
+        }
+        if let shard = ShardStory(focus, in: history) {
+            let turn: VirtualTime = damage?.time ?? explained?.entries.last?.commitTime ?? end
+            sections.append(shard.owners(around: turn))
+            shard.addSteps(to: &timeline, of: history.groups, until: turn, marks: false)
+        }
+        sections += [
+            timeline.section, Section(variablesOf: [server].compactMap(\.self), at: replied, focus: focus, .useful),
+        ]
     }
 
-    /// - Returns: false if Raft itself may be what is stuck.
-    private mutating func tellOfStall() -> Bool {
-        let end: VirtualTime = history.horizon
-        let waiting: [Operation] = (namedOperations + history.operations).filter { $0.end == nil && $0.machine >= 0 }
+    /// The operation that is stuck, or else the slowest of the last few.
+    private var slowOperation: Operation? {
         // An operation of a client that has crashed never ends either.
-        let pending: Operation? = waiting.first { operation in
-            history.crashes[operation.machine].map { $0 <= operation.start } != false
+        let pending: Operation? = (namedOperations + history.operations).first { operation in
+            operation.end == nil && operation.machine >= 0
+                && history.crashes[operation.machine].map { $0 <= operation.start } != false
                 && history.operations.last { $0.machine == operation.machine } === operation
         }
         func duration(_ operation: Operation) -> Duration { (operation.end ?? end) - operation.start }
         let recent: [Operation] = (namedOperations.isEmpty ? history.operations : namedOperations).suffix(5)
-        let operation: Operation? =
-            pending ?? (failure.severity == .liveness ? nil : recent.max { duration($0) < duration($1) })
+        guard pending == nil, failure.severity != .liveness else { return pending }
+        return recent.filter { $0.machine >= 0 }.max { duration($0) < duration($1) }
+    }
+
+    private mutating func tellOfStall() {
+        let operation: Operation? = slowOperation
         focus(on: [operation].compactMap(\.self))
-        let wanted: Int? = focus.shard ?? namedShard
+        let last: Exchange? = operation?.attempts.last
+        let wanted: Int? = focus.shard ?? last.flatMap { history.columns?.likelyShards(in: $0.request).first }
         let stuck: StuckMove? =
-            operation?.end != nil && namedShard == nil
-            ? nil : StuckMove(preferring: wanted, among: namedServers.map(\.group), in: history)
-        focus.shard = stuck?.shard ?? wanted
+            operation?.end != nil ? nil : StuckMove(preferring: wanted, among: namedServers.map(\.group), in: history)
         let groups: [GroupHistory] =
-            stuck?.groups ?? [operation?.attempts.last?.server?.group ?? namedServers.first?.group].compactMap(\.self)
-        guard operation?.machine ?? -1 >= 0 || history.shards != nil, !groups.contains(where: isRaftStuck) else {
-            return false
-        }
-        if let shard = ShardStory(focus, in: history) {
-            sections.append(shard.owners(around: end))
-            var events: Section = Section("The latest entries that concern shard \(shard.shard):")
-            shard.addEntries(to: &events, since: .zero, around: end)
-            if stuck?.shard != nil || operation == nil || history.owners.isEmpty { add(events) }
+            stuck?.groups ?? [last?.server?.group ?? namedServers.first?.group].compactMap(\.self)
+        guard !groups.contains(where: isRaftStuck) else { return }
+        guard operation != nil || history.shards != nil else { return tellOfSilentServer() }
+        if let stuck {
+            timeline.focus = Focus(shard: stuck.shard, columns: history.columns)
+        } else {
+            timeline.focus.shard = wanted
         }
         let exchanges: Exchanges = Exchanges(in: history)
-        if let stuck {
-            clues = stuck.clues
-            sections.append(
-                exchanges.section(
-                    "The requests of \(stuck.groups.map(\.name).joined(separator: " and ")):", of: stuck.exchanges,
-                    .important))
-        }
-        if let shard = focus.shard, history.owners.isEmpty {
-            let moves: [Exchange] = history.traffic.exchanges.filter {
-                $0.server != nil && $0.request.names(shard: shard) == true
+        var requests: [Section] = []
+        clue = stuck?.mark(in: &timeline)
+        if let shard = ShardStory(focus, in: history) {
+            sections.append(shard.owners(around: end))
+            let isServed: Bool = groups.first?.leader(at: end)?.status(at: end).isServing(shard.shard) == true
+            let marks: Bool =
+                stuck != nil
+                || history.owners.isEmpty && !isServed && operation?.key != nil && groups.first?.leader(at: end) != nil
+            shard.addSteps(to: &timeline, of: stuck?.groups ?? history.groups, until: end, marks: marks)
+            if stuck == nil, marks {
+                let moves: [Exchange] = history.moves.filter {
+                    Focus(shard: wanted, columns: history.columns).concerns($0.request)
+                }
+                requests.append(
+                    exchanges.section("Requests that hold the number \(shard.shard):", of: moves))
             }
-            sections.append(exchanges.section("The latest requests that name shard \(shard):", of: moves, .important))
         }
-        if let operation, stuck == nil || clues.isEmpty {
-            let ending: String = operation.end.map { "until \($0)" } ?? "on"
-            sections.append(
-                exchanges.section(
-                    "The requests for \(operation.words), from \(operation.start) \(ending):", of: operation.exchanges,
-                    stuck == nil ? .important : .optional))
-            if stuck == nil, let clue = StuckRequest(operation: operation, history: history).clue { clues.append(clue) }
+        if let stuck {
+            let names: String = stuck.groups.map(\.name).joined(separator: " and ")
+            requests.append(exchanges.section("Requests of \(names):", of: stuck.exchanges))
+        } else if let operation {
+            clue = StuckRequest(operation: operation, history: history).mark(in: &timeline)
+            requests.append(exchanges.section("Requests for \(operation.words):", of: operation.exchanges))
         }
-        sections.append(
-            Variables(focus: focus, history: history).section(of: groups.map(\.servers), at: end, .important))
-        return true
+        for group in groups { timeline.addLeadership(of: group.servers, until: end) }
+        if history.isCutShort { timeline.add("the replay stops here; the test went on waiting", at: end, .essential) }
+        let leaders: [ServerHistory] = groups.compactMap { $0.leader(at: end) }
+        sections += [timeline.section] + requests + [Section(variablesOf: leaders, at: end, focus: focus, .important)]
     }
 
     /// Whether a group with a running majority has long had no leader, or one that cannot commit its own entries.
     private func isRaftStuck(_ group: GroupHistory) -> Bool {
-        let end: VirtualTime = history.horizon
         guard failure.severity == .liveness,
             2 * group.servers.count(where: { $0.status(at: end).isRunning }) > group.servers.count
         else { return false }
@@ -164,71 +176,68 @@ struct Story {
         }
     }
 
-    /// For a state that is wrong in itself: the last entries that changed it, and the variables.
+    /// For a call that the test has made on a server itself. The end of the run ends it too.
+    private mutating func tellOfSilentServer() {
+        guard namedServers.count == 1, let server = namedServers.first,
+            let call = history.operations.first(where: { $0.end ?? end == end && $0.target == server.name }),
+            let entry = server.group.entries.first(where: { $0.server === server && $0.time == call.start })
+        else { return }
+        timeline.add(entry, of: nil, nil)
+        timeline.addLeadership(of: [server], until: end)
+        addRestoration(of: server)
+        sections = [timeline.section, Section(variablesOf: [server], at: end, focus: focus, .important)]
+    }
+
+    private mutating func addRestoration(of server: ServerHistory) {
+        guard let (time, words) = server.restorations.last(where: { $0.time <= end }) else { return }
+        timeline.add("\(server.name) \(words)", at: time, .important)
+    }
+
+    /// For a state that is wrong in itself: the last steps that changed it, and the variables.
     private mutating func tellOfServers() {
-        focus.shard = namedShard
-        let end: VirtualTime = history.horizon
         let servers: [ServerHistory] = namedServers.isEmpty ? history.groups.first?.servers ?? [] : namedServers
-        var events: Section = Section("The latest entries and their effects:")
         if let shard = ShardStory(focus, in: history) {
             sections.append(shard.owners(around: end))
-            shard.addEntries(to: &events, since: .zero, around: end)
-        } else if let server = servers.max(by: { $0.status(at: end).index < $1.status(at: end).index }) {
-            addLastEntries(of: server, to: &events)
-        }
-        for server in servers.prefix(2) {
-            if let (time, _, words) = server.restorations.last(where: { $0.time <= end }) {
-                events.add(words, at: time, .useful)
+            let gains: [Transition] = servers.compactMap { $0.lastChange(of: nil, shard: shard.shard, until: end) }
+            if let step = gains.max(by: { $0.to.time < $1.to.time }) {
+                timeline.add(step, effect: shard.effect(of: step), nil)
             }
+            shard.addSteps(to: &timeline, of: history.groups, until: end, marks: false)
+        } else if let server = servers.first {
+            addLastSteps(of: server)
         }
-        add(events)
-        let groups: [[ServerHistory]] = history.groups.map { group in servers.filter { $0.group === group } }
-        sections.append(Variables(focus: focus, history: history).section(of: groups, at: end, .important))
+        for server in servers.prefix(2) { addRestoration(of: server) }
+        sections += [timeline.section, Section(variablesOf: servers, at: end, focus: focus, .important)]
     }
 
-    private mutating func addLastEntries(of server: ServerHistory, to events: inout Section) {
-        let steps: [Transition] = history.transitions(of: server.group).filter {
-            $0.to.server === server && !$0.indexes.isEmpty
+    private mutating func addLastSteps(of server: ServerHistory) {
+        let steps: [Transition] = server.steps.filter {
+            $0.to.time <= end
+                && (!$0.indexes.isEmpty || $0.isRestoration
+                    || $0.from.status.configuration != $0.to.status.configuration)
         }
-        let effects: (Transition) -> [Change] = server.group.state.effects
-        for step in steps.filter({ !effects($0).isEmpty || $0 === steps.last }).suffix(3) {
-            events.add(step, showing: step.entries, effects: effects(step), focus: focus, .useful)
+        // A failure's index is the number of a configuration.
+        let cause: Transition? =
+            failure.index.flatMap { number in steps.first { $0.to.status.configuration ?? -1 >= number } }
+            ?? steps.last { $0.to.time == end && failure.severity == .safety }
+        if let cause {
+            let key: KeyHistory = KeyHistory(focus, in: history)
+            for write in history.operations where !write.isRead && write.key == nil && clue == nil {
+                guard write.entries.contains(where: { copy in cause.entries.contains { $0 === copy } }) else {
+                    continue
+                }
+                clue = RequestStory(of: write, key: key, in: history).markViolation(in: &timeline)
+                if write.entries.count > 1 { timeline.add(write, .essential) }
+            }
+            let lost: Entry? = server.group.entries.last {
+                $0.server === server && $0.commitTime == nil && cause.indexes.contains($0.index)
+            }
+            if let lost, failure.index == nil { timeline.add(lost, of: nil, nil) }
         }
-        guard failure.severity == .safety, let last = steps.last else { return }
-        // The last request may have been executed before.
-        let key: KeyHistory = KeyHistory(focus, in: history)
-        let requests: [RequestStory] = history.operations.filter { operation in
-            !operation.isRead
-                && operation.entries.contains { $0.server.group === server.group && last.indexes.contains($0.index) }
-        }.map { RequestStory(of: $0, key: key, in: history) }
-        guard let request = requests.first(where: { $0.clue != nil }) else {
-            guard failure.kind.rawValue == "unexpectedCommit", requests.count == 1,
-                let operation = requests.first?.operation,
-                operation.entries.count(where: { $0.commitTime != nil }) == 1
-            else { return }
-            clues = [
-                Clue(
-                    "\(server.name) was executing \(operation.words) for the first time, so no duplicate is involved.",
-                    "Does the code for this command change exactly what the request names, and add one configuration?")
-            ]
-            return
+        for step in steps.filter({ $0.to.time <= cause?.to.time ?? end }).suffix(3) {
+            let reported: [Change] = step.changes.filter { $0.isInspected && $0.new?.isConfiguration == true }
+            let effects: [Change] = reported.isEmpty ? step.changes.filter { !$0.isInspected } : reported
+            timeline.add(step, effect: focus.text(of: effects), step === cause ? nil : .useful)
         }
-        focus(on: [request.operation])
-        clues = [request.clue].compactMap(\.self)
-        events = Section("What happened to this request:")
-        request.add(to: &events, isWrong: false, .important)
-    }
-
-    /// Adds events, with what the solution logged at the same moments.
-    private mutating func add(_ events: Section) {
-        var events: Section = events
-        let times: Set<UInt64?> = Set(events.items.map(\.time))
-        for (time, machine, text) in history.notes.filter({ $0.machine >= 0 && times.contains($0.time.nanoseconds) })
-            .suffix(6)
-        {
-            events.add("\(history.world.names[machine]) notes: \(text.clipped(to: 90).escaped)", at: time, .optional)
-        }
-        events.sortByTime()
-        sections.append(events)
     }
 }

@@ -58,8 +58,70 @@ struct StuckMove {
         let start: VirtualTime = start
         let all: [Exchange] = history.traffic.exchanges.filter { $0.sent >= start && machines.contains($0.sender) }
         guard let shard else { return all }
-        return all.filter {
-            $0.server?.group.number != nil && $0.request.names(shard: shard) ?? machines.contains($0.receiver)
+        return all.filter { exchange in
+            guard exchange.server?.group.number != nil else { return false }
+            let shards: [Int] = history.columns?.likelyShards(in: exchange.request) ?? []
+            return shards.isEmpty ? machines.contains(exchange.receiver) : shards.contains(shard)
         }
+    }
+
+    // MARK: - Clues
+
+    func mark(in timeline: inout Timeline) -> Clue? {
+        for group in groups + history.groups {
+            if let clue = silentLeader(of: group, &timeline) { return clue }
+        }
+        guard let leader = groups[0].leader(at: history.horizon), start + .seconds(3) < history.horizon else {
+            return nil
+        }
+        let fact: String = "At \(history.horizon), \(leader.name) leads \(groups[0].name) in configuration \(number)"
+        guard let shard else {
+            if let step = leader.steps.last(where: {
+                $0.from.status.configuration != number || $0.from.status.serves != $0.to.status.serves
+            }) {
+                timeline.add(step, effect: Focus().text(of: step.changes.filter(\.isInspected)), nil)
+            }
+            return Clue(
+                "\(fact) and serves all its shards, but has not gone on to the next.",
+                "Does it still ask for the next one? Which variable holds it back, and what should have reset that?")
+        }
+        return skippedMove(of: shard, &timeline)
+            ?? Clue(
+                "\(fact), which gives it shard \(shard), but it does not serve that shard.",
+                "Did the marked step do the right thing? What must happen next, and does every leader retry it?")
+    }
+
+    private func silentLeader(of group: GroupHistory, _ timeline: inout Timeline) -> Clue? {
+        guard group.number != nil, let leader = group.leader(at: history.horizon) else { return nil }
+        let status: Status = leader.status(at: history.horizon)
+        guard status.index < status.lastIndex, !group.entries.contains(where: { $0.term == status.term }),
+            let elected = leader.statuses.first(where: { $0.status.isLeader && $0.status.term == status.term })?.time,
+            elected + .seconds(2) < history.horizon
+        else { return nil }
+        timeline.add("\(leader.name) becomes the leader of term \(status.term)", at: elected, nil)
+        return Clue(
+            """
+            \(leader.name) led term \(status.term) from \(elected) to \(history.horizon) without appending an entry. \
+            Its log ends at index \(status.lastIndex), but its commit index stays at \(status.index).
+            """, "Does a leader submit a no-op in every term that it leads, even if no client sends it a request?")
+    }
+
+    /// An owner that went on to another configuration without the shard, after which nobody served it again.
+    private func skippedMove(of shard: Int, _ timeline: inout Timeline) -> Clue? {
+        let statuses: [Status] = history.groups.flatMap(\.frontier).filter { $0.time <= history.horizon }.map(\.status)
+        let served: Int = statuses.filter { $0.isServing(shard) }.compactMap(\.configuration).max() ?? 0
+        let owners: [Int] = history.owners.map { $0[shard] }
+        guard
+            let skipped = stride(from: served + 1, to: number, by: 1).first(where: {
+                ![0, owners[served]].contains(owners[$0])
+            }),
+            let group = history.groups.first(where: { $0.number == owners[skipped] }),
+            let step = history.progress(of: group).first(where: { $0.to.status.configuration ?? 0 > skipped }),
+            let story = ShardStory(timeline.focus, in: history)
+        else { return nil }
+        timeline.add(step, effect: story.effect(of: step), nil)
+        return Clue(
+            "\(step.to.server.name) left configuration \(skipped), and was not seen to serve its shard \(shard).",
+            "Does the group wait for all its new shards before it executes the next configuration?")
     }
 }

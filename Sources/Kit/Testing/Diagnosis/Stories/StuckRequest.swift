@@ -5,7 +5,7 @@ struct StuckRequest {
     let operation: Operation
     let history: RunHistory
 
-    var clue: Clue? {
+    func mark(in timeline: inout Timeline) -> Clue? {
         let end: VirtualTime = history.horizon
         guard operation.end == nil, operation.start + .seconds(2) < end, let last = operation.attempts.last,
             let server = last.server
@@ -13,66 +13,55 @@ struct StuckRequest {
         let middle: VirtualTime = operation.start + (end - operation.start) / 2
         let recent: [Exchange] = operation.attempts.filter { $0.sent >= middle }
         guard !recent.isEmpty else {
-            guard last.arrival != nil, last.reply == nil else { return nil }
-            let fate: String = last.entry.map { " Its entry \($0.index) was \($0.fate(until: end))." } ?? ""
+            guard last.arrival != nil else { return nil }
+            timeline.add(last, nil)
+            timeline.addLeadership(of: [server], until: min(end, last.sent + .seconds(3)))
             return Clue(
-                """
-                \(operation.client) has sent no request for its \(operation.verb) since \(last.sent), and \
-                \(server.name) has not replied to that one.\(fate)
-                """,
-                """
-                Does the handler stop waiting when its entry is executed or replaced, and when the server loses \
-                its leadership? Does the clerk's call have a timeout?
-                """
-            )
+                "\(operation.client) asked \(server.name) at \(last.sent), and not again by \(end).",
+                last.reply != nil
+                    ? "What does the caller do after that reply, or without it?"
+                    : """
+                    Does the handler stop waiting when its entry is executed or replaced, and when the server loses \
+                    its leadership? Does the call have a timeout?
+                    """)
         }
+        let period: String = "From \(middle) to \(end), \(operation.client)"
         if let shard = operation.key.flatMap({ history.shards?.shard(holding: $0) }) {
             guard
-                let owner = history.groups.first(where: {
-                    $0.leader(at: middle)?.status(at: middle).isServing(shard) == true
-                })
-            else { return nil }
+                let owner = history.groups.first(where: { $0.leader(at: end)?.status(at: end).isServing(shard) == true }
+                )
+            else {
+                return Clue(
+                    "At \(end), no group's leader serves shard \(shard).",
+                    "Which step of its move is missing, or had the wrong effect?")
+            }
             if !recent.contains(where: { $0.server?.group === owner }) {
                 return Clue(
-                    """
-                    \(operation.client) keeps asking \(server.group.name), but the leader of \(owner.name) \
-                    serves shard \(shard).
-                    """,
-                    """
-                    Does the clerk fetch and use the latest configuration after a refusal, and also when no \
-                    server of a group answers? Does it find the key's shard as the servers do?
-                    """
-                )
+                    "\(period) asked \(server.group.name) and never \(owner.name), whose leader serves shard \(shard).",
+                    "Which group should serve it? Does the clerk fetch the configuration after each failed round?")
             }
         }
         guard let leader = server.group.leader(at: end), leader.status(at: middle).isLeader else { return nil }
         guard recent.contains(where: { $0.server === leader }) else {
-            let asked: String = Set(recent.compactMap(\.server?.name)).sorted().joined(separator: ", ")
             return Clue(
-                "Since \(middle), \(operation.client) has asked only \(asked), but \(leader.name) is the leader.",
-                """
-                Does the clerk go on to the next server both after a refusal and after a timeout, until it has \
-                tried all?
-                """
-            )
+                "\(period) never asked the leader, \(leader.name).",
+                "Does the clerk go on to the next server both after a refusal and after a timeout?")
         }
-        guard
-            let answered = recent.last(where: {
-                $0.server === leader && $0.entry?.commitTime != nil && $0.sent + .seconds(1) < end
-            })
-        else { return nil }
-        if let confusion = operation.confusion(among: history.operations) { return confusion }
-        let reply: String = answered.reply.map { "replies \($0.payload.text(length: 60))" } ?? "does not reply"
-        return Clue(
-            """
-            \(leader.name) has committed \
-            \(counted(operation.entries.count { $0.commitTime != nil && $0.server === leader }, "attempt")) of \
-            \(operation.words), but \(reply), and the clerk goes on trying.
-            """,
-            """
-            Does the execution give the waiting handler a result in every case, also for a duplicate or a \
-            command that changes nothing? Is this command rightly taken for one?
-            """
-        )
+        let copies: [Exchange] = operation.attempts.filter {
+            (operation.key != nil || $0.request === last.request) && $0.server?.group === server.group
+                && $0.entry?.isCommitted(by: end) == true
+        }
+        guard let latest = copies.last(where: { $0.sent + .seconds(1) < end }), latest.sent >= middle else {
+            return nil
+        }
+        // The first copy with the outcome that then repeats, and the first of all.
+        for copy in [copies.first { $0.reply?.payload === latest.reply?.payload }, copies.first] {
+            if let entry = copy?.entry { timeline.add(entry, of: operation, nil) }
+        }
+        let count: Int = Set(copies.map(\.entry?.index)).count
+        return RequestStory(of: operation, key: KeyHistory(timeline.focus, in: history), in: history).twin
+            ?? Clue(
+                "By \(end), \(operation.client)'s request was committed \(counted(count, "time")); it still waited.",
+                "Does the handler get a result also for a repeated command, and does the caller accept that reply?")
     }
 }

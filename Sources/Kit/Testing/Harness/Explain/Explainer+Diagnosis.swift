@@ -1,3 +1,4 @@
+import CPlatform
 import Diagnosis
 import Foundation
 
@@ -6,21 +7,34 @@ extension Explainer {
     /// reflection can crash.
     /// - Returns: nil if the copy failed, or made a different run.
     func diagnosis(of result: RunResult) -> ServiceDiagnosis? {
-        let seed: UInt64 = result.evidence.seed
-        let scenario: any Runnable = series.scenario(seed)
         let output: Data? = ForkedCopy.output { descriptor in
             // The work is bounded, but a long run on a busy machine needs more than a copy's usual time.
             alarm(60 + UInt32(4 * result.wallMilliseconds / 1000))
-            var history: RunHistory?
-            let (cluster, digest) = scenario.run(seed: seed, choices: .replayed(seed)) {
-                history = RunHistory(observing: $0, endingIn: result.failure, after: result.virtualSeconds)
+            quorum_limit_memory(4 << 30)
+            guard let (history, cluster) = observe(result, narrowing: nil) else { return }
+            let tellsStory: Bool = type(of: cluster).answersThroughLog
+            var diagnosis: ServiceDiagnosis = ServiceDiagnosis(of: history, in: cluster, tellsStory: tellsStory)
+            if history.hasGaps, diagnosis.excerpt != nil, let (second, _) = observe(result, narrowing: history) {
+                history.addSamples(of: second)
+                diagnosis = ServiceDiagnosis(of: history, in: cluster, tellsStory: tellsStory)
             }
-            guard let history, digest == result.digest else { return }
-            let diagnosis: ServiceDiagnosis = ServiceDiagnosis(
-                of: history, in: cluster, tellsStory: type(of: cluster).answersThroughLog)
             try? FileHandle(fileDescriptor: descriptor).write(contentsOf: JSONEncoder().encode(diagnosis))
         }
         return output.flatMap { try? JSONDecoder().decode(ServiceDiagnosis.self, from: $0) }
+    }
+
+    private func observe(_ result: RunResult, narrowing earlier: RunHistory?) -> (RunHistory, any Cluster)? {
+        let seed: UInt64 = result.evidence.seed
+        var history: RunHistory?
+        let (cluster, digest) = series.scenario(seed).run(seed: seed, choices: .replayed(seed)) {
+            history = RunHistory(
+                observing: $0, endingIn: result.failure, after: result.virtualSeconds, narrowing: earlier)
+        }
+        guard let history else { return nil }
+        guard history.isCutShort else { return digest == result.digest ? (history, cluster) : nil }
+        // A part of a run has another digest. Delays are random, so another run would have no event at this nanosecond.
+        let time: Data = Data("{\"t\":\(history.lastArrival.nanoseconds),".utf8)
+        return result.recording.map { Data($0.record).range(of: time) != nil } == false ? nil : (history, cluster)
     }
 }
 

@@ -1,3 +1,4 @@
+import Diagnosis
 import Foundation
 
 /// A server's stored properties as text of a bounded length. The text has no addresses, so equal runs give equal text.
@@ -7,12 +8,12 @@ struct PropertyDump {
         let index, lastIndex, snapshotIndex: Int
     }
 
+    private typealias Opened = (value: Any, contents: Traversal.Contents, isElement: Bool)
+
     private let entry: LogEntry?
     /// A line for the server, and one for each of the solution's structures and objects in it, the outermost first.
     private(set) var lines: [String] = []
-    private var properties: StoredProperties
-    /// How many more values may be visited for the current property.
-    private var budget: Int = 0
+    private let traversal: Traversal
 
     private static let longestValue: Int = 400
     static let usualLength: Int = 3000
@@ -22,18 +23,20 @@ struct PropertyDump {
 
     init(of server: Any, named name: String, showing entry: LogEntry? = nil, length: Int = usualLength) {
         self.entry = entry
-        properties = StoredProperties(of: server)
-        var objects: [(path: String, all: [StoredProperties.Property])] = [(name, properties.open(server) ?? [])]
+        traversal = Traversal(of: server, budget: 1)
+        guard case .fields(let properties, _) = traversal.open(server) else { return }
+        var objects: [(path: String, all: [Traversal.Property])] = [(name, properties)]
         var room: Int = length
         var next: Int = 0
         while next < min(objects.count, Self.mostObjects), room > 0 {
             let object = objects[next]
             var parts: [String] = []
             for (name, value) in object.all where room > 0 {
-                budget = 2000
-                if let inner = members(of: value) {
+                traversal.budget = 2000
+                let opened: Opened = open(value)
+                if case .fields(let inner, isOwn: true) = opened.contents {
                     objects.append(("\(object.path).\(name)", inner))
-                } else if let text = text(of: value, level: 0) {
+                } else if let text = text(of: opened, level: 0) {
                     parts.append(
                         "\(name) = \(text.prefix(Self.longestValue))\(text.count > Self.longestValue ? "…" : "")")
                     room -= parts[parts.count - 1].count
@@ -46,42 +49,38 @@ struct PropertyDump {
         if room <= 0 || next < objects.count { lines.append("\(name): further variables are left out") }
     }
 
-    /// The properties of a value that gets a line of its own.
-    private mutating func members(of value: Any) -> [StoredProperties.Property]? {
-        let mirror: Mirror = Mirror(reflecting: value)
-        switch mirror.displayStyle {
-        case .optional: return mirror.children.first.flatMap { members(of: $0.value) }
-        case .struct, .class: return properties.open(value)
-        default: return nil
-        }
+    /// Opens a value, or the one that an optional holds.
+    private func open(_ value: Any, isElement: Bool = false) -> Opened {
+        let contents: Traversal.Contents = traversal.open(value)
+        if case .optional(let wrapped?) = contents { return open(wrapped, isElement: true) }
+        return (value, contents, isElement)
     }
 
     /// Nil for a value that has nothing to show, such as a closure, a task, the node, or an object that is shown
-    /// elsewhere.
-    private mutating func text(of value: Any, level: Int) -> String? {
-        budget -= 1
-        guard budget > 0, level < StoredProperties.mostLevels else { return "…" }
-        let mirror: Mirror = Mirror(reflecting: value)
-        if mirror.displayStyle == .optional {
-            return mirror.children.first.map { element($0.value, level: level) } ?? "nil"
-        }
-        if let scalar = Self.scalar(value) { return scalar }
-        switch mirror.displayStyle {
-        case .collection: return type(of: value) == [Peer].self ? nil : list(mirror.children, level: level + 1)
-        case .dictionary, .set: return table(mirror, level: level + 1)
-        case .tuple: return fields(StoredProperties.properties(in: mirror), level: level + 1)
-        case .enum:
-            guard let (label, payload) = mirror.children.first else { return "\(value)" }
+    /// elsewhere. In a collection or an optional, such a value is shown by its type, because its presence matters.
+    private func text(of opened: Opened, level: Int) -> String? {
+        guard level < StoredProperties.mostLevels else { return "…" }
+        var text: String?
+        switch opened.contents {
+        case .opaque, .visited: break
+        case .overBudget: text = "…"
+        case .optional: text = "nil"
+        case .scalar: text = Self.scalar(opened.value)
+        case .list(let elements): text = type(of: opened.value) == [Peer].self ? nil : list(elements, level: level + 1)
+        case .table(let count, let rows):
+            text =
+                count <= min(Self.largestTable, traversal.budget) ? table(rows(), level: level + 1) : "[\(count) items]"
+        case .fields(let properties, _): text = fields(properties, level: level + 1)
+        case .enumeration(let name, let payload):
             let inner: String = element(payload, level: level + 1)
-            return (label ?? "") + (inner.hasPrefix("(") ? inner : "(\(inner))")
-        case .struct where ["LabKit", "MITKit"].contains(StoredProperties.module(of: value)):
-            return fields(StoredProperties.properties(in: mirror), level: level + 1)
-        case .struct, .class: return properties.open(value).flatMap { fields($0, level: level + 1) }
-        default: return nil
+            text = name + (inner.hasPrefix("(") ? inner : "(\(inner))")
         }
+        guard text == nil, opened.isElement else { return text }
+        let name: Substring = "\(type(of: opened.value))".prefix { $0.isLetter || $0.isNumber }
+        return "<\(name.isEmpty ? "opaque" : name)>"
     }
 
-    private static func scalar(_ value: Any) -> String? {
+    private static func scalar(_ value: Any) -> String {
         if type(of: value) == [UInt8].self || value is Data || value is String { return oneLine(value) }
         if value is NodeClock.Instant, let time = Mirror(reflecting: value).children.first?.value as? UInt64 {
             return "\(VirtualTime(nanoseconds: time))"
@@ -92,26 +91,21 @@ struct PropertyDump {
         {
             return "0x…\(String(id, radix: 16).suffix(4))"
         }
-        let isPlain: Bool = value is any Numeric || value is Bool || value is Duration || value is any RangeExpression
-        return isPlain ? "\(value)" : nil
+        return (value as? Peer)?.name ?? "\(value)"
     }
 
-    /// Formats an element of a collection or optional. An opaque one, such as a task, is shown by its type name,
-    /// because its presence matters.
-    private mutating func element(_ value: Any, level: Int) -> String {
-        if let text = text(of: value, level: level) { return text }
-        let name: Substring = "\(type(of: value))".prefix { $0.isLetter || $0.isNumber }
-        return "<\(name.isEmpty ? "opaque" : name)>"
+    private func element(_ value: Any, level: Int) -> String {
+        text(of: open(value, isElement: true), level: level) ?? ""
     }
 
-    private mutating func fields(_ all: [StoredProperties.Property], level: Int) -> String? {
+    private func fields(_ all: [Traversal.Property], level: Int) -> String? {
         let parts: [String] = all.compactMap { name, value in
-            text(of: value, level: level).map { name.isEmpty ? $0 : "\(name): \($0)" }
+            text(of: open(value), level: level).map { name.isEmpty ? $0 : "\(name): \($0)" }
         }
         return parts.isEmpty ? nil : "(\(parts.joined(separator: ", ")))"
     }
 
-    private mutating func list(_ children: Mirror.Children, level: Int) -> String {
+    private func list(_ children: Mirror.Children, level: Int) -> String {
         func child(_ offset: Int) -> Any { children[children.index(children.startIndex, offsetBy: offset)].value }
         let count: Int = children.count
         guard let entry, count > 0, (0...1).contains(count - entry.lastIndex + entry.snapshotIndex),
@@ -134,16 +128,11 @@ struct PropertyDump {
         Mirror(reflecting: value).children.contains { $0.label?.lowercased() == "term" }
     }
 
-    private mutating func table(_ mirror: Mirror, level: Int) -> String {
-        let count: Int = mirror.children.count
-        guard count <= min(Self.largestTable, budget) else { return "[\(count) items]" }
-        var rows: [(key: String, value: Any?)] = mirror.children.map { _, row in
-            let pair: [Any] = mirror.displayStyle == .set ? [row] : Mirror(reflecting: row).children.map(\.value)
-            return (element(pair.first ?? row, level: level), pair.dropFirst().first)
-        }
+    private func table(_ all: [(key: Any, value: Any?)], level: Int) -> String {
+        var rows: [(key: String, value: Any?)] = all.map { (element($0, level: level), $1) }
         // Shorter keys come first, so that numbers are in order.
         rows.sort { ($0.key.count, $0.key) < ($1.key.count, $1.key) }
-        return Self.shortened(count: count) { index in
+        return Self.shortened(count: rows.count) { index in
             rows[index].key + (rows[index].value.map { ": " + element($0, level: level) } ?? "")
         }
     }

@@ -53,6 +53,25 @@ final class SummaryTests: XCTestCase {
         }
     }
 
+    func testACrowdedScreenShortensTheDepartureAndTheExchangeLast() {
+        var report = FailureReport(test: "T.C/m", seed: 1)
+        report.facts = ["Problem", "Departure", "Stuck", "Exchange", "Hint"].map {
+            .init($0, String(repeating: "word ", count: 60) + "end of \($0)")
+        }
+        for (room, whole) in [(12, ["Departure", "Exchange"]), (8, [])] {
+            let next = Array(repeating: "next", count: LastScreen.height - 1 - room)
+            let lines = LastScreen(report: report, scoreHeading: "", score: [], next: next, width: 100).lines
+            let screen = Array(lines.suffix(LastScreen.height))
+            XCTAssert(screen[1].contains("Problem:") && screen[3].contains("Departure:"), "\(screen)")
+            XCTAssertEqual(report.facts.map(\.label).filter { screen.joined().contains("end of \($0)") }, whole)
+        }
+    }
+
+    func testAStallIsNotSummedUpByItsLastEvent() {
+        let run = sampleResult(failure: LabFailure(.noLeader, message: "oops"), events: ["S2 is connected"])
+        XCTAssertEqual(FailureReport(of: run, test: "T.C/m").mainFacts.map(\.label), ["Problem"])
+    }
+
     func testFullPointsLeadToTheStaticCheck() {
         func mentionsCheck(isHandedIn: Bool = true, isPicked: Bool = false) -> Bool? {
             Summary(entries: book.entries, seeds: 10, isPicked: isPicked, isHandedIn: isHandedIn).text?

@@ -97,6 +97,18 @@ final class CausesTests: XCTestCase {
         XCTAssertEqual(hints.map { $0.hasPrefix("a handler for Get returned nil 3 times, first on S1") }, [true])
     }
 
+    func testAMissingHandlerIsNotSaidToReturnNil() {
+        let run = Script()
+        for _ in 0..<3 {
+            let id = run.deliver("Get", from: "C0", to: "S1", ["key": "x"])
+            run.line(.note, on: "S1", ["text": .text("no handler for Get")], after: 0)
+            run.line(.lost, on: "C0", ["id": .number(id), "why": .text("unanswered")])
+        }
+        let text = run.text(on: "C0", isAtStep: false)
+        XCTAssert(text.contains("no handler for Get") && !text.contains("returns nil"), text)
+        XCTAssertEqual(run.causes(on: "C0", isAtStep: false).hints, [])
+    }
+
     func testReplyIsShownWithItsRequestAndSimultaneousReplies() {
         let run = Script()
         let ids = ["S1", "S2"].map { run.deliver("Vote", from: "S0", to: $0, ["term": "old"]) }
@@ -156,7 +168,7 @@ private final class Script {
 
     func line(_ kind: RecordKind, on machine: String, _ fields: [String: RecordValue], after: UInt64 = 10) {
         now += after * 1_000_000
-        let names: [StaticString] = ["server", "group", "id", "why", "state", "op", "key", "value", "output"]
+        let names: [StaticString] = ["server", "group", "id", "why", "state", "op", "key", "value", "output", "text"]
         lines.line(kind, at: now, on: machine) { line in
             for name in names { fields["\(name)"].map { line.append(name, $0) } }
         }

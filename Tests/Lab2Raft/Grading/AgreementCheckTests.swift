@@ -1,7 +1,8 @@
-import Harness
 import Lab2RaftGrading
 import LabKit
 import XCTest
+
+@testable import Harness
 
 final class AgreementCheckTests: XCTestCase {
     func testAGoodClusterAgrees() {
@@ -28,6 +29,14 @@ final class AgreementCheckTests: XCTestCase {
         ) { cluster in
             try await cluster.agree(on: "abc", servers: 3, retry: false)
         }
+    }
+
+    func testASingleServerIsNotAskedAboutReplies() {
+        let scenario = Scenario(
+            RaftCluster<NeverApplies>.self, .init(servers: 1, stage: .replication), timeLimit: .seconds(20)
+        ) { try await $0.agree(on: "a", servers: 1, retry: false) }
+        let question = scenario.run(seed: 1).failure?.question ?? ""
+        XCTAssert(question.contains("gets no replies"), question)
     }
 
     func testUnappliedCommandFailsAfterRetries() {

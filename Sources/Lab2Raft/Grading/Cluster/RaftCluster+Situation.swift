@@ -60,6 +60,11 @@ extension RaftCluster {
                 S\(leader)'s log differs from that of \(names(lagging)). What does S\(lagging[0]) reply to its \
                 requests, and what does the leader send next?
                 """
+        } else if led.commitIndex < led.lastIndex, size == 1 {
+            advice = """
+                The last entry is from the current term, but S\(leader) has not committed it. A single server gets no \
+                replies. Does the leader also try to raise commitIndex when start() appends an entry?
+                """
         } else if led.commitIndex < led.lastIndex {
             advice = """
                 Every connected server has S\(leader)'s last entry, which is from the current term, but S\(leader) \

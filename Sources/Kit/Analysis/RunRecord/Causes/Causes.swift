@@ -65,7 +65,7 @@ package struct Causes: Sendable {
         }
         lines = chosen.flatMap { steps[$0].lines }.sorted()
         violation = selector.violation.flatMap { steps[$0].lines }.sorted()
-        hints = selector.violation.isEmpty ? Self.hints(aboutHandlers: steps.filter(\.isUnanswered)) : []
+        hints = selector.violation.isEmpty ? Self.hints(aboutHandlers: steps.filter(\.handlerReturnedNil)) : []
     }
 
     /// - Returns: false if only the violation and the evidence are left, or only one step.

@@ -2,6 +2,11 @@ extension Step {
     /// A message that took longer than this is shown with the time at which it was sent.
     private static let longDelay: UInt64 = 100_000_000
 
+    /// A request also goes unanswered if there is no handler, which the platform notes.
+    var handlerReturnedNil: Bool {
+        isUnanswered && !effects.contains { $0["text"]?.text == "no handler for \(message?.rpc ?? "")" }
+    }
+
     /// What happened to the machine, and what it did; either can be empty.
     /// - Parameter isDetailed: whether to show the contents of the requests that it sent.
     func words(in run: RecordedRun, isDetailed: Bool) -> (cause: String, consequences: String) {
@@ -13,7 +18,7 @@ extension Step {
         if isStillOpen, !mayMissReply, let end = run.events.last?.time, end - time > Self.longDelay {
             actions.append("has not replied by \(secondsText(end)) s")
         }
-        if isUnanswered { actions.append("its handler returns nil") }
+        if handlerReturnedNil { actions.append("its handler returns nil") }
         guard let trigger else { return ("\(machine): \(actions.joined(separator: "; "))", "") }
         let others = hasEffect ? wordsOfOtherReplies : ""
         return (words(ofTrigger: trigger, in: run) + others, actions.joined(separator: "; "))

@@ -16,6 +16,9 @@ extension FailureReport {
     ) {
         self.init(test: test, seed: run.seed)
         guard let finding = run.finding else { return }
+        var explanation: Explanation = explanation
+        // A student who has written nothing yet needs to know where to begin.
+        if run.beginning != nil { explanation.conformance = nil }
         let isStory: Bool = explanation.isStory
         outcome =
             (isWarning ? "has a warning" : "failed")
@@ -116,7 +119,9 @@ extension FailureReport {
             return nil
         }
         let text: String? = explanation.isStory ? explanation.diagnosis?.excerpt : explanation.causes?.excerpt
-        return text.map { Fact("Evidence", $0) } ?? run.evidence.events.last.map { Fact("Last event", $0) }
+        // The last event before a stall can be anything, such as the test's setup.
+        let last: String? = run.failure?.severity == .liveness ? nil : run.evidence.events.last
+        return text.map { Fact("Evidence", $0) } ?? last.map { Fact("Last event", $0) }
     }
 
     /// A narrow terminal gets more lines instead of less evidence.

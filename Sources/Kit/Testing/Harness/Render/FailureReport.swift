@@ -11,6 +11,15 @@ struct FailureReport: Codable, Sendable {
             self.text = text.plain
         }
 
+        /// The rows that it keeps on a crowded last screen, as long as other facts can be shortened.
+        var reservedRows: Int {
+            switch label {
+            case "Departure", "Exchange": .max
+            case "Problem": 2
+            default: 1
+            }
+        }
+
         func lines(width: Int) -> [String] { Report.paragraph(label, text, width: width) }
     }
 

@@ -35,11 +35,15 @@ struct LastScreen {
 
     private func rows(of lines: [String]) -> Int { lines.reduce(0) { $0 + max(1, ($1.count + width - 1) / width) } }
 
-    /// Shortens the longest paragraphs until all fit.
+    /// Shortens the longest paragraphs until all fit, at first without touching the rows that they reserve.
     private func fitting(_ facts: [FailureReport.Fact], into room: Int) -> [FailureReport.Fact] {
         var heights: [Int] = facts.map { min(rows(of: $0.lines(width: width)), Self.height) }
-        while heights.reduce(0, +) > room, let most = heights.max(), most > 1, let index = heights.lastIndex(of: most) {
-            heights[index] -= 1
+        for least in [facts.map(\.reservedRows), facts.map { _ in 1 }] {
+            while heights.reduce(0, +) > room {
+                let spare: [Int] = heights.indices.reversed().filter { heights[$0] > least[$0] }
+                guard let index = spare.max(by: { heights[$0] < heights[$1] }) else { break }
+                heights[index] -= 1
+            }
         }
         return zip(facts, heights).map(shortened)
     }

@@ -401,9 +401,12 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         guard [.commitMismatch, .logMismatch, .incompleteLeader].contains(failure.kind), let index = failure.index
         else { return failure }
         var failure: LabFailure = failure
-        for server in failure.nodes where index > lastSeen(server).snapshotIndex {
-            guard let old = monitor?.cluster.term(at: index, on: server), let new = probes[server]?.logTerm(index),
-                new != old
+        for server in failure.nodes {
+            // This runs in graded runs too, so it must not ask for an index at which the solution may trap.
+            guard let probe = probes[server] else { continue }
+            let state: RaftState = probe.state()
+            guard index > state.snapshotIndex, index < state.lastIndex,
+                let old = monitor?.cluster.term(at: index, on: server), let new = probe.logTerm(index), new != old
             else { continue }
             failure.message = """
                 \(names[server]) overwrote its entry of term \(old) at index \(index) with one of term \(new), but \

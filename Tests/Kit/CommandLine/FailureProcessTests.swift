@@ -1,5 +1,6 @@
 import Foundation
 import Harness
+import RunRecord
 import XCTest
 
 /// A scenario that fails on purpose, so that the debugging commands can be tested without building a buggy solution.
@@ -15,6 +16,16 @@ final class FailingScenario: LabTestCase {
 
     func testFails() {
         simulate { cluster in
+            try await cluster.world.sleep(for: .seconds(1))
+            throw LabFailure(.init(rawValue: "planted"), message: "This scenario always fails.")
+        }
+    }
+
+    func testDeparts() {
+        simulate { cluster in
+            let departure = Departure(
+                time: 0, machine: "S0", fact: "S0 overslept.", rule: "Wake up.", details: [], isInvolved: true)
+            cluster.world.recorder?.validators?.append { _ in Conformance(departures: [departure], gaps: []) }
             try await cluster.world.sleep(for: .seconds(1))
             throw LabFailure(.init(rawValue: "planted"), message: "This scenario always fails.")
         }
@@ -40,6 +51,13 @@ final class FailureProcessTests: ProcessTestCase {
         try expect(command: ["why", test, "--seed", "1", "--html", "why.html"], 0, "with all 12 other seeds")
         XCTAssertFalse(try contents(of: "output").contains("\n  > "))
         try expect(file: "why.html", contains: "</html>")
+    }
+
+    func testWhyAndReplayShowTheDeparture() throws {
+        let run = ["CommandLineTests.FailingScenario/testDeparts", "--seed", "1"]
+        try expect(command: ["why"] + run, 0, "Look at S0's step at 0.000000 s, which departs from the paper.")
+        try expect(file: "output", contains: "S0 overslept.\n  Rule: Wake up.")
+        try expect(command: ["replay"] + run, 1, "S0 overslept.")
     }
 
     func testAShrunkRunFailsAgain() throws {

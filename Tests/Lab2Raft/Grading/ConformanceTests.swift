@@ -59,8 +59,8 @@ final class ConformanceTests: XCTestCase {
         for mistake in SwitchedRaft.Mistake.allCases {
             SwitchedRaft.mistake = mistake
             var scenario = scenario(SwitchedRaft.self)
-            // An invariant would find this one before any restart.
-            if mistake == .restoresNoVote { scenario.checks = .harmOnly }
+            // An invariant would find these before any restart.
+            if [.restoresNoVote, .savesNoCommands].contains(mistake) { scenario.checks = .harmOnly }
             var fact: String?
             for seed in 1...40 as ClosedRange<UInt64> where fact == nil {
                 fact = validated(scenario, seed: seed).recording?.conformance?.departures.first?.fact
@@ -86,12 +86,39 @@ final class ConformanceTests: XCTestCase {
         XCTAssertEqual(report.mainFacts.map(\.label), ["Problem", "Departure", "Stuck", "Exchange"])
         let text = report.mainFacts.map(\.text).joined()
         for words in [
-            "has lacked entry 2 of the leader", "its entry 2 has term 1", "success: false), ", "times in all",
+            "has lacked entry 2 of the present leader", "its entry 2 has term 1", "success: false, granted: false), ",
+            "times in all",
         ] {
             XCTAssert(text.contains(words), text)
         }
         XCTAssertLessThanOrEqual(report.lines.count, 70 * LineWidth.widestStory / report.width)
         XCTAssertFalse(report.text.contains("Check:"))
+    }
+
+    func testAStudentWhoHasNotBegunIsToldWhereToBegin() {
+        SwitchedRaft.mistake = .hasNoTimer
+        let scenario = scenario(SwitchedRaft.self)
+        var run = scenario.run(seed: 1)
+        run.verdict.beginning = Beginning(part: "Lab 2A", fact: "nothing happens", place: "run()", advice: "Begin.")
+        let report = FailureReport(of: run, test: "T.C/m", explanation: Explainer(of: scenario).explain(run))
+        XCTAssertEqual(report.mainFacts.map(\.label), ["Problem", "Check"])
+    }
+
+    func testAFollowerDoesNotLackAnEntryBeforeTheLeaderHasIt() throws {
+        let run = runOnce(Good.self) { cluster in
+            let group = ObservedGroup(
+                names: ["S0", "S1"], numbers: [0, 1], rules: cluster.rules, world: cluster.world)
+            for (id, role, term) in [(1, Role.follower, 1), (0, .leader, 1), (0, .leader, 2)] {
+                let state = RaftState(
+                    role: role, term: term, votedFor: 0, lastIndex: 1, lastTerm: term, commitIndex: 0, snapshotIndex: 0)
+                group.add(ServerState(state, log: [term]), of: id)
+                try await cluster.sleep(for: .seconds(1))
+            }
+            var failure = LabFailure(.noAgreement, message: "")
+            failure.virtualTime = 3
+            XCTAssertEqual(StallFinder(group: group, failure: failure).stall?.since, 2_000_000_000)
+        }
+        XCTAssertNil(run.failure)
     }
 
     func testAnEntryThatIsOverwrittenInTheMiddleHasItsTrueTerm() {
@@ -112,6 +139,15 @@ final class ConformanceTests: XCTestCase {
         }
     }
 
+    func testAChangedClockIsNotReadAfterTheRun() {
+        let scenario = Scenario(RaftCluster<Good>.self, .init(servers: 3, stage: .election), timeLimit: .seconds(9)) {
+            try await $0.sleep(for: .seconds(1))
+            $0.setClockRate(0.5, of: 1)
+            throw LabFailure(.noLeader, message: "planted")
+        }
+        XCTAssertNotNil(validated(scenario).recording?.conformance)
+    }
+
     func testUnknownNamesAreAdmitted() {
         var scenario = Scenario(RaftCluster<Good>.self, .init(servers: 1, stage: .election), timeLimit: .seconds(9)) {
             _ = $0.submit("a", to: 0)
@@ -128,6 +164,7 @@ final class ConformanceTests: XCTestCase {
         XCTAssertEqual(try fields[.term], 2)
         XCTAssertThrowsError(try fields[.prevLogIndex])
         XCTAssertThrowsError(try fields.entries)
+        XCTAssertEqual(MessageFields(try WireEncoder().encode(["ok": true])).flag, true)
         XCTAssertNil(MessageFields([0xff, 0x06]).flag)
 
         final class Holder {
@@ -144,7 +181,8 @@ final class ConformanceTests: XCTestCase {
     func testTheManualListsEverySpelling() throws {
         let page = try String(contentsOfFile: LabEnvironment.kit + "/Sources/Docs/debugging.md", encoding: .utf8)
         for name in PaperName.allCases {
-            let others = name.spellings.dropFirst().map { "`\($0)`" }.joined(separator: ", ")
+            let others = name.spellings.dropFirst().filter { !$0.hasSuffix("Idx") }.map { "`\($0)`" }.joined(
+                separator: ", ")
             XCTAssert(page.contains("`\(name.rawValue)`" + (others.isEmpty ? "" : " (\(others))")), name.rawValue)
         }
     }

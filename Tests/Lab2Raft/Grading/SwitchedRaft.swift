@@ -24,6 +24,7 @@ actor SwitchedRaft: RaftPeer {
         case dropsTheSuffix = "although it had the snapshot's last entry"
         case ignoresSnapshots = "did not install a snapshot"
         case savesNoEntries = "changed its log and replied"
+        case savesNoCommands = "had saved nothing since its log ended at index 1"
         case savesNoSnapshot = "node.disk.snapshot had not changed"
         case restoresNoVote = "restarted with a different votedFor"
         case ignoresTermsInReplies = "but remained a leader in term"
@@ -38,6 +39,8 @@ actor SwitchedRaft: RaftPeer {
         case startsFromTheFirstEntry = "with nextIndex 1 for"
         case sendsTheLastEntryAgain = "although matchIndex was"
         case beatsRarely = "was the leader, but had sent"
+        case waitsForEachReply = "No reply from"
+        case hasNoTimer = "it received 0 requests"
         case neverTimesOut = "had started no election for"
     }
 
@@ -51,10 +54,11 @@ actor SwitchedRaft: RaftPeer {
         var base = 0
         var log = [Entry(term: 0)]
     }
+    /// Each reply also has the flag of the other request.
     struct Answer: Codable {
         var term: Int
-        var success: Bool?
-        var granted: Bool?
+        var success = true
+        var granted = false
     }
     struct RequestVote: RPC {
         typealias Reply = Answer
@@ -65,10 +69,17 @@ actor SwitchedRaft: RaftPeer {
         var term, prevIndex, prevTerm, commit: Int
         var entries: [Entry]
     }
-    struct InstallSnapshot: RPC {
+    /// Only its fields show that it is an InstallSnapshot.
+    struct Image: RPC {
         typealias Reply = Answer
         var term, index, lastTerm: Int
         var data: [UInt8]
+
+        enum CodingKeys: String, CodingKey {
+            case term, data
+            case index = "lastIncludedIdx"
+            case lastTerm = "lastIncludedTerm"
+        }
     }
 
     nonisolated(unsafe) static var mistake: Mistake?
@@ -76,7 +87,7 @@ actor SwitchedRaft: RaftPeer {
     nonisolated let node: Node
     private let peers: [Peer], me: Int, apply: Apply
     private var saved: Saved, role = Role.follower, commit: Int, applied = 0, ticks = 0, votes = 0
-    private var next: [Int] = [], match: [Int: Int] = [:]
+    private var next: [Int] = [], match: [Int: Int] = [:], awaited: Set<Int> = []
     private var last: Int { saved.base + saved.log.count - 1 }
     private var others: [Int] { peers.indices.filter { $0 != me } }
 
@@ -102,10 +113,10 @@ actor SwitchedRaft: RaftPeer {
     func run() async throws {
         node.serve(RequestVote.self) { await self.answer($0) }
         node.serve(AppendEntries.self) { await self.answer($0) }
-        node.serve(InstallSnapshot.self) { await self.answer($0) }
+        node.serve(Image.self) { await self.answer($0) }
         resetTimer()
         while true {
-            try await node.clock.sleep(for: .milliseconds(20))
+            try await node.clock.sleep(for: has(.hasNoTimer) ? .seconds(100) : .milliseconds(20))
             ticks -= 1
             if ticks <= 0, role == .leader {
                 ticks = has(.beatsRarely) ? 19 : 5
@@ -125,7 +136,7 @@ actor SwitchedRaft: RaftPeer {
 
     func start(_ command: [UInt8]) -> Submission {
         if role == .leader { saved.log.append(Entry(term: saved.term, command: command)) }
-        node.disk.save(saved)
+        if !has(.savesNoCommands) { node.disk.save(saved) }
         return Submission(index: last, term: saved.term, isLeader: role == .leader)
     }
 
@@ -154,7 +165,7 @@ actor SwitchedRaft: RaftPeer {
             Task {
                 guard let reply = await peers[peer].call(request) else { return }
                 observe(reply.term)
-                guard reply.granted == true, saved.term == term, role == .candidate else { return }
+                guard reply.granted, saved.term == term, role == .candidate else { return }
                 votes += 1
                 guard votes > (has(.needsAllVotes) ? others.count : peers.count / 2) else { return }
                 (role, ticks) = (.leader, 0)
@@ -165,7 +176,8 @@ actor SwitchedRaft: RaftPeer {
     }
 
     private func replicate(to peer: Int) async {
-        guard role == .leader else { return }
+        guard role == .leader, awaited.insert(peer).inserted || !has(.waitsForEachReply) else { return }
+        defer { awaited.remove(peer) }
         let (term, previous) = (saved.term, min(next[peer] - 1, last))
         var end = saved.base
         let reply: Answer?
@@ -178,14 +190,14 @@ actor SwitchedRaft: RaftPeer {
                     commit: has(.hidesItsCommits) ? 0 : commit, entries: saved.log.suffix(end - previous)))
         } else {
             reply = await peers[peer].call(
-                InstallSnapshot(
+                Image(
                     term: term, index: end, lastTerm: has(.mislabelsSnapshots) ? 1 : entry(end).term,
                     data: node.disk.snapshot))
         }
         guard let reply, reply.term == term || !has(.ignoresTermsInReplies) else { return }
         observe(reply.term)
         guard role == .leader, saved.term == term || has(.countsOldReplies), let known = match[peer] else { return }
-        guard reply.success != false else {
+        guard reply.success else {
             if !has(.neverGoesBack) { next[peer] = max(known + 1, min(next[peer], previous)) }
             return
         }
@@ -235,8 +247,10 @@ actor SwitchedRaft: RaftPeer {
         return Answer(term: saved.term, success: true)
     }
 
-    private func answer(_ request: InstallSnapshot) -> Answer {
-        guard follows(request.term), !has(.ignoresSnapshots) else { return Answer(term: saved.term) }
+    private func answer(_ request: Image) -> Answer {
+        guard follows(request.term), !has(.ignoresSnapshots) else {
+            return Answer(term: saved.term, success: request.term == saved.term)
+        }
         if request.index > saved.base {
             let kept = logTerm(at: request.index) == request.lastTerm ? last - request.index : 0
             (saved.log, saved.base) = ([Entry(term: request.lastTerm)] + saved.log.suffix(kept), request.index)

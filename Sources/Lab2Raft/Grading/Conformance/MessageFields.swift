@@ -19,11 +19,20 @@ struct MessageFields: Decodable {
     }
 
     private var numbers: [PaperName: Int] = [:]
+    private var flags: [PaperName: Bool] = [:]
     private var entryTerms: [Int]?
     /// `voteGranted`, `success` or `done`.
     private(set) var flag: Bool?
+    /// The leader's request that the fields identify, if they include none of another request.
+    private(set) var kind: PaperName?
 
     init(_ bytes: [UInt8]) { if let read = try? WireDecoder().decode(Self.self, from: bytes) { self = read } }
+
+    /// One type may serve as the reply to all requests, and have a flag for each.
+    init(_ bytes: [UInt8], answering kind: PaperName) {
+        self.init(bytes)
+        flag = flags[kind == .requestVote ? .voteGranted : .success] ?? flag
+    }
 
     init(from decoder: any Decoder) throws {
         let fields: KeyedDecodingContainer<Key> = try decoder.container(keyedBy: Key.self)
@@ -31,13 +40,21 @@ struct MessageFields: Decodable {
             for name in Self.names[key.stringValue] ?? [] {
                 switch name {
                 case .entries: entryTerms = (try? fields.decode([Entry].self, forKey: key))?.map { $0.term }
-                case .voteGranted, .success, .done: flag = try? fields.decode(Bool.self, forKey: key)
+                case .voteGranted, .success, .done:
+                    guard flags[name] == nil || key.stringValue != "ok" else { continue }
+                    flag = try? fields.decode(Bool.self, forKey: key)
+                    flags[name] = flag
                 default:
                     // The paper's own spelling wins. Sums of 32-bit numbers cannot overflow.
                     guard numbers[name] == nil || key.stringValue == name.rawValue else { continue }
                     numbers[name] = (try? fields.decode(Int32.self, forKey: key)).map { Int($0) }
                 }
             }
+        }
+        switch (numbers[.lastLogTerm], numbers[.prevLogTerm], numbers[.lastIncludedTerm]) {
+        case (nil, _?, nil) where entryTerms != nil: kind = .appendEntries
+        case (nil, nil, _?) where entryTerms == nil: kind = .installSnapshot
+        default: break
         }
     }
 

@@ -88,6 +88,14 @@ struct Bookkeeping {
     let hasFixedMembers: Bool
 }
 
+/// The leader of a fixed membership has raised its commit index.
+struct Commit {
+    let leader: ServerState
+    let followers: [ServerState]
+    /// Where its log ended when it last saved anything.
+    let savedIndex: Int
+}
+
 /// A server of a fixed membership has sent no request for some time, by its own clock.
 struct Silence {
     /// The follower that a leader has not sent anything; nil if the server neither leads nor has a leader.
@@ -95,6 +103,8 @@ struct Silence {
     let duration: Duration
     /// The requests that it has received meanwhile.
     let requests: Int
+    /// Whether no reply has arrived from that follower since the last request to it.
+    let awaitsReply: Bool
 }
 
 /// A server has restarted. Its last reply had revealed all of the persistent state with which it crashed.

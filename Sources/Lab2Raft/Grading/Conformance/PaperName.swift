@@ -12,13 +12,18 @@ enum PaperName: String, CaseIterable, Error {
 
     /// All that a solution may call it. Sources/Docs/debugging.md has the same list.
     var spellings: [String] {
+        fullSpellings + fullSpellings.filter { $0.hasSuffix("Index") }.map { $0.replacing("Index", with: "Idx") }
+    }
+
+    private var fullSpellings: [String] {
         switch self {
         case .requestVote: [rawValue, "RequestVoteArgs", "VoteRequest"]
         case .appendEntries: [rawValue, "AppendEntriesArgs", "AppendRequest"]
         case .installSnapshot: [rawValue, "InstallSnapshotArgs", "SnapshotRequest"]
         case .lastLogIndex: [rawValue, "lastIndex"]
         case .lastLogTerm: [rawValue, "lastTerm"]
-        case .voteGranted: [rawValue, "granted"]
+        case .voteGranted: [rawValue, "granted", "ok"]
+        case .success: [rawValue, "ok"]
         case .prevLogIndex: [rawValue, "prevIndex"]
         case .prevLogTerm: [rawValue, "prevTerm"]
         case .leaderCommit: [rawValue, "commitIndex", "commit"]
@@ -26,7 +31,7 @@ enum PaperName: String, CaseIterable, Error {
         case .lastIncludedTerm: [rawValue, "lastTerm", "indexTerm"]
         case .nextIndex: [rawValue, "next"]
         case .matchIndex: [rawValue, "match"]
-        case .term, .entries, .success, .done: [rawValue]
+        case .term, .entries, .done: [rawValue]
         }
     }
 }

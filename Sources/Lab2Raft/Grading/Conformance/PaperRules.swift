@@ -182,9 +182,11 @@ enum PaperRules {
                 try step.isAccepted == !isConsistent
             else { return nil }
             let index: Int = try step.request[.prevLogIndex]
+            let isEmpty: Bool = (try? step.request.end) == index
             return """
-                \(isConsistent ? "rejected" : "accepted") \(step.request.from)'s AppendEntries with prevLogIndex \
-                \(index) and prevLogTerm \(try step.request[.prevLogTerm]), although \(step.before.words(at: index))
+                \(isConsistent ? "rejected" : "accepted") \(step.request.from)'s \(isEmpty ? "empty " : "")\
+                AppendEntries with prevLogIndex \(index) and prevLogTerm \(try step.request[.prevLogTerm]), although \
+                \(step.before.words(at: index))
                 """
         },
         PaperRule(
@@ -273,7 +275,7 @@ enum PaperRules {
             }
             guard step.after.lastIndex != index || step.after.lastTerm != term else { return nil }
             return """
-                installed \(snapshot), an entry that it lacked, but its log then ended with index \
+                installed \(snapshot), which did not match its log. Afterwards, its log ended with index \
                 \(step.after.lastIndex) of term \(step.after.lastTerm)
                 """
         },
@@ -300,6 +302,22 @@ enum PaperRules {
                 not changed
                 """
         },
+    ]
+
+    static let commit: [PaperRule<Commit>] = [
+        PaperRule(
+            "Figure 2, persistent state", step: 13, for: .durability, invariants: [.notDurable],
+            "The log is on stable storage, so a leader's own copy of an entry counts only once it is saved."
+        ) { step in
+            let index: Int = step.leader.commitIndex
+            guard index > step.savedIndex, let term = step.leader.term(at: index),
+                step.followers.count(where: { $0.holds(index, term: term) != false }) == (step.followers.count + 1) / 2
+            else { return nil }
+            return """
+                committed entry \(index), whose majority includes its own copy, but had saved nothing since its log \
+                ended at index \(step.savedIndex)
+                """
+        }
     ]
 
     static let restart: [PaperRule<Restart>] = [
@@ -409,7 +427,7 @@ enum PaperRules {
             return """
                 \(step.old == nil ? "began term \(step.leader.term) with" : "set") matchIndex \(match) for \
                 \(step.peer), whose log did not match its own that far
-                """
+                """ + (step.acknowledged > 0 ? " and which had acknowledged index \(step.acknowledged)" : "")
         },
         PaperRule("Figure 2, state on leaders", step: 8, for: .progress, "matchIndex increases monotonically.") {
             step in
@@ -449,6 +467,7 @@ enum PaperRules {
         ) { step in
             guard let peer = step.peer, step.duration > .milliseconds(300) else { return nil }
             return "was the leader, but had sent \(peer) nothing for \(step.duration.inMilliseconds) ms"
+                + (step.awaitsReply ? ". No reply from \(peer) had arrived since its last request" : "")
         },
         PaperRule(
             "Figure 2, followers and candidates", step: 1, for: .progress,

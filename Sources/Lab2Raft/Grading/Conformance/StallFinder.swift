@@ -63,11 +63,13 @@ struct StallFinder {
         let own: ServerState = group.states[id]
         guard let first = group.states[leader].firstIndex(notIn: own) else { return nil }
         let index: Int = min(first, own.lastIndex + 1)
+        // The leader may once have had an older entry at this index.
+        let term: Int = group.states[leader].term(at: index) ?? 0
         let start: VirtualTime = max(
             since(id) { $0.lastIndex == own.lastIndex && $0.lastTerm == own.lastTerm },
-            since(leader) { $0.lastIndex >= index })
+            since(leader) { $0.lastIndex >= index && $0.lastTerm >= term })
         let fact: String =
-            "\(names[id]) has lacked entry \(index) of the leader \(names[leader]): \(own.words(at: index))"
+            "\(names[id]) has lacked entry \(index) of the present leader \(names[leader]): \(own.words(at: index))"
         return stall(of: id, since: start, fact, (leader, id))
     }
 
@@ -87,7 +89,7 @@ struct StallFinder {
         let index: Int = group.states[id].commitIndex
         let start: VirtualTime = max(since(id) { $0.commitIndex == index }, since(leader) { $0.commitIndex > index })
         let fact: String =
-            "\(names[id])'s commitIndex has stayed at \(index), below that of the leader \(names[leader])"
+            "\(names[id])'s commitIndex has stayed at \(index), below that of the present leader \(names[leader])"
         return stall(of: id, since: start, fact, (leader, id))
     }
 
@@ -114,7 +116,7 @@ struct StallFinder {
         }
         .filter { group.channels[$0.from][$0.to].arrivals.last ?? .zero > start }
         let refusal: (from: Int, to: Int)? = pairs.first {
-            MessageFields(group.channels[$0.from][$0.to].lastReply?.reply ?? []).flag != true
+            MessageFields(group.channels[$0.from][$0.to].lastReply?.reply ?? [], answering: .requestVote).flag != true
         }
         let fact: String = """
             none of \(able.map { names[$0] }.joined(separator: ", ")) has led. \(names[best]), whose log is at least \

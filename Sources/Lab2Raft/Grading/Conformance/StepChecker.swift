@@ -46,6 +46,10 @@ final class StepChecker: StepObserver, LifecycleObserver {
         var lastReplyArrival: VirtualTime?
         /// Its state at its last immediate reply.
         var revealed: ServerState?
+        /// Its disk after the latest save, and where its log ended then.
+        var saved: (disk: Storage, lastIndex: Int)?
+        /// Its commit index after its previous step.
+        var commitIndex: Int = 0
 
         init(state: ServerState, term: TermObserver, timers: TimerObserver) {
             self.state = state
@@ -85,6 +89,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
         // An invariant can end the run between a change and its reply.
         for case (let id, let server?) in servers.enumerated() where failure != nil && earlyEnd == nil {
             for open in server.open where open.before !== server.state { check(open, on: server, id) }
+            // If all servers are asleep, no step has checked their timers.
+            checkTimers(of: server)
         }
         if kinds.values.contains(nil) {
             let hasInstalled: Bool = group.histories.contains { history in
@@ -115,6 +121,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
         case TraceKind.replySent.code: lastReply = message.reply
         case TraceKind.replyArrived.code:
             server.lastReplyArrival = world.now
+            server.timers.didReceiveReply(from: peer)
             for index in server.open.indices { server.open[index].isAlone = false }
             guard let request = requests[message.requestNumber ?? 0], let reply = message.reply else { return }
             server.term.didReceive(reply, to: request, from: peer)
@@ -125,7 +132,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
     private func read(_ message: Message, from id: Int, to peer: Int) -> PaperRequest? {
         let method: ObjectIdentifier = ObjectIdentifier(message.method)
         if kinds[method] == nil {
-            kinds[method] = .some(PaperName.requests.first { $0.spellings.contains(message.method.name) })
+            let named: PaperName? = PaperName.requests.first { $0.spellings.contains(message.method.name) }
+            kinds[method] = .some(named ?? (group.ledTerms[id].isEmpty ? nil : MessageFields(message.arguments).kind))
         }
         guard case let kind?? = kinds[method] else { return nil }
         let request: PaperRequest? = try? PaperRequest(
@@ -189,6 +197,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
         while let index = server.open.firstIndex(where: { $0.reply != nil }) {
             check(server.open.remove(at: index), on: server, id)
         }
+        checkCommit(of: server, id)
         if earlyEnd == nil { server.term.didStep(to: server.state) }
         if world.now >= nextTimerCheck {
             nextTimerCheck = world.now + .milliseconds(100)
@@ -197,6 +206,19 @@ final class StepChecker: StepObserver, LifecycleObserver {
         if world.recorder?.sent.count ?? 0 > Self.mostMessages {
             earlyEnd = "The steps after the run's first \(Self.mostMessages) messages."
         }
+    }
+
+    private func checkCommit(of server: Server, _ id: Int) {
+        let (state, disk): (ServerState, Storage) = (server.state, disks[id].storage)
+        if server.saved?.disk.raftState !== disk.raftState { server.saved = (disk, state.lastIndex) }
+        defer { server.commitIndex = state.commitIndex }
+        guard state.role == .leader, state.commitIndex > server.commitIndex, group.hasFixedMembers else { return }
+        let step: Commit = Commit(
+            leader: state, followers: group.states.filter { $0 !== state }, savedIndex: server.saved?.lastIndex ?? 0)
+        let place: DepartureLog.Place = .init(server: id, time: world.now) { [names = group.names] in
+            ["After: \(state.words(names: names))"]
+        }
+        log.check(step, against: PaperRules.commit, at: place)
     }
 
     private func checkTimers(of server: Server) {
@@ -223,7 +245,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
     private func check(_ open: OpenRequest, on server: Server, _ id: Int) {
         guard let request = open.request else { return }
         let (before, after): (ServerState, ServerState) = (open.before, server.state)
-        let reply: MessageFields? = open.reply.map { MessageFields($0) }
+        let reply: MessageFields? = open.reply.map { MessageFields($0, answering: request.kind) }
         if request.kind == .requestVote, reply?.flag == true { server.timers.reset() }
         // A reply without a term may be a mere receipt, for a request that is handled later.
         if let reply, (try? reply[.term]) == nil { return log.missing.formUnion([.term]) }

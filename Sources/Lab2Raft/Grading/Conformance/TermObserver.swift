@@ -40,7 +40,7 @@ final class TermObserver {
         peers = group.names.map { _ in PeerReplies() }
     }
 
-    private var localTime: VirtualTime { machine?.localTime ?? .zero }
+    private var localTime: VirtualTime { machine?.timeInRun ?? .zero }
 
     func didSend(_ request: PaperRequest, to peer: Int) {
         guard request.term == first.term else { return }
@@ -87,7 +87,7 @@ final class TermObserver {
     }
 
     private func add(_ reply: Reply, in state: ServerState) {
-        let fields: MessageFields = MessageFields(reply.bytes)
+        let fields: MessageFields = MessageFields(reply.bytes, answering: reply.request.kind)
         if (try? fields[.term]) ?? .max <= state.term {
             peers[reply.peer].add(fields, to: reply.request, lastIndex: earlier.lastIndex)
         }
@@ -124,7 +124,7 @@ final class TermObserver {
                 let changes: [String] = [
                     ("nextIndex", step.old?.next, step.new.next), ("matchIndex", step.old?.match, step.new.match),
                 ].compactMap { name, old, new in new.map { "\(name) \(old.map { "\($0) -> " } ?? "")\($0)" } }
-                return ["State: \(state.words(names: names))"] + replies.suffix(2).map(\.words) + [
+                return ["After: \(state.words(names: names))"] + replies.suffix(2).map(\.words) + [
                     "For \(step.peer): \(changes.joined(separator: ", "))",
                     "\(step.peer) itself: \(step.follower.words(names: names))",
                 ]

@@ -1,5 +1,10 @@
 import Harness
 
+extension Machine {
+    /// Nil after the run, when reading a clock whose rate has changed would trap.
+    var timeInRun: VirtualTime? { simulator == nil ? nil : localTime }
+}
+
 /// Measures how long a server has been silent, by its own clock.
 struct TimerObserver {
     /// A paused server can do nothing, so the measurement starts again with its next step.
@@ -10,6 +15,8 @@ struct TimerObserver {
     private var sendings: [VirtualTime]
     private var lastReset, lastLeader, lastCheck: VirtualTime
     private var requests: Int = 0
+    /// The peers from which no reply has arrived since the last request to them.
+    private var awaited: Set<Int> = []
 
     init(of id: Int, in group: ObservedGroup) {
         self.id = id
@@ -22,7 +29,7 @@ struct TimerObserver {
         sendings = Array(repeating: lastReset, count: group.names.count)
     }
 
-    private var now: VirtualTime { machine?.localTime ?? .zero }
+    private var now: VirtualTime { machine?.timeInRun ?? .zero }
 
     /// Whether less than a usual election timeout has passed since it had a leader.
     var mayHaveLeader: Bool { now - lastLeader < .seconds(1) }
@@ -37,7 +44,10 @@ struct TimerObserver {
     mutating func didSend(to peer: Int) {
         reset()
         sendings[peer] = lastReset
+        awaited.insert(peer)
     }
+
+    mutating func didReceiveReply(from peer: Int) { awaited.remove(peer) }
 
     mutating func didReceive(isFromLeader: Bool) {
         guard isFromLeader else { return requests += 1 }
@@ -59,7 +69,7 @@ struct TimerObserver {
             state.role == .leader ? sendings.indices.filter { $0 != id }.min { sendings[$0] < sendings[$1] } : nil
         let step: Silence = Silence(
             peer: peer.map { group.names[$0] }, duration: now - (peer.map { sendings[$0] } ?? lastReset),
-            requests: requests)
+            requests: requests, awaitsReply: peer.map(awaited.contains) == true)
         let place: DepartureLog.Place = .init(server: id, peer: peer, time: group.world.now) { [names = group.names] in
             ["State: \(state.words(names: names))"]
         }

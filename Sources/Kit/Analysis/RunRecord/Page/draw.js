@@ -198,7 +198,8 @@ function drawGroup(lane) {
   }
   eachSpan(shards.get(lane.group), ({ configuration, shards: tiles, isMaster }, left, right) => {
     const width = Math.min(isMaster ? 26 : 14, (right - left - 44) / Math.max(tiles.length, 1));
-    label([`#${configuration}`], left, Math.min(left + 36, right), lane.top + 36, { colour: theme.soft, rank: ranks.state });
+    // The groups of the 6.5840 track have no configuration.
+    if (configuration > 0) label([`#${configuration}`], left, Math.min(left + 36, right), lane.top + 36, { colour: theme.soft, rank: ranks.state });
     if (width < 5) return;
     tiles.forEach((tile, place) => {
       const start = left + 34 + place * width;

@@ -70,7 +70,8 @@ function aboutFailure(failure) {
 
 function handOverWords({ shard, from, to, t, arrival, configuration }) {
   const outcome = to ? `${to} began to serve it at ${seconds(arrival)}.` : 'No group has served it since.';
-  return `${from} stopped serving shard ${shard} at ${seconds(t)}, in configuration ${configuration}. ${outcome}`;
+  const when = configuration > 0 ? `, in configuration ${configuration}` : '';
+  return `${from} stopped serving shard ${shard} at ${seconds(t)}${when}. ${outcome}`;
 }
 
 // --- The selected event

@@ -201,8 +201,8 @@ extension ShardCluster {
             isAnyGroupBehind
             ? "What is the group that is furthest behind waiting for?" : "Is a hand-over retried until it succeeds?"
         return """
-            The group does not serve the shard in configuration \(latest). \(first) Does a new leader commit a command \
-            of its own? Did a group delete a shard before it had arrived?
+            Group \(owner) should serve the shard once it reaches configuration \(latest). \(first) Does a new \
+            leader commit a command of its own? Did a group delete a shard before it had arrived?
             """
     }
 

@@ -174,9 +174,10 @@ struct ShardRules: Sendable {
                 throw LabFailure(
                     .twoGroupsServe, nodes: [latestSenders[owner], server].compactMap(\.self), index: config.number,
                     message: """
-                        \(name) serves shard \(shard) in configuration \(config.number), but group \(owner), which \
-                        owned it until configuration \(number), had only reached configuration \(reached) and \
-                        \(reached == number ? "still served it" : "had not given it up") when it last sent a message.
+                        \(name) serves shard \(shard) in configuration \(config.number), but cannot know that group \
+                        \(owner), its owner in configuration \(number), has given it up: no server of that group has \
+                        sent a message from a configuration after \(reached)\
+                        \(reached == number ? ", or from that one without serving the shard" : "").
                         """,
                     question: """
                         Does the new owner wait for the shard's data? Does the old owner send the data only after it \

@@ -99,7 +99,7 @@ extension PaxosCluster: Cluster {
             message: """
                 the test reached its time limit, and \(world.names[waiting.machineNumber]) has been waiting since \
                 \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for a reply to \
-                \(KeyValueModel().describe(waiting.input, nil)).
+                \(waiting.call).
                 """,
             question: """
                 After a timeout, does the clerk send the same version to another server? Do competing proposers pause \

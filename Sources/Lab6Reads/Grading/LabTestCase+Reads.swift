@@ -100,7 +100,7 @@ extension ReadCluster: Cluster {
             .unanswered, nodes: [waiting.machineNumber], section: "8",
             message: """
                 the test reached its time limit, and \(world.names[waiting.machineNumber]) has been waiting since \
-                \(waiting.since) for a reply to \(KeyValueModel().describe(waiting.input, nil)). \(situation)
+                \(waiting.since) for a reply to \(waiting.call). \(situation)
                 """,
             question: """
                 Does the clerk try another server after a timeout or a refusal? When a leader steps down, does it fail \

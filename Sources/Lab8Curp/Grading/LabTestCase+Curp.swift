@@ -104,7 +104,7 @@ extension CurpCluster: Cluster {
             .unanswered, nodes: [waiting.machineNumber], section: "3.2",
             message: """
                 the test ran out of time. \(world.names[waiting.machineNumber]) had been waiting since \
-                \(waiting.since) for the result of \(KeyValueModel().describe(waiting.input, nil)). \(situation)
+                \(waiting.since) for the result of \(waiting.call). \(situation)
                 """,
             question: """
                 If the fast path fails, does the clerk ask for the result with Sync? Does the leader reply to waiting \

@@ -39,6 +39,12 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
         package let machineNumber: Int
         package let input: Object.Input
         package let since: VirtualTime
+
+        /// The operation without a result, such as `get(k)`.
+        package var call: String {
+            let text: String = Object().describe(input, nil)
+            return text.hasSuffix(" → ?") ? String(text.dropLast(4)) : text
+        }
     }
 
     package let world: World

@@ -26,7 +26,7 @@ extension KVCluster {
             message: """
                 \(occasion), and \(world.names[waiting.machineNumber]) has waited since \
                 \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for an answer to \
-                \(KeyValueModel().describe(waiting.input, nil)). \(servers.situation) \
+                \(waiting.call). \(servers.situation) \
                 \(holders.isEmpty ? "No request waits in any server." : "Requests wait in \(places).")
                 """,
             question: raftAdvice ?? """
@@ -70,7 +70,7 @@ extension KVCluster {
             message: """
                 the test reached its time limit after \(clients.history.operations.count) operations, and \
                 \(world.names[waiting.machineNumber]) has waited since \(waiting.since) for an answer to \
-                \(KeyValueModel().describe(waiting.input, nil)). \(servers.situation)
+                \(waiting.call). \(servers.situation)
                 """,
             question: """
                 No single operation hangs, but together they are too slow. Does each operation wait for a heartbeat, \

@@ -34,7 +34,7 @@ extension RecordedClients where Object == VersionedRegisterModel, Clerk: Version
     package func describe(_ waiting: Waiting) -> String {
         """
         \(world.names[waiting.machineNumber]) has waited since \(waiting.since) for an answer to \
-        \(Object().describe(waiting.input, nil)).
+        \(waiting.call).
         """
     }
 

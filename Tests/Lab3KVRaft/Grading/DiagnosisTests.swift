@@ -52,7 +52,7 @@ final class DiagnosisTests: XCTestCase {
         for phrase in phrases + [try XCTUnwrap(result.failure?.question)] {
             XCTAssert(words.contains(phrase), "\(phrase) is not in\n\(report)", line: line)
         }
-        for name in ["AppendEntries", "votedFor"] { XCTAssertFalse(words.contains(name), report, line: line) }
+        for text in ["AppendEntries", "votedFor", "-> ?."] { XCTAssertFalse(words.contains(text), report, line: line) }
         XCTAssert(try diagnosis.excerpt?.contains(Regex(step)) == true, diagnosis.excerpt ?? report, line: line)
         let lines = diagnosis.lines(width: 10_000, height: 10_000)
         let trimmed = diagnosis.lines(width: 10_000, height: 0)
@@ -89,7 +89,7 @@ final class DiagnosisTests: XCTestCase {
     func testStateThatAllServersLoseInARestartIsNamed() throws {
         try assertReport(
             with: .forgetsTableInSnapshot,
-            says: ["differed in `tables.seen`.", "Does a snapshot hold `tables.seen`", "absent"],
+            says: ["differed in `tables.seen`.", "Does a snapshot hold `tables.seen`", "absent", "takes a snapshot"],
             marks: "snapshot of index .* tables.seen")
     }
 
@@ -102,7 +102,7 @@ final class DiagnosisTests: XCTestCase {
 
     func testSecondExecutionIsMarked() throws {
         try assertReport(
-            with: .ignoresTable, says: ["took effect twice", "Is `tables.seen` consulted"],
+            with: .ignoresTable, says: ["took effect twice", "Is `tables.seen` consulted", "received, in order"],
             marks: #"entry 7.*"a" -> "aa""#)
     }
 

@@ -57,6 +57,9 @@ struct ReportAudit {
         try claim(" restarts") { _ in has(.start) }
         try claim(" crashes") { _ in has(.crash) }
         try claim(" (?:restarts from its|installs a) snapshot of index #") { value("snapshotIndex") == $0[0] }
+        try claim(" takes a snapshot of index #") { index in
+            now.contains { $0.state("snapshotIndex")?.number == Int(index[0]) }
+        }
         try claim(" becomes the leader of term #") {
             value("term") == $0[0] && now.contains { $0.state("role")?.text == "leader" }
         }

@@ -13,6 +13,7 @@ struct Divergence {
         case any
     }
 
+    private typealias Pair = (Sample, Sample)
     private typealias Comparison = (Sample, Sample) -> [Change]
 
     private let first, second: Sample
@@ -22,23 +23,19 @@ struct Divergence {
     private let history: RunHistory
 
     init?(_ scope: Scope, _ focus: Focus, in history: RunHistory) {
-        let compare: Comparison = { Self.differences($0, $1, scope, focus, history) }
-        let pairs: [(Sample, Sample)] = history.groups.compactMap { Self.pair(in: $0, history, compare) }
+        let compare: Comparison = { Self.differences(($0, $1), scope, focus, history) }
+        let pairs: [Pair] = history.groups.compactMap { Self.pair(in: $0, history, compare) }
         guard let (first, second) = pairs.min(by: { $0.1.since < $1.1.since }) else { return nil }
         let found: [Change] = compare(first, second)
-        var seen: Set<[String]> = []
-        changes = (Self.tables(behind: found, first, second, history) + found).filter {
-            seen.insert($0.property).inserted
-        }
+        changes = (Self.tables(behind: found, (first, second), history) + found).firstOfEach(\.property)
         self.first = first
         self.second = second
         self.focus = focus
         self.history = history
     }
 
-    private static func differences(
-        _ one: Sample, _ other: Sample, _ scope: Scope, _ focus: Focus, _ history: RunHistory
-    ) -> [Change] {
+    private static func differences(_ pair: Pair, _ scope: Scope, _ focus: Focus, _ history: RunHistory) -> [Change] {
+        let (one, other): Pair = pair
         if case .visible(let value) = scope {
             return ([value].compactMap(\.self) + Sample.replicated).compactMap { one.change(of: $0, to: other) }
                 .filter { !isReordered($0.old, $0.new) }
@@ -51,8 +48,7 @@ struct Divergence {
         }
     }
 
-    private static func pair(in group: GroupHistory, _ history: RunHistory, _ compare: Comparison) -> (Sample, Sample)?
-    {
+    private static func pair(in group: GroupHistory, _ history: RunHistory, _ compare: Comparison) -> Pair? {
         // The last sample that a server had at each index.
         var samples: [Int: [Sample]] = [:]
         for sample in group.servers.flatMap(\.samples) where sample.index > 0 && history.isSettled(sample) {
@@ -74,19 +70,15 @@ struct Divergence {
     }
 
     /// The differences in the solution's own tables that match those in `inspect()`: in their shard, or their number.
-    private static func tables(behind found: [Change], _ one: Sample, _ other: Sample, _ history: RunHistory)
-        -> [Change]
-    {
+    private static func tables(behind found: [Change], _ pair: Pair, _ history: RunHistory) -> [Change] {
+        let (one, other): Pair = pair
         let own: [Change] = one.state.changes(to: other.state).filter {
             !$0.isInspected && !history.tallies.contains($0.property)
         }
         if let shard = Set(one.status.serves ?? []).symmetricDifference(other.status.serves ?? []).min() {
             return own.filter { history.columns?.isChange($0, of: shard, in: one.state) == true }
         }
-        guard found.allSatisfy(\.isInspected), found.contains(where: { $0.path.last == ".duplicateTableEntries" })
-        else {
-            return []
-        }
+        guard found.allSatisfy(\.isInspected), found.last?.path.last == ".duplicateTableEntries" else { return [] }
         let clients: Focus = Focus(clients: history.identifiers.keys.sorted())
         return own.filter { ($0.old == nil || $0.new == nil) && $0.path.contains(where: clients.isClient) }
     }
@@ -123,17 +115,18 @@ struct Divergence {
                     && ($0.change(of: changes[0].path) != nil || $0.isRestoration && $0.to.status.snapshotIndex > 0)
             } ?? sample.server.steps.first { $0.indexes.contains(sample.index) }
         }
-        return all.sorted { ($0.to.index, $0.indexes.isEmpty ? 1 : 0) > ($1.to.index, $1.indexes.isEmpty ? 1 : 0) }
+        func rank(_ step: Transition) -> (Int, Int) {
+            let peers: [Sample] = first.server.samples.filter { $0.index == step.to.index && $0.continues(first) }
+            let isWrong: Bool = step.isRestoration && peers.last?.change(of: changes[0].path, to: step.to) != nil
+            return (isWrong ? .max : step.to.index, step.indexes.isEmpty ? 1 : 0)
+        }
+        return all.sorted { rank($0) > rank($1) }
     }
 
     var clue: Clue {
         let name: String = "`\(changes[0].property.name)`"
-        let subject: String =
-            first.server === second.server
-            ? "\(first.server.name) had two states at index \(first.index), before and after a restart, which"
-            : "\(first.server.name) and \(second.server.name) had both committed up to index \(first.index), but"
         return Clue(
-            "\(subject) differed in \(name).",
+            "With commit index \(first.index), \(first.words) and \(second.words) differed in \(name).",
             steps.contains(where: \.isRestoration)
                 ? "Does a snapshot hold \(name) as of exactly its index, and does loading one replace all of it?"
                 : """
@@ -143,7 +136,8 @@ struct Divergence {
     }
 
     func values(_ importance: Section.Importance) -> Section {
-        var section: Section = Section("A lasting difference at index \(first.index), harmless only in local state:")
+        let doubt: String = importance == .essential ? "" : ", which may be just a cache or a statistic"
+        var section: Section = Section("A lasting difference at index \(first.index)\(doubt):")
         for (rank, change) in changes.prefix(3).enumerated() {
             let (one, other): (String, String) = focus.texts(of: change, length: 150)
             let values: [String] = [(first, one), (second, other)].map { "\($0.words): \($1)" }
@@ -153,7 +147,7 @@ struct Divergence {
     }
 
     var timeline: Timeline {
-        var timeline: Timeline = Timeline("The last change of that value on each server:", focus, in: history)
+        var timeline: Timeline = Timeline("That value's last change up to index \(first.index):", focus, in: history)
         for step in steps { timeline.mark(step, path: changes[0].path) }
         return timeline
     }

@@ -11,7 +11,7 @@ package struct ServiceDiagnosis: Codable, Sendable {
 
     /// - Parameter tellsStory: whether the log and the clients' requests are enough to explain this service.
     package init(of history: RunHistory, in cluster: AnyObject, tellsStory: Bool) {
-        history.prepare(shards: cluster as? any ShardedService)
+        history.prepare(shards: cluster as? any ShardedService, answersThroughLog: tellsStory)
         let story: Story? = history.failure.map { Story(of: $0, in: history) }
         if tellsStory, let story, story.sections.contains(where: { !$0.items.isEmpty }) {
             isWholeStory = true
@@ -28,7 +28,7 @@ package struct ServiceDiagnosis: Codable, Sendable {
             clues.insert(divergence.clue, at: 0)
             sections = [divergence.values(.essential), timeline.section] + sections
             excerpt = timeline.excerpt ?? excerpt
-        } else if isWholeStory, let other = Divergence(.any, focus, in: history) {
+        } else if isWholeStory || !tellsStory, let other = Divergence(.any, focus, in: history) {
             sections.append(other.values(.useful))
         }
         // The second replay need not go far beyond the last mark.

@@ -53,11 +53,8 @@ final class Exchange {
     private(set) lazy var entry: Entry? = {
         // A follower may pass the request on, but another leader's entry comes from another copy.
         let own: [Entry] = candidates.filter { $0.server === server || !reachedLeader }
-        if !request.texts.isEmpty,
-            let whole = own.first(where: { $0.command?.texts.isSuperset(of: request.texts) == true })
-        {
-            return whole
-        }
+        let whole: Entry? = own.first { $0.command?.texts.isSuperset(of: request.texts) == true }
+        if let whole, !request.texts.isEmpty { return whole }
         let immediate: [Entry] = own.filter { $0.time == arrival }
         return immediate.count == 1 && mayHoldRequest(immediate[0]) ? immediate[0] : nil
     }()

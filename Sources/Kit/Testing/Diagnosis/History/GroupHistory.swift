@@ -72,8 +72,7 @@ final class GroupHistory {
 
     /// The statuses of whichever server was furthest in the log, which leaves out replays and lagging servers.
     private(set) lazy var frontier: [(time: VirtualTime, status: Status, server: ServerHistory)] = {
-        let all = servers.flatMap { server in server.statuses.map { (time: $0.time, status: $0.status, server: server) }
-        }
+        let all = servers.flatMap { server in server.statuses.map { (time: $0, status: $1, server: server) } }
         return all.sorted { $0.time < $1.time }.reduce(into: []) { frontier, next in
             guard let last = frontier.last else { return frontier.append(next) }
             let continues: Bool = next.server === last.server && next.status.epoch == last.status.epoch

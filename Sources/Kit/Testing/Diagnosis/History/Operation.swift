@@ -43,21 +43,25 @@ final class Operation {
     }
 
     /// The requests that carry the operation, unlike those that only look up a configuration.
-    private(set) lazy var attempts: [Exchange] = {
-        exchanges.filter { exchange in
-            guard let server = exchange.server else { return false }
-            return key == nil || server.group.number != nil || server.statuses.first?.status.configuration == nil
-        }
-    }()
+    private(set) lazy var attempts: [Exchange] = exchanges.filter { exchange in
+        guard let server = exchange.server else { return false }
+        return key == nil || server.group.number != nil || server.statuses.first?.status.configuration == nil
+    }
 
     /// The entries that hold it, each once.
-    private(set) lazy var entries: [Entry] = {
-        var seen: Set<ObjectIdentifier> = []
-        return attempts.compactMap(\.entry).sorted { $0.time < $1.time }.filter { seen.insert(.init($0)).inserted }
-    }()
+    private(set) lazy var entries: [Entry] =
+        attempts.compactMap(\.entry).sorted { $0.time < $1.time }.firstOfEach(ObjectIdentifier.init)
 
     /// The exchange whose reply made the clerk return.
     var answer: Exchange? { end == nil ? nil : attempts.last { $0.completion == end } }
+
+    /// What came back for each request. A series of equal replies appears once.
+    var replies: String {
+        let texts: [String] = Dictionary(grouping: attempts, by: \.number).sorted { $0.key < $1.key }
+            .map { $1.first { $0.completion.map { $0 <= end ?? $0 } == true }?.reply?.payload.text ?? "no reply" }
+        let series: [String] = zip(texts, [""] + texts).filter(!=).map(\.0)
+        return "=> the clerk received, in order and without repeats: " + series.joined(separator: ", ").clipped(to: 200)
+    }
 
     func attempt(of entry: Entry) -> Exchange? {
         answer?.entry === entry ? answer : attempts.first { $0.entry === entry }

@@ -35,9 +35,7 @@ final class Payload {
         guard let value else { return oneLine(bytes: bytes) }
         var text: String = ""
         for levels in [Int.max, 6, 5, 4, 3, 2, 1] {
-            text =
-                Self.shortened(value, levels: levels).literal().replacingOccurrences(of: "\"…\"", with: "…")
-                .withShortIDs
+            text = Self.shortened(value, levels: levels).literal().replacing("\"…\"", with: "…").withShortIDs
             if text.count <= (levels == .max ? min(length, 60) : length) { break }
         }
         return text.clipped(to: length)
@@ -52,10 +50,8 @@ final class Payload {
         // A configuration's number stands for the rest of it.
         if fields.map(\.0) == configuration { return .fields([fields[0], ("_0", .text("…"))]) }
         guard levels > 0 else { return .text("…") }
-        let used: [(String, RecordValue)] = fields.filter { _, field in
-            levels > 6 || fields.count < 5
-                || ![.text(""), .list([]), .fields([])].contains(field)
-        }
+        let empty: [RecordValue] = levels > 6 || fields.count < 5 ? [] : [.text(""), .list([]), .fields([])]
+        let used: [(String, RecordValue)] = fields.filter { !empty.contains($1) }
         return .fields(used.map { ($0, shortened($1, levels: fields.count == 1 ? levels : levels - 1)) })
     }
 

@@ -3,15 +3,17 @@ import SimulatedWorld
 // What follows from the observations, once the run is over.
 extension RunHistory {
     /// Call it after each replay.
-    func prepare(shards: (any ShardedService)?) {
+    func prepare(shards: (any ShardedService)?, answersThroughLog: Bool) {
         self.shards = shards
         let all: [ServerHistory] = groups.flatMap(\.servers)
         for server in all { server.steps = zip(server.samples, server.samples.dropFirst()).map(Transition.init) }
         tallies = findTallies()
         for step in all.flatMap(\.steps) { step.changes.removeAll { tallies.contains($0.property) } }
         let ofFollowers: [Transition] = all.flatMap(\.steps).filter { $0.isOfFollower && !$0.isRestoration }
-        writtenByFollowers = Set(
-            ofFollowers.flatMap(\.changes).filter { $0.new != nil && !$0.isInspected }.map(\.property))
+        // Other services rightly keep tables outside the log, such as a witness's record.
+        let local: [Change] = answersThroughLog ? [] : ofFollowers.filter(\.indexes.isEmpty).flatMap(\.changes)
+        let writes: [Change] = ofFollowers.flatMap(\.changes).filter { $0.new != nil && !$0.isInspected }
+        writtenByFollowers = Set(writes.map(\.property)).subtracting(local.map(\.property))
         let keys: Set<String> = Set(operations.compactMap { $0.key.map { "[\"\($0)\"]" } })
         let firstWrites: [Transition] = all.compactMap { server in
             server.steps.first { step in
@@ -40,12 +42,8 @@ extension RunHistory {
             }
             var numbers: [[String]: Int] = [:]
             for change in steps.flatMap(\.changes) where own.row(in: change.path)?.dropLast() == change.property[...] {
-                guard own.row(in: change.path) == change.path, let number = Int(change.new?.text ?? "") else {
-                    continue
-                }
-                if numbers.updateValue(number, forKey: change.path) ?? number != number {
-                    found.insert(change.property)
-                }
+                guard own.row(in: change.path) == change.path, let new = Int(change.new?.text ?? "") else { continue }
+                if numbers.updateValue(new, forKey: change.path) ?? new != new { found.insert(change.property) }
             }
         }
         return found
@@ -86,6 +84,11 @@ extension RunHistory {
 }
 
 extension Array {
+    func firstOfEach<Key: Hashable>(_ key: (Element) -> Key) -> [Element] {
+        var seen: Set<Key> = []
+        return filter { seen.insert(key($0)).inserted }
+    }
+
     /// The elements from the first that meets a condition, which all later ones must meet too.
     func suffix(where isIncluded: (Element) -> Bool) -> ArraySlice<Element> {
         var range: Range<Int> = indices

@@ -171,14 +171,15 @@ package final class RunHistory: TraceListener {
         let isUrgent: Bool = sampler.plan == nil && isEvidencePending
         isCutShort = !hasEnded && world.now >= stop && !isUrgent
         let isLast: Bool = hasEnded || isCutShort
-        let progress: Double = min(1, world.now.seconds / max(stop.seconds, 0.001))
+        // After a stall's last relevant event, the servers only repeat themselves.
+        let isIdle: Bool = failure?.severity == .liveness && world.now > failure?.lastEvent ?? stop
+        let progress: Double? = isIdle ? nil : min(1, world.now.seconds / max(stop.seconds, 0.001))
         for machine in isLast ? servers.keys.sorted() : active {
             guard let server = servers[machine] else { continue }
             server.instantDidEnd(at: world.now)
-            let isDue: Bool =
-                isLast
-                ? sampler.plan == nil : sampler.isDue(server, at: world.now, progress: progress, isUrgent: isUrgent)
-            if isDue { sample(server, isInterrupted: hasEnded && server.indexSince == world.now) }
+            guard isLast ? sampler.plan == nil : sampler.isDue(server, at: world.now, progress, isUrgent: isUrgent)
+            else { continue }
+            sample(server, isInterrupted: hasEnded && server.indexSince == world.now)
         }
         active.removeAll(keepingCapacity: true)
         if !isLast { world.simulator.probe = instantDidEnd }

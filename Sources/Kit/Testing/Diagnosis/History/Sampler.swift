@@ -27,15 +27,16 @@ struct Sampler {
     }
 
     /// - Parameters:
-    ///   - progress: the share of the run that has passed.
+    ///   - progress: the share of the run that has passed; nil if routine samples are no longer needed.
     ///   - isUrgent: whether an operation that the failure rests on is under way.
-    func isDue(_ server: ServerHistory, at now: VirtualTime, progress: Double, isUrgent: Bool) -> Bool {
+    func isDue(_ server: ServerHistory, at now: VirtualTime, _ progress: Double?, isUrgent: Bool) -> Bool {
         let spent: Double = Double(reader?.cost ?? 0) / Double(Self.budget)
         guard spent < 1 else { return false }
         if let plan { return plan[server.machine]?.contains(server.instant) == true }
         guard let last = server.samples.last, last.status.epoch == server.status.epoch,
             last.status.serves == server.status.serves
-        else { return spent < 0.6 + 0.4 * progress }
+        else { return spent < 0.6 + 0.4 * (progress ?? 1) }
+        guard let progress else { return false }
         let isAffordable: Bool = spent < 0.25 + 0.25 * progress
         guard last.index == server.status.index else {
             let matters: Bool = isUrgent || server.group.sampledIndexes.contains(server.status.index)

@@ -128,6 +128,14 @@ final class ServerHistory {
         }
     }
 
+    /// Nil unless the server took that snapshot itself.
+    func time(ofSnapshot index: Int) -> VirtualTime? {
+        guard let first = statuses.firstIndex(where: { $0.status.snapshotIndex == index }), first > 0 else {
+            return nil
+        }
+        return statuses[first - 1].status.epoch == statuses[first].status.epoch ? statuses[first].time : nil
+    }
+
     /// Its restarts, and the snapshots that it received.
     var restorations: [(time: VirtualTime, words: String)] {
         zip(statuses, statuses.dropFirst()).compactMap { old, new in

@@ -26,13 +26,9 @@ struct ServiceTraffic {
     ///   - server: the receiver, if it belongs to a group.
     ///   - operation: the index of the sender's latest operation.
     mutating func add(_ event: TraceEvent, of message: Message, to server: ServerHistory?, operation: Int?) {
-        let (method, isRafts): (String, Bool) =
-            methods[ObjectIdentifier(message.method)]
-            ?? (
-                message.method.name,
-                consensusModule.map { String(reflecting: message.method).contains($0 + ".") } == true
-            )
-        methods[ObjectIdentifier(message.method)] = (method, isRafts)
+        var isOfRaft: Bool { consensusModule.map { String(reflecting: message.method).contains($0 + ".") } == true }
+        let (method, isRafts): (String, Bool) = methods[.init(message.method)] ?? (message.method.name, isOfRaft)
+        methods[.init(message.method)] = (method, isRafts)
         if event.kind.code == TraceKind.requestSent.code {
             sent.append((event.time, message.sender, method, message.arguments.count))
         }

@@ -29,9 +29,6 @@ struct Focus {
             || shard.flatMap { columns?.likelyShards(in: payload).contains($0) } == true
     }
 
-    /// It only chooses the rows to show of a long table.
-    private func holdsShard(_ label: String) -> Bool { shard.map(label.numbers.contains) == true }
-
     // MARK: - Text
 
     /// The value much as Swift would write it, with as many rows and levels as fit.
@@ -63,12 +60,12 @@ struct Focus {
             value.children.count <= 12 && value.children.allSatisfy { $1.text.utf8.count <= 8 && $1.kind == .scalar }
         if value.kind == .list, isFlat { return "[\(value.children.map(\.value.text).joined(separator: ", "))]" }
         let all: [Value.Child] = value.children.sorted { ($0.label.count, $0.label) < ($1.label.count, $1.label) }
-        let wanted: [Value.Child] = all.filter { isKey($0.label) || isClient($0.label) || holdsShard($0.label) }
+        let wanted: [Value.Child] = all.filter { row(in: [$0.label]) != nil || $0.label.numbers.contains(shard ?? -1) }
         let shown: [Value.Child] =
             wanted.isEmpty || isFlat && rows > 2 ? all.suffix(isFlat ? 2 * rows : rows) : wanted.suffix(rows + 1)
         let items: [String] = shown.map { label, child in
-            [String(label.dropFirst().dropLast()).clipped(to: 60).escaped, text(child)].filter { !$0.isEmpty }.joined(
-                separator: ": ")
+            let key: String = String(label.dropFirst().dropLast()).clipped(to: 60).escaped
+            return [key, text(child)].filter { !$0.isEmpty }.joined(separator: ": ")
         }
         let rest: [String] = shown.count < all.count ? ["\(all.count - shown.count) more"] : []
         return "[\((items + rest).joined(separator: ", "))]"

@@ -2,9 +2,7 @@ import SimulatedWorld
 
 /// Lists requests with their outcomes, and each one that repeats only once.
 struct Exchanges {
-    private let history: RunHistory
-
-    init(in history: RunHistory) { self.history = history }
+    let history: RunHistory
 
     func section(_ heading: String, of exchanges: [Exchange]) -> Section {
         var section: Section = Section(heading)
@@ -13,7 +11,8 @@ struct Exchanges {
         }
         // A request whose number changes each time must not push out the others.
         let latest: [[Exchange]] = requests.map(\.[0].method).uniqued().flatMap { method in
-            requests.filter { $0[0].method == method }.suffix(2)
+            let all: [[Exchange]] = requests.filter { $0[0].method == method }
+            return all.prefix(1) + all.dropFirst().suffix(1)
         }
         for same in latest.suffix(4) {
             guard let last = same.max(by: { $0.sent < $1.sent }) else { continue }
@@ -21,7 +20,7 @@ struct Exchanges {
             let sent: Int = Set(same.map(\.number)).count
             // A request that is still under way has no outcome yet.
             let settled: [Exchange] = same.filter { $0.reply != nil || $0.sent + .milliseconds(200) < history.horizon }
-            let count: String = sent <= 1 ? "" : "  (\(sent) times since \(same[0].sent))"
+            let count: String = sent <= 1 ? "" : "  (\(sent) times since \(same[0].sent), with these outcomes)"
             let outcomes: [[Exchange]] = Self.grouped(settled) {
                 "\($0.reachedLeader) \($0.arrival == nil) \($0.reply?.payload.text ?? "")"
             }

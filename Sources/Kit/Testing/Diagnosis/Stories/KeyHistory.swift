@@ -78,8 +78,7 @@ final class KeyHistory {
         let latest: Operation? = writes.last { $0.end.map { $0 <= result.start } == true }
         var all: [Operation] = [repeated].compactMap(\.self) + named.filter { !$0.isRead } + named.filter(\.isRead)
         if all.allSatisfy(\.isRead), let latest { all.append(latest) }
-        var seen: Set<ObjectIdentifier> = [ObjectIdentifier(result)]
-        return Array(all.filter { seen.insert(ObjectIdentifier($0)).inserted }.prefix(3))
+        return Array(all.filter { $0 !== result }.firstOfEach(ObjectIdentifier.init).prefix(3))
     }
 
     /// Marks the first step after which the value is not what the clients' writes explain.

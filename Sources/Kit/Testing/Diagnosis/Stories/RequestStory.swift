@@ -39,14 +39,15 @@ struct RequestStory {
         let rows: [[String]] = first.changes.filter { $0.new != nil }.compactMap {
             Focus(clients: focus.clients).row(in: $0.path)
         }
-        let isResent: Bool = operation.attempt(of: executed[0])?.request === operation.attempt(of: executed[1])?.request
-        let ofClerk: String = isResent ? "" : " The two requests differ: does a retry keep its ID and its number?"
-        guard !rows.isEmpty, first !== second else {
+        let sent: [Set<String>] = executed.map { operation.attempt(of: $0)?.request.texts ?? [] }
+        if let new = sent[1].subtracting(sent[0]).min() {
             return Clue(
-                fact
-                    + (focus.clients.isEmpty ? " No value in its request could be identified as the client's ID." : ""),
-                "Is every kind of write looked up in the duplicate table, and recorded there, when it is executed?"
-                    + ofClerk)
+                "\(fact) The two requests differ: only the second holds \(new.withShortIDs).",
+                "Does a retry keep its ID and its number? If so, why does the duplicate table miss it?")
+        }
+        guard !rows.isEmpty, first !== second else {
+            let doubt: String = focus.clients.isEmpty ? " No value in its request was recognised as a client's ID." : ""
+            return Clue(fact + doubt, "Does executing each kind of write consult the duplicate table, and update it?")
         }
         let path: [String] = rows.first { first.to.change(of: $0, to: second.from) == nil } ?? rows[0]
         let table: String = "`\(Array(path.dropLast()).name)`"
@@ -55,7 +56,7 @@ struct RequestStory {
         if first.to.change(of: path, to: second.from) == nil {
             return Clue(
                 "\(before), as the first had left it.",
-                "Is \(table) consulted when an entry is executed? Does the comparison catch an equal number?" + ofClerk)
+                "Is \(table) consulted when an entry is executed? Does the comparison catch an equal number?")
         }
         if second.from.state[path] != nil, operation.end.map({ $0 < executed[1].time }) == true {
             return Clue("\(before).", "Does the check against \(table) also catch a number below the last one?")
@@ -66,8 +67,7 @@ struct RequestStory {
             "\(before).",
             first.to.server.group === second.to.server.group
                 ? "What removed or changed that row of \(table) in between?"
-                : "Does \(table) leave with the shard, and does the new owner install it without losing a newer number?"
-        )
+                : "Does \(table) leave with the shard, and does the new owner keep the newer number of each client?")
     }
 
     /// A write that took effect although its result denies that, or only after it had returned.
@@ -75,6 +75,7 @@ struct RequestStory {
         guard let entry = executed.first, let end = operation.end else { return nil }
         let isLate: Bool = entry.time > end && operation.output == .none && operation.answer?.entry?.commitTime != nil
         guard isLate || operation.output == .text("wrong version") else { return nil }
+        if !isLate { timeline.addReturn(of: operation, at: end, mark: "*", .essential) }
         timeline.add(entry, of: operation, nil)
         let fact: String = "\(operation.words) took effect as \(entry.place)"
         return isLate
@@ -83,7 +84,7 @@ struct RequestStory {
                 "Is every write recorded in the duplicate table, even one that changes nothing?")
             : Clue(
                 "\(fact), but returned \(operation.output.literal()).",
-                "What does the clerk conclude from that copy's outcome, and does it remember that?")
+                "What does the clerk conclude from each attempt, and does it remember that until it returns?")
     }
 
     private func uncommittedAnswer(_ timeline: inout Timeline) -> Clue? {
@@ -100,11 +101,8 @@ struct RequestStory {
                 "\(operation.words) returned at a moment when no reply to it reached the clerk.",
                 "Does the clerk give up, or answer from its own memory? It must wait for a server's answer.")
         }
-        guard
-            !operation.entries.contains(where: {
-                $0.isCommitted(by: time) && (!operation.isRead || $0 === answer.entry)
-            })
-        else { return nil }
+        let copies: [Entry] = operation.entries.filter { !operation.isRead || $0 === answer.entry }
+        guard !copies.contains(where: { $0.isCommitted(by: time) }) else { return nil }
         let replied: String =
             "\(server.name) replied \(reply.text(length: 60)) to \(operation.words), and the clerk returned"
         guard let entry = answer.entry else {
@@ -145,15 +143,12 @@ struct RequestStory {
     private func wrongGroup(_ timeline: inout Timeline) -> Clue? {
         guard let shard, let entry = executed.first ?? operation.answer?.entry,
             !executed.isEmpty || operation.entries.count == 1 || operation.isRead,
-            let step = history.application(of: entry),
-            !step.to.server.statuses.contains(where: {
-                (step.from.time...step.to.time).contains($0.time) && $0.status.isServing(shard)
-            }),
-            !step.from.status.isServing(shard)
+            let step = history.application(of: entry), !step.from.status.isServing(shard),
+            !step.to.server.statuses.contains(where: { step.from.time...step.to.time ~= $0 && $1.isServing(shard) })
         else { return nil }
         timeline.add(entry, of: operation, nil)
         return Clue(
-            "\(step.to.server.name) did not serve shard \(shard) at entry \(entry.index), \(operation.words).",
+            "\(step.to.server.name) did not serve shard \(shard) at entry \(entry.index), which is \(operation.words).",
             ShardStory.questionOfService)
     }
 
@@ -166,10 +161,8 @@ struct RequestStory {
             operation.verb == "append" || key.path.flatMap({ before.state[$0]?.string }) != operation.value
         else { return nil }
         timeline.add(last, of: operation, nil)
-        let writes: [(step: Transition, path: [String])] = before.state.find { focus.isClient($0.label) }.compactMap {
-            row in
-            before.server.lastChange(of: row.path, until: before.time).map { ($0, row.path) }
-        }
+        let writes: [(step: Transition, path: [String])] = before.state.find { focus.isClient($0.label) }
+            .compactMap { row in before.server.lastChange(of: row.path, until: before.time).map { ($0, row.path) } }
         if let (step, path) = writes.max(by: { $0.step.to.time < $1.step.to.time }) { timeline.mark(step, path: path) }
         return twin
             ?? Clue(

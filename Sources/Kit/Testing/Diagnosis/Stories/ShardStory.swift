@@ -51,6 +51,47 @@ struct ShardStory {
             : "it \(isServed ? "now" : "no longer") serves shard \(shard)"
     }
 
+    /// Marks an owner that went on to another configuration without the shard, which nobody served again until `end`.
+    func markSkip(before end: VirtualTime, in timeline: inout Timeline) -> Clue? {
+        let statuses: [Status] = history.groups.flatMap(\.frontier).filter { $0.time < end }.map(\.status)
+        let owners: [Int] = history.owners.map { $0[shard] }
+        let served: Int = max(0, statuses.filter { $0.isServing(shard) }.compactMap(\.configuration).max() ?? 0)
+        guard
+            let skipped = owners.indices.dropFirst(served).first(where: { ![0, owners[served]].contains(owners[$0]) }),
+            let group = history.groups.first(where: { $0.number == owners[skipped] }),
+            let step = history.progress(of: group).first(where: { $0.to.status.configuration ?? 0 > skipped }),
+            step.to.time < end
+        else { return nil }
+        timeline.add(step, effect: effect(of: step), nil)
+        return Clue(
+            "\(step.to.server.name) left configuration \(skipped) before it was seen to serve its new shard \(shard).",
+            "Does the group wait for all its new shards before it executes the next configuration?")
+    }
+
+    /// Marks a reply that the receiver logged to gain the shard, if its sender still served the shard.
+    func markEarlyReply(behind gain: Transition, in timeline: inout Timeline) -> Clue? {
+        for move in moves where gain.entries.contains(where: { $0.time == move.completion }) {
+            guard let server = move.server, let time = move.reply?.time, server.status(at: time).isServing(shard)
+            else { continue }
+            timeline.add(move, nil)
+            let fact: String = "\(server.name) still served shard \(shard) when it replied to \(move.words)."
+            return Clue(fact, "What does a server reply if it has not reached the request's configuration?")
+        }
+        return nil
+    }
+
+    private func isAbout(_ payload: Payload) -> Bool { Focus(shard: shard, columns: focus.columns).concerns(payload) }
+    private var moves: [Exchange] { history.moves.filter { isAbout($0.request) } }
+
+    /// The requests from the last time that a group gave up the shard.
+    func requests(until end: VirtualTime) -> Section {
+        let releases: [VirtualTime] = history.groups.flatMap(history.progress)
+            .filter { $0.from.time < end && $0.from.status.isServing(shard) && !$0.to.status.isServing(shard) }
+            .map(\.from.time)
+        let recent: [Exchange] = moves.filter { $0.sent <= end && $0.reply?.time ?? $0.sent >= releases.max() ?? .zero }
+        return Exchanges(history: history).section("Some requests that hold the number \(shard):", of: recent)
+    }
+
     /// Adds the last few steps that changed the shard, apart from clients' commands, or that left it unchanged although
     /// a new command held its number.
     /// - Parameter marks: whether to mark the step at which the shard's move stopped.
@@ -67,10 +108,7 @@ struct ShardStory {
                 let own: [Payload] = step.entries.filter { $0.index > previous.index }.compactMap {
                     history.ownCommands[ObjectIdentifier($0)]
                 }
-                let isNew: Bool =
-                    own.count {
-                        Focus(shard: shard, columns: focus.columns).concerns($0) && seen.insert($0.bytes).inserted
-                    } > 0
+                let isNew: Bool = own.count { isAbout($0) && seen.insert($0.bytes).inserted } > 0
                 let hasEffect: Bool =
                     news.from.status.isServing(shard) != step.to.status.isServing(shard)
                     || (!own.isEmpty || step.indexes.isEmpty)

@@ -22,7 +22,7 @@ struct Story {
         let kind: String = failure.kind.rawValue
         guard !history.service.consensusViolations.contains(failure.kind), kind != "tooManyBytes" else { return }
         if ["tooManyRPCs", "tooFewRPCs", "tooManySteps"].contains(kind) {
-            sections = Exchanges(in: history).busiest(since: failure.since)
+            sections = Exchanges(history: history).busiest(since: failure.since)
         } else if let result = wrongResult {
             tell(ofWrongResult: result)
         } else if failure.severity == .liveness && !failure.isMisbehaviour && kind != "logNeverCompacted"
@@ -90,18 +90,17 @@ struct Story {
             && (result.isRead || evidence.count == 1 && (result.key == nil || result.output != .none))
         let main: Operation = explained ?? operations.dropFirst().first ?? result
         for operation in operations.sorted(by: { $0.start < $1.start }) {
-            let isResult: Bool = operation === result
-            timeline.add(
-                operation, isWrong: isWrong && isResult, isResult || operation === main ? .essential : .optional)
+            let importance: Section.Importance = operation === result || operation === main ? .essential : .optional
+            timeline.add(operation, isWrong: isWrong && operation === result, importance)
         }
         if let shard = ShardStory(focus, in: history) {
             let turn: VirtualTime = damage?.time ?? explained?.entries.last?.commitTime ?? end
             sections.append(shard.owners(around: turn))
             shard.addSteps(to: &timeline, of: history.groups, until: turn, marks: false)
+            if damage != nil { sections.append(shard.requests(until: turn)) }
         }
-        sections += [
-            timeline.section, Section(variablesOf: [server].compactMap(\.self), at: replied, focus: focus, .useful),
-        ]
+        sections.append(timeline.section)
+        if let server { sections.append(Section(variablesOf: [server], at: replied, focus: focus, .useful)) }
     }
 
     /// The operation that is stuck, or else the slowest of the last few.
@@ -129,28 +128,17 @@ struct Story {
             stuck?.groups ?? [last?.server?.group ?? namedServers.first?.group].compactMap(\.self)
         guard !groups.contains(where: isRaftStuck) else { return }
         guard operation != nil || history.shards != nil else { return tellOfSilentServer() }
-        if let stuck {
-            timeline.focus = Focus(shard: stuck.shard, columns: history.columns)
-        } else {
-            timeline.focus.shard = wanted
-        }
-        let exchanges: Exchanges = Exchanges(in: history)
+        timeline.focus.shard = wanted
+        if let stuck { timeline.focus = Focus(shard: stuck.shard, columns: history.columns) }
+        let exchanges: Exchanges = Exchanges(history: history)
         var requests: [Section] = []
         clue = stuck?.mark(in: &timeline)
         if let shard = ShardStory(focus, in: history) {
             sections.append(shard.owners(around: end))
-            let isServed: Bool = groups.first?.leader(at: end)?.status(at: end).isServing(shard.shard) == true
-            let marks: Bool =
-                stuck != nil
-                || history.owners.isEmpty && !isServed && operation?.key != nil && groups.first?.leader(at: end) != nil
+            let isServed: Bool? = groups.first?.leader(at: end)?.status(at: end).isServing(shard.shard)
+            let marks: Bool = stuck != nil || history.owners.isEmpty && isServed == false && operation?.key != nil
             shard.addSteps(to: &timeline, of: stuck?.groups ?? history.groups, until: end, marks: marks)
-            if stuck == nil, marks {
-                let moves: [Exchange] = history.moves.filter {
-                    Focus(shard: wanted, columns: history.columns).concerns($0.request)
-                }
-                requests.append(
-                    exchanges.section("Requests that hold the number \(shard.shard):", of: moves))
-            }
+            if stuck == nil, marks { requests.append(shard.requests(until: end)) }
         }
         if let stuck {
             let names: String = stuck.groups.map(\.name).joined(separator: " and ")
@@ -200,6 +188,8 @@ struct Story {
             sections.append(shard.owners(around: end))
             let gains: [Transition] = servers.compactMap { $0.lastChange(of: nil, shard: shard.shard, until: end) }
             if let step = gains.max(by: { $0.to.time < $1.to.time }) {
+                clue = shard.markSkip(before: step.to.since, in: &timeline)
+                clue = clue ?? shard.markEarlyReply(behind: step, in: &timeline)
                 timeline.add(step, effect: shard.effect(of: step), nil)
             }
             shard.addSteps(to: &timeline, of: history.groups, until: end, marks: false)
@@ -223,9 +213,7 @@ struct Story {
         if let cause {
             let key: KeyHistory = KeyHistory(focus, in: history)
             for write in history.operations where !write.isRead && write.key == nil && clue == nil {
-                guard write.entries.contains(where: { copy in cause.entries.contains { $0 === copy } }) else {
-                    continue
-                }
+                guard cause.entries.contains(where: { write.attempt(of: $0) != nil }) else { continue }
                 clue = RequestStory(of: write, key: key, in: history).markViolation(in: &timeline)
                 if write.entries.count > 1 { timeline.add(write, .essential) }
             }

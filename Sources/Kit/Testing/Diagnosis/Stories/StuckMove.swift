@@ -19,8 +19,7 @@ struct StuckMove {
         var waits: [(group: GroupHistory, number: Int, shard: Int?, giver: GroupHistory?)] = []
         for group in history.groups where group.number != nil {
             guard let status = group.leader(at: history.horizon)?.status(at: history.horizon),
-                let number = status.configuration,
-                owners.indices.contains(number)
+                let number = status.configuration, owners.indices.contains(number)
             else { continue }
             if let wanted, status.isServing(wanted), owners.last?.dropFirst(wanted).first == group.number { return nil }
             let missing: [Int] = owners[number].indices.filter {
@@ -36,10 +35,8 @@ struct StuckMove {
             let (group, number, shard, giver) = waits[index]
             // The test may have stopped the previous owner on purpose.
             let isExcused: Bool = giver.map { $0.leader(at: history.horizon) == nil } == true && shard != wanted
-            return (
-                isExcused ? 1 : 0, number, shard == nil ? 2 : shard == wanted ? 0 : 1,
-                named.contains { $0 === group } ? 0 : 1
-            )
+            let isNamed: Bool = named.contains { $0 === group }
+            return (isExcused ? 1 : 0, number, shard == nil ? 2 : shard == wanted ? 0 : 1, isNamed ? 0 : 1)
         }
         guard let oldest = waits.indices.min(by: { rank($0) < rank($1) }).map({ waits[$0] }) else { return nil }
         number = oldest.number
@@ -85,10 +82,20 @@ struct StuckMove {
                 "\(fact) and serves all its shards, but has not gone on to the next.",
                 "Does it still ask for the next one? Which variable holds it back, and what should have reset that?")
         }
-        return skippedMove(of: shard, &timeline)
-            ?? Clue(
-                "\(fact), which gives it shard \(shard), but it does not serve that shard.",
-                "Did the marked step do the right thing? What must happen next, and does every leader retry it?")
+        if let clue = ShardStory(timeline.focus, in: history)?.markSkip(before: history.horizon, in: &timeline) {
+            return clue
+        }
+        var silence: String = ""
+        let mutual: [Exchange] = exchanges.filter { sent in groups.contains { $0 === sent.server?.group } }
+        if let last = mutual.max(by: { $0.sent < $1.sent }), last.sent + .seconds(2) < history.horizon,
+            last.arrival != nil, last.entry == nil, !groups[0].entries.contains(where: { $0.time == last.completion })
+        {
+            timeline.add(last, nil)
+            silence = " Until then, \(last.words) was last sent to \(last.server?.group.name ?? "") at \(last.sent)."
+        }
+        return Clue(
+            "\(fact), which gives it shard \(shard), but it does not serve that shard.\(silence)",
+            "Did each marked step do the right thing? What must happen next, and does every leader retry it?")
     }
 
     private func silentLeader(of group: GroupHistory, _ timeline: inout Timeline) -> Clue? {
@@ -106,22 +113,4 @@ struct StuckMove {
             """, "Does a leader submit a no-op in every term that it leads, even if no client sends it a request?")
     }
 
-    /// An owner that went on to another configuration without the shard, after which nobody served it again.
-    private func skippedMove(of shard: Int, _ timeline: inout Timeline) -> Clue? {
-        let statuses: [Status] = history.groups.flatMap(\.frontier).filter { $0.time <= history.horizon }.map(\.status)
-        let served: Int = statuses.filter { $0.isServing(shard) }.compactMap(\.configuration).max() ?? 0
-        let owners: [Int] = history.owners.map { $0[shard] }
-        guard
-            let skipped = stride(from: served + 1, to: number, by: 1).first(where: {
-                ![0, owners[served]].contains(owners[$0])
-            }),
-            let group = history.groups.first(where: { $0.number == owners[skipped] }),
-            let step = history.progress(of: group).first(where: { $0.to.status.configuration ?? 0 > skipped }),
-            let story = ShardStory(timeline.focus, in: history)
-        else { return nil }
-        timeline.add(step, effect: story.effect(of: step), nil)
-        return Clue(
-            "\(step.to.server.name) left configuration \(skipped), and was not seen to serve its shard \(shard).",
-            "Does the group wait for all its new shards before it executes the next configuration?")
-    }
 }

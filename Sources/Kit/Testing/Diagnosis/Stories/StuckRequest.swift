@@ -27,10 +27,8 @@ struct StuckRequest {
         }
         let period: String = "From \(middle) to \(end), \(operation.client)"
         if let shard = operation.key.flatMap({ history.shards?.shard(holding: $0) }) {
-            guard
-                let owner = history.groups.first(where: { $0.leader(at: end)?.status(at: end).isServing(shard) == true }
-                )
-            else {
+            let leaders: [ServerHistory] = history.groups.compactMap { $0.leader(at: end) }
+            guard let owner = leaders.first(where: { $0.status(at: end).isServing(shard) })?.group else {
                 return Clue(
                     "At \(end), no group's leader serves shard \(shard).",
                     "Which step of its move is missing, or had the wrong effect?")

@@ -44,6 +44,9 @@ struct Timeline {
             step.from.status.serves == step.to.status.serves || step.change(of: path) != nil
             ? nil : ShardStory(focus, in: history)?.effect(of: step)
         add(step, effect: effect + (move.map { "; " + $0 } ?? ""), nil)
+        let index: Int = step.to.status.snapshotIndex
+        guard step.isRestoration, index > 0, let time = step.to.server.time(ofSnapshot: index) else { return }
+        add("\(step.to.server.name) takes a snapshot of index \(index)", at: time, nil)
     }
 
     mutating func add(_ step: Transition, effect: String, _ importance: Section.Importance?) {
@@ -55,7 +58,7 @@ struct Timeline {
                 (history.ownCommands[ObjectIdentifier($0)] ?? $0.command).map(focus.concerns) == true
             }
             let own: [Entry] = step.entries.filter { history.ownCommands[ObjectIdentifier($0)] != nil }
-            details += ([related, own].first { !$0.isEmpty } ?? step.entries).suffix(2).map(\.words)
+            details += ([related, own].first { !$0.isEmpty } ?? step.entries).suffix(3).map(\.words)
         }
         add("\(server.name) \(cause(of: step))", at: step.to.time, details: details, importance)
     }
@@ -117,16 +120,20 @@ struct Timeline {
         }
         guard let end = operation.end else { return }
         if let answer = operation.answer, answer.entry == nil { add(answer, importance) }
+        addReturn(of: operation, at: end, mark: isWrong ? ">" : " ", importance)
+    }
+
+    mutating func addReturn(of operation: Operation, at end: VirtualTime, mark: String, _ rank: Section.Importance) {
         let result: String = operation.output == .none ? "" : " \(operation.output.literal())"
-        events.add("\(operation.words) returns\(result)", at: end, mark: isWrong ? ">" : " ", importance)
+        let details: [String] = operation.entries.count > 1 || mark == "*" ? [operation.replies] : []
+        events.add("\(operation.words) returns\(result)", at: end, mark: mark, details: details, rank)
+        if mark == "*", excerpt == nil { excerpt = events.items.last?.summary }
     }
 
     mutating func add(_ exchange: Exchange, _ importance: Section.Importance?) {
         let names: MachineNames = history.world.names
-        add(
-            "\(names[exchange.receiver]) receives from \(names[exchange.sender]): \(exchange.words)",
-            at: exchange.arrival,
-            details: ["=> " + exchange.outcome(until: history.horizon)], importance)
+        let text: String = "\(names[exchange.receiver]) receives from \(names[exchange.sender]): \(exchange.words)"
+        add(text, at: exchange.arrival, details: ["=> " + exchange.outcome(until: history.horizon)], importance)
     }
 
     mutating func add(_ entry: Entry, of operation: Operation?, _ importance: Section.Importance?) {

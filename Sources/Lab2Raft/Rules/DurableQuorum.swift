@@ -100,15 +100,15 @@ struct DurableQuorum {
         _ decision: String, by server: Int, kept: String, _ holders: [Int], of counted: [Int], term: Int, index: Int?,
         question: String
     ) -> LabFailure {
-        let unsaved = counted.filter { !holders.contains($0) }
+        let lacking = counted.filter { !holders.contains($0) }
         let names = { (servers: [Int]) in servers.map(cluster.name).joined(separator: ", ") }
         return LabFailure(
-            .notDurable, nodes: ((unsaved.isEmpty ? suspicion.nodes : unsaved) + [server]).uniqued(), term: term,
+            .notDurable, nodes: ((lacking.isEmpty ? suspicion.nodes : lacking) + [server]).uniqued(), term: term,
             index: index, section: "Figure 2",
             message: """
                 \(decision). If all servers crashed right now, \(holders.isEmpty ? "none" : "only \(names(holders))") \
                 would restart with \(kept), but \(cluster.quorum(for: server)).
-                """ + (unsaved.isEmpty ? "" : " The save is missing on \(names(unsaved))."),
+                """ + (lacking.isEmpty ? "" : " That state is not saved, or not restored, on \(names(lacking))."),
             question: question)
     }
 }

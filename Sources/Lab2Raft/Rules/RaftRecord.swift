@@ -69,7 +69,13 @@ final class RaftRecord {
         if state.snapshotIndex != before?.snapshotIndex { dueSaves[server] = 0 }
         variables += sizeOnDisk(of: server)
         recorder.look(at: numbers[server], variables)
-        didRecord?(server, state, logs[server])
+        guard let didRecord else { return }
+        // The record keeps the term that an entry had, but a faulty snapshot can store another.
+        var terms: [Int] = logs[server]
+        if state.snapshotIndex > 0, state.snapshotIndex <= terms.count, let term = logTerm(state.snapshotIndex) {
+            terms[state.snapshotIndex - 1] = term
+        }
+        didRecord(server, state, terms)
     }
 
     /// A faulty follower can replace an entry in the middle of its log. Only the first uncommitted entries are read,

@@ -261,7 +261,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         if isErased(suspicion, in: cluster) { return violate(suspicion) }
         if durableQuorum == nil {
             world.hint(
-                "at \(world.now): \(suspicion.message) That is safe only if nothing depended on the unsaved state. "
+                "at \(world.now): \(suspicion.message) That is safe only if nothing depended on the lost state. "
                     + (suspicion.question ?? ""))
             durableQuorum = DurableQuorum(in: cluster, suspicion: suspicion) { [tryStart, disks] server, look in
                 tryStart(server, disks[server].storage) { look($0.state(), $0.logTerm) }

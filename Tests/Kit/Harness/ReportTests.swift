@@ -39,7 +39,8 @@ final class ReportTests: XCTestCase {
               Term:        4
               Index:       7
               Time:        3.250000 s of virtual time
-              Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift
+              Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift;
+                           the test may add faults
               Seeds:       2 of 3 failed: 0x2a 0x2b
 
               The last events of these machines:
@@ -81,7 +82,8 @@ final class ReportTests: XCTestCase {
               Requirement: Kit.4: The code uses the kit as documented, and `run()` throws only when it is
                            cancelled.
               Time:        0.000000 s of virtual time
-              Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift
+              Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift;
+                           the test may add faults
 
               The last events:
                 0.000000 s  S0 starts

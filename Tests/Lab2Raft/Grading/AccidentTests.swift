@@ -55,7 +55,9 @@ final class AccidentTests: XCTestCase {
     }
 
     func testAStallNamesTheAwaitOfAServerWithoutATimer() throws {
-        assert(try run("continuation"), says: "S1 has no timer and no pending call.", try place(of: "continuation"))
+        assert(
+            try run("continuation"), says: "Your code: S1 has no timer and no pending call.",
+            try place(of: "continuation"))
     }
 
     func testOnlyTheFirstBlockedTestGetsTheFullTime() throws {

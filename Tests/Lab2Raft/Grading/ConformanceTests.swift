@@ -95,6 +95,12 @@ final class ConformanceTests: XCTestCase {
         XCTAssertFalse(report.text.contains("Check:"))
     }
 
+    func testASilenceIsNotCalledAStep() {
+        let text: String = report(of: .hasNoTimer).text
+        XCTAssert(text.contains("the time of the departure:"), text)
+        XCTAssertFalse(text.contains("'s step at"), text)
+    }
+
     func testAStudentWhoHasNotBegunIsToldWhereToBegin() {
         SwitchedRaft.mistake = .hasNoTimer
         let scenario = scenario(SwitchedRaft.self)

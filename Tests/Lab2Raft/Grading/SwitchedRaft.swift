@@ -26,6 +26,10 @@ actor SwitchedRaft: RaftPeer {
         case savesNoEntries = "changed its log and replied"
         case savesNoCommands = "had saved nothing since its log ended at index 1"
         case savesNoSnapshot = "node.disk.snapshot had not changed"
+        case savesNoCandidacy = "had saved nothing since it entered that term"
+        case compactsWithAnotherTerm = "compacted its log up to index"
+        case restoresNoSnapshotTerm = "restarted with a snapshot up to index"
+        case skipsAheadWhenRejected = "(term 1). nextIndex then rose from"
         case restoresNoVote = "restarted with a different votedFor"
         case ignoresTermsInReplies = "but remained a leader in term"
         case needsAllVotes = "make a majority, but remained a candidate"
@@ -95,6 +99,7 @@ actor SwitchedRaft: RaftPeer {
         (self.node, self.peers, self.me, self.apply) = (node, peers, me, apply)
         var restored = node.disk.load(Saved.self) ?? Saved()
         if Self.mistake == .restoresNoVote { restored.vote = nil }
+        if Self.mistake == .restoresNoSnapshotTerm { restored.log[0].term = 0 }
         (saved, commit) = (restored, restored.base)
     }
 
@@ -143,6 +148,7 @@ actor SwitchedRaft: RaftPeer {
     func snapshot(upTo index: Int, state: [UInt8]) {
         guard index > saved.base else { return }
         (saved.log, saved.base) = (Array(saved.log[(index - saved.base)...]), index)
+        if has(.compactsWithAnotherTerm) { saved.log[0].term -= 1 }
         node.disk.save(saved, snapshot: state)
     }
 
@@ -157,7 +163,7 @@ actor SwitchedRaft: RaftPeer {
         resetTimer()
         let term = saved.term + 1
         (saved.term, saved.vote, role, votes) = (term, me, .candidate, 1)
-        node.disk.save(saved)
+        if !has(.savesNoCandidacy) { node.disk.save(saved) }
         let request = RequestVote(
             term: has(.asksInTheOldTerm) ? term - 1 : term, sender: me,
             lastIndex: has(.overstatesItsLog) ? last + 1 : last, lastTerm: entry(last).term)
@@ -199,6 +205,7 @@ actor SwitchedRaft: RaftPeer {
         guard role == .leader, saved.term == term || has(.countsOldReplies), let known = match[peer] else { return }
         guard reply.success else {
             if !has(.neverGoesBack) { next[peer] = max(known + 1, min(next[peer], previous)) }
+            if has(.skipsAheadWhenRejected) { next[peer] = last + 3 }
             return
         }
         let index = has(.lowersMatchIndex) ? end : max(known, has(.matchesOneLess) ? end - 1 : end)

@@ -25,8 +25,8 @@ extension RaftCluster {
             LabFailure(
                 .tooSlow, nodes: [leader, late], term: term, section: "Figure 2",
                 message: """
-                    S\(leader) won the election of term \(term), but none of its requests reached S\(late) in the next \
-                    \(limit.inMilliseconds) ms. A message takes only a few milliseconds.
+                    S\(leader) was the leader of term \(term) at \(seenAt), but none of its requests reached \
+                    S\(late) in the next \(limit.inMilliseconds) ms.
                     """,
                 question:
                     """

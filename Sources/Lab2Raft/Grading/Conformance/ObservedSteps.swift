@@ -10,6 +10,8 @@ struct Sending {
     let hasCampaigned, hasLed: Bool
     /// A leader's commit index some heartbeats earlier.
     let earlierCommitIndex: Int
+    /// Its term when it last saved anything.
+    let savedTerm: Int
 
     func isLeaders(_ kind: PaperName) -> Bool { request.kind == kind && state.leads(request.term) }
 }
@@ -85,6 +87,8 @@ struct Bookkeeping {
     let acknowledged: Int
     /// The terms of the requests whose replies have just arrived from the follower.
     let answeredTerms: [Int]
+    /// The only such reply, if it rejects an AppendEntries.
+    let rejection: (request: PaperRequest, reply: [UInt8])?
     let hasFixedMembers: Bool
 }
 
@@ -105,6 +109,12 @@ struct Silence {
     let requests: Int
     /// Whether no reply has arrived from that follower since the last request to it.
     let awaitsReply: Bool
+}
+
+/// A server's snapshot has grown, or has been restored, and ends with an entry that it already had.
+struct Compaction {
+    let before, after: ServerState
+    let isRestart: Bool
 }
 
 /// A server has restarted. Its last reply had revealed all of the persistent state with which it crashed.

@@ -79,6 +79,13 @@ enum PaperRules {
             return
                 "sent a snapshot up to index \(index) with lastIncludedTerm \(term), but \(step.state.words(at: index))"
         },
+        PaperRule(
+            "Figure 2, persistent state", step: 13, for: .durability,
+            "currentTerm and votedFor are on stable storage, including a candidate's new term and its own vote."
+        ) { step in
+            guard step.request.kind == .requestVote, step.savedTerm < step.request.term else { return nil }
+            return "requested votes in term \(step.request.term), but had saved nothing since it entered that term"
+        },
     ]
 
     // MARK: - Receivers
@@ -320,6 +327,22 @@ enum PaperRules {
         }
     ]
 
+    static let compaction: [PaperRule<Compaction>] = [
+        PaperRule(
+            "section 7", lab: 3, step: 6, for: .safety,
+            "A snapshot preserves the index and term of the last entry that it replaces."
+        ) { step in
+            let index: Int = step.after.snapshotIndex
+            guard let old = step.before.term(at: index), let new = step.after.snapshotTerm, new != old else {
+                return nil
+            }
+            return """
+                \(step.isRestart ? "restarted with a snapshot" : "compacted its log") up to index \(index). That entry \
+                had term \(old), but logTerm(at: \(index)) then returned \(new)
+                """
+        }
+    ]
+
     static let restart: [PaperRule<Restart>] = [
         PaperRule(
             "Figure 2, persistent state", step: 13, for: .safety,
@@ -444,6 +467,19 @@ enum PaperRules {
             return """
                 began term \(step.leader.term) with nextIndex \(next) for \(step.peer), although its log ended at \
                 index \(step.leader.lastIndex)
+                """
+        },
+        PaperRule(
+            "Figure 2, leaders", step: 9, for: .progress,
+            "A rejection moves nextIndex back. If the follower's reply carries a hint, that must lead back too."
+        ) { step in
+            guard let (request, reply) = step.rejection, let next = step.new.next, let old = step.old?.next,
+                next > max(old, step.leader.lastIndex + 1)
+            else { return nil }
+            return """
+                received \(step.peer)'s rejection of prevLogIndex \(try request[.prevLogIndex]): \
+                \(MessageFields.words(reply)). \(step.peer) held \(step.follower.wordsForLog). nextIndex then rose \
+                from \(old) to \(next), past the leader's log
                 """
         },
         PaperRule(

@@ -19,6 +19,9 @@ final class ServerState {
     var commitIndex: Int { reported.commitIndex }
     var snapshotIndex: Int { reported.snapshotIndex }
 
+    /// The term of the snapshot's last entry, even if it is 0.
+    var snapshotTerm: Int? { snapshotIndex > 0 && snapshotIndex <= log.count ? log[snapshotIndex - 1] : nil }
+
     func leads(_ term: Int) -> Bool { self.term == term && role == .leader }
 
     /// Nil if the log has no such entry, or no longer knows its term.
@@ -62,11 +65,14 @@ final class ServerState {
 
     func words(names: [String]) -> String {
         let vote: String = votedFor.map { names.indices.contains($0) ? names[$0] : "\($0)" } ?? "none"
+        return "\(role.rawValue), term \(term), votedFor \(vote), commitIndex \(commitIndex), \(wordsForLog)"
+    }
+
+    var wordsForLog: String {
         let start: Int = min(max(0, snapshotIndex), log.count)
         let snapshot: String =
             start == 0 ? "" : "snapshot up to \(start)\(term(at: start).map { " (term \($0))" } ?? ""), "
-        return "\(role.rawValue), term \(term), votedFor \(vote), commitIndex \(commitIndex), \(snapshot)"
-            + Self.words(Array(log[start...]), after: start)
+        return snapshot + Self.words(Array(log[start...]), after: start)
     }
 
     /// For example `entries 1-4 (term 1), 5 (term 3)`.

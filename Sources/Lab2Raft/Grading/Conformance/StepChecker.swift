@@ -46,8 +46,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
         var lastReplyArrival: VirtualTime?
         /// Its state at its last immediate reply.
         var revealed: ServerState?
-        /// Its disk after the latest save, and where its log ended then.
-        var saved: (disk: Storage, lastIndex: Int)?
+        /// Its disk after the latest save, and its term and last index then.
+        var saved: (disk: Storage, term: Int, lastIndex: Int)?
         /// Its commit index after its previous step.
         var commitIndex: Int = 0
 
@@ -171,8 +171,10 @@ final class StepChecker: StepObserver, LifecycleObserver {
 
     func didInspect(_ id: Int, _ reported: RaftState, log terms: [Int]) {
         let state: ServerState = ServerState(reported, log: terms)
+        let previous: ServerState = group.states[id]
         group.add(state, of: id)
         guard earlyEnd == nil else { return }
+        checkSnapshot(of: id, from: previous, to: state)
         guard let server = servers[id] else { return start(id, in: state) }
         let old: ServerState = server.state
         checkTimers(of: server)
@@ -186,6 +188,9 @@ final class StepChecker: StepObserver, LifecycleObserver {
         if server.timers.isPaused {
             server.timers = TimerObserver(of: id, in: group)
             server.term.didResume()
+        }
+        if server.saved?.disk.raftState !== disks[id].storage.raftState {
+            server.saved = (disks[id].storage, server.state.term, server.state.lastIndex)
         }
         while !server.sent.isEmpty, earlyEnd == nil {
             let (request, number, peer): (PaperRequest, Int, Int) = server.sent.removeFirst()
@@ -208,9 +213,20 @@ final class StepChecker: StepObserver, LifecycleObserver {
         }
     }
 
+    private func checkSnapshot(of id: Int, from old: ServerState, to new: ServerState) {
+        let isRestart: Bool = servers[id] == nil
+        // A leader's snapshot may replace a follower's uncommitted entry with another.
+        guard isRestart || new.snapshotIndex > old.snapshotIndex,
+            new.snapshotIndex <= old.commitIndex || !isRestart && old.leads(new.term)
+        else { return }
+        let place: DepartureLog.Place = .init(server: id, time: world.now) { [names = group.names] in
+            ["Before: \(old.words(names: names))", "After: \(new.words(names: names))"]
+        }
+        log.check(Compaction(before: old, after: new, isRestart: isRestart), against: PaperRules.compaction, at: place)
+    }
+
     private func checkCommit(of server: Server, _ id: Int) {
-        let (state, disk): (ServerState, Storage) = (server.state, disks[id].storage)
-        if server.saved?.disk.raftState !== disk.raftState { server.saved = (disk, state.lastIndex) }
+        let state: ServerState = server.state
         defer { server.commitIndex = state.commitIndex }
         guard state.role == .leader, state.commitIndex > server.commitIndex, group.hasFixedMembers else { return }
         let step: Commit = Commit(
@@ -231,7 +247,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
         let state: ServerState = server.state
         let step: Sending = Sending(
             request: request, state: state, hasCampaigned: group.campaignTerms[id].contains(request.term),
-            hasLed: group.ledTerms[id].contains(request.term), earlierCommitIndex: server.term.earlier.commitIndex)
+            hasLed: group.ledTerms[id].contains(request.term), earlierCommitIndex: server.term.earlier.commitIndex,
+            savedTerm: server.saved?.term ?? 0)
         let place: DepartureLog.Place = .init(server: id, peer: peer, time: world.now) { [names = group.names] in
             ["State: \(state.words(names: names))", "To \(request.to): \(request.words)"]
         }

@@ -7,6 +7,10 @@ final class TermObserver {
         let bytes: [UInt8]
         let peer: Int
 
+        var isRejection: Bool {
+            request.kind == .appendEntries && MessageFields(bytes, answering: .appendEntries).flag == false
+        }
+
         var words: String { "Reply from \(request.to): \(MessageFields.words(bytes)), to \(request.words)" }
     }
 
@@ -103,7 +107,9 @@ final class TermObserver {
             electors: voters.count >= needed && state.votedFor == id ? voters : nil,
             majorityIndex: peers.map { $0.promptlyAcknowledged }.sorted()[peers.count - needed], state: state)
         let place: DepartureLog.Place = .init(server: id, peer: reply.peer, time: group.world.now) {
-            [names = group.names] in ["State: \(state.words(names: names))", reply.words]
+            [names = group.names, follower = group.states[reply.peer]] in
+            let own: [String] = ["State: \(state.words(names: names))", reply.words]
+            return reply.isRejection ? own + ["\(reply.request.to) itself: \(follower.words(names: names))"] : own
         }
         pending.append((step, reply.peer, localTime, place))
     }
@@ -118,6 +124,7 @@ final class TermObserver {
                 peer: group.names[peer], old: indexes?[peer], new: all[peer], leader: state,
                 follower: group.states[peer], lastIndexAtElection: first.lastIndex,
                 acknowledged: peers[peer].acknowledged, answeredTerms: replies.map { $0.request.term },
+                rejection: replies.count == 1 && replies[0].isRejection ? (replies[0].request, replies[0].bytes) : nil,
                 hasFixedMembers: group.hasFixedMembers)
             let place: DepartureLog.Place = .init(server: id, peer: peer, time: group.world.now) {
                 [names = group.names] in

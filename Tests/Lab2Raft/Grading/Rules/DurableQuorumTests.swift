@@ -31,7 +31,7 @@ final class DurableQuorumTests: XCTestCase {
         var votes = try check(saved: [0], commit: 0)
         assertViolates(
             .notDurable, nodes: [1, 2, 0], term: 1, section: "Figure 2",
-            says: ["S0 was elected in term 1", "only S0 would restart", "missing on S1, S2"]
+            says: ["S0 was elected in term 1", "only S0 would restart", "or not restored, on S1, S2"]
         ) { try votes.didSendRequest(0) }
     }
 

@@ -28,7 +28,8 @@ extension FailureReport {
         addProblem(finding, of: run, explanation)
         // A story names the machines and the times itself.
         if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }
-        add("Run", "seed \(LabEnvironment.name(ofSeed: seed)), \(run.evidence.options)")
+        let caveat: String = run.evidence.options.contains("messages take") ? "; the test may add faults" : ""
+        add("Run", "seed \(LabEnvironment.name(ofSeed: seed)), \(run.evidence.options)\(caveat)")
         if !isStory, let gaps = explanation.conformance?.gaps, !gaps.isEmpty {
             add("Not checked", gaps.joined(separator: " "))
         }
@@ -111,7 +112,10 @@ extension FailureReport {
     // MARK: - Evidence
 
     private static func excerpt(of run: RunResult, _ explanation: Explanation) -> Fact? {
-        if let line = explanation.backtrace?.mainLine { return Fact("Your code", line) }
+        if let backtrace = explanation.backtrace, let line = backtrace.mainLine {
+            // In a stall, the line is only where some task waits, which the heading says.
+            return Fact("Your code", run.failure?.isMisbehaviour != false ? line : "\(backtrace.heading) \(line)")
+        }
         if let failure = run.failure, failure.kind == .nondeterminism, !failure.picture.isEmpty {
             return Fact("Evidence", failure.picture.suffix(2).joined(separator: "; "))
         }

@@ -19,7 +19,7 @@ extension FailureReport {
         guard let departures = conformance?.departures.prefix(Conformance.mostShown), let first = departures.first
         else { return [] }
         let time: VirtualTime = VirtualTime(nanoseconds: first.time)
-        var lines: [String] = ["", "  \(first.machine)'s step at \(time), which departs from the paper:"]
+        var lines: [String] = ["", "  \(first.machine) at \(time), the time of the departure:"]
         lines += first.details.flatMap { wrapped($0, indent: 4) }
         if departures.count > 1 { lines += ["", "  Other departures, which may follow from it:"] }
         for other in departures.dropFirst() {

@@ -43,13 +43,14 @@ struct DepartureSearch: Encodable {
         if tests.isEmpty { return nil }
     }
 
-    var heading: String { "Departures from the paper, in seed 1 of \(counted(tests.count, "test")) that passed" }
+    var heading: String { "Departures from the paper, in seed 1 of \(tests.count) of the tests that passed" }
 
     /// Groups of paragraphs.
     var blocks: [[String]] {
         let summary: String =
             found.isEmpty ? "None from the rules that were checked." : "They cost no points, and can be deliberate."
-        return [[summary] + gaps.map { "Not checked: \($0)" }]
+        let names: String = tests.map { TestName($0).method }.joined(separator: ", ")
+        return [[summary, "The tests were \(names)."] + gaps.map { "Not checked: \($0)" }]
             + found.map { ["\(TestName($0.test).method):"] + $0.departure.paragraphs }
     }
 

@@ -132,6 +132,18 @@ final class DiagnosisTests: XCTestCase {
             marks: "entry 7.*no change seen")
     }
 
+    func testOutcomesAddUpToTheRequestsSent() throws {
+        FlatStoreTrait.current = .keepsLocalState
+        let scenario: Scenario<Flat> = scenario { cluster in
+            cluster.servers.group.crashAll()
+            try await cluster.makeClient().append("k", "a")
+        }
+        let diagnosis: ServiceDiagnosis = try XCTUnwrap(Explainer(of: scenario).diagnosis(of: scenario.run(seed: 1)))
+        let text: String = diagnosis.lines(width: 10_000, height: 10_000).joined(separator: "\n")
+        let counts: [Int] = text.matches(of: /(\d+) (?:times|sent in the last)/).compactMap { Int($0.1) }
+        XCTAssertEqual(counts.first, counts.dropFirst().reduce(0, +), text)
+    }
+
     func testEachObjectIsReadOnceAndASampleKeepsItsBudget() {
         final class Part { var others: [Part] = [] }
         let parts = (0..<20).map { _ in Part() }

@@ -60,6 +60,7 @@ struct ReportAudit {
         try claim(" takes a snapshot of index #") { index in
             now.contains { $0.state("snapshotIndex")?.number == Int(index[0]) }
         }
+        try claim(" takes a snapshot .*its commit index is #") { value("commitIndex") == $0[0] }
         try claim(" becomes the leader of term #") {
             value("term") == $0[0] && now.contains { $0.state("role")?.text == "leader" }
         }

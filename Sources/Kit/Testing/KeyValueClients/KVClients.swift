@@ -86,6 +86,7 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
 
     private func difference(_ value: String, _ expected: String) -> String {
         if value == expected { return "The two values print the same, but their bytes differ." }
+        if expected.isEmpty { return "The expected value is empty." }
         let common = zip(value, expected).prefix { $0 == $1 }.count
         guard common > 0 else { return value.isEmpty ? "The result is empty." : "The first character differs." }
         let rest = { (text: String) in

@@ -1,13 +1,9 @@
-import Foundation
 import SimulatedWorld
 
-/// The messages of the service. Those of Raft are only counted.
+/// The messages of the service, without those of Raft.
 struct ServiceTraffic {
-    typealias Request = (time: VirtualTime, sender: Int, method: String, bytes: Int)
-
     /// The module that declares Raft.
     var consensusModule: String?
-    private(set) var sent: [Request] = []
     private(set) var exchanges: [Exchange] = []
     /// The copies of each request, and the exchange of each reply, by the message's number.
     private var requests: [Int: [Exchange]] = [:]
@@ -29,9 +25,6 @@ struct ServiceTraffic {
         var isOfRaft: Bool { consensusModule.map { String(reflecting: message.method).contains($0 + ".") } == true }
         let (method, isRafts): (String, Bool) = methods[.init(message.method)] ?? (message.method.name, isOfRaft)
         methods[.init(message.method)] = (method, isRafts)
-        if event.kind.code == TraceKind.requestSent.code {
-            sent.append((event.time, message.sender, method, message.arguments.count))
-        }
         guard !isRafts else { return }
         if let request = message.requestNumber { return add(event, ofReply: message, to: request) }
         let isArrival: Bool = event.kind.code == TraceKind.requestArrived.code

@@ -8,15 +8,16 @@ final class ShardColumns {
     private var ofProperties: [[String]: String] = [:]
     /// The numbers in each column of the messages and commands that no clerk sent.
     private var ofPayloads: Columns = [:]
+    /// The shards that some group has ceased to serve.
+    private var released: Set<Int> = []
 
     init(count: Int, in history: RunHistory) {
         shards = 0..<count
         var matches: [[String]: [(column: String, shards: [Int])]] = [:]
-        var moved: Set<Int> = []
         for step in history.groups.filter({ $0.number != nil }).flatMap(history.progress) {
             let moves: [Set<Int>] = Self.moves(in: step, owners: history.owners)
             guard !moves.isEmpty else { continue }
-            moved.formUnion(moves.joined())
+            released.formUnion(Set(step.from.status.serves ?? []).subtracting(step.to.status.serves ?? []))
             for (property, changes) in Dictionary(grouping: step.changes, by: \.property) {
                 let all: Columns = changes.reduce(into: [:]) { $0.merge(Self.columns(of: $1)) { $0.union($1) } }
                 matches[property, default: []] += all.filter { moves.contains($1) }.map { ($0, Array($1)) }
@@ -25,7 +26,7 @@ final class ShardColumns {
         for (property, found) in matches {
             // A term or a configuration's number can equal a shard's once or twice.
             ofProperties[property] =
-                Dictionary(found, uniquingKeysWith: +).filter { Set($1).count >= min(3, moved.count) }
+                Dictionary(found, uniquingKeysWith: +).filter { Set($1).count >= min(3, released.count) }
                 .max { ($0.value.count, $0.key) < ($1.value.count, $1.key) }?.key
         }
         for payload in history.moves.map(\.request) + history.ownCommands.values {
@@ -45,7 +46,7 @@ final class ShardColumns {
     /// The numbers in a payload that are most likely those of shards. That selects lines, but proves nothing.
     func likelyShards(in payload: Payload) -> [Int] {
         let varieties: [Int] = payload.numbers.map { column, _ in
-            ofPayloads[column].map { $0.allSatisfy(shards.contains) ? $0.count : 0 } ?? 0
+            ofPayloads[column].map { $0 == released ? .max : $0.allSatisfy(shards.contains) ? $0.count : 0 } ?? 0
         }
         let most: Int = max(1, varieties.max() ?? 0)
         return zip(payload.numbers, varieties).filter { $1 == most }.map(\.0.number)

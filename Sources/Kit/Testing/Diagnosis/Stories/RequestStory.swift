@@ -115,6 +115,7 @@ struct RequestStory {
         }
         timeline.add(entry, of: operation, nil)
         timeline.addLeadership(of: server.group.servers, until: time)
+        timeline.addRestoration(of: server, until: time)
         guard let other = entry.replacement, other.index <= server.status(at: time).index else {
             return Clue(
                 "\(replied), but its entry \(entry.index) had not been committed.",
@@ -122,9 +123,7 @@ struct RequestStory {
         }
         return Clue(
             "\(replied), but its entry \(entry.index) of term \(entry.term) had been replaced.",
-            server.restorations.contains { $0.time == time }
-                ? "The reply came when the server installed a snapshot. What does it then tell the waiting requests?"
-                : "Is a waiting request matched by its index alone? Does the clerk try again if its entry is lost?")
+            "Is a waiting request matched by its index alone? Does the clerk try again if its entry is lost?")
     }
 
     /// An earlier write that a duplicate table could not tell from this one.
@@ -155,18 +154,20 @@ struct RequestStory {
     private func skippedWrite(_ timeline: inout Timeline) -> Clue? {
         let committed: [Entry] = operation.entries.filter { $0.isCommitted(by: history.horizon) }
         guard !operation.isRead, operation.end != nil, [.none, .text("ok")].contains(operation.output),
-            operation.value?.isEmpty == false, let last = committed.last,
-            let before = history.application(of: last)?.from,
-            key.path == nil || committed.allSatisfy({ key.didExecute($0, of: operation) == false }),
-            operation.verb == "append" || key.path.flatMap({ before.state[$0]?.string }) != operation.value
+            let last = committed.last, let before = history.application(of: last)?.from,
+            operation.key != nil && key.path == nil
+                || committed.allSatisfy({ key.didExecute($0, of: operation) == false })
         else { return nil }
+        let stored: String? = operation.verb == "append" ? nil : key.path.flatMap { before.state[$0]?.string }
+        guard operation.key == nil || operation.value?.isEmpty == false && operation.value != stored else { return nil }
+        let effect: String = operation.key == nil ? "add a configuration" : "change the key"
         timeline.add(last, of: operation, nil)
         let writes: [(step: Transition, path: [String])] = before.state.find { focus.isClient($0.label) }
             .compactMap { row in before.server.lastChange(of: row.path, until: before.time).map { ($0, row.path) } }
         if let (step, path) = writes.max(by: { $0.step.to.time < $1.step.to.time }) { timeline.mark(step, path: path) }
         return twin
             ?? Clue(
-                "\(operation.words) was committed and returned, but no copy was seen to change the key.",
+                "\(operation.words) was committed and returned, but no copy was seen to \(effect).",
                 "Why does the execution skip it, and why does the clerk take that reply for success?")
     }
 
@@ -190,11 +191,9 @@ struct RequestStory {
             !reply.bytes.contains(Array(stored.utf8))
         else { return nil }
         timeline.add(entry, of: operation, nil)
-        let earlier: Entry? = operation.entries.first { $0.time < entry.time && $0.commitTime != nil }
+        let value: String = focus.text(of: step.to.state[path], length: 50)
         return Clue(
-            """
-            \(path.name) was \(focus.text(of: step.to.state[path], length: 50)) at \(entry.place), but \(server.name) \
-            replied \(reply.text(length: 60)).\(earlier.map { " The same request was also \($0.place)." } ?? "")
-            """, "Where does the result of that \(earlier == nil ? "" : "repeated ")get come from?")
+            "\(path.name) was \(value) at \(entry.place), but \(server.name) replied \(reply.text(length: 60)).",
+            "Where does the result of that get come from?")
     }
 }

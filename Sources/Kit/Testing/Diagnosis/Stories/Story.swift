@@ -20,9 +20,11 @@ struct Story {
         timeline = Timeline("What happened:", Focus(), in: history)
         focus(on: [])
         let kind: String = failure.kind.rawValue
-        guard !history.service.consensusViolations.contains(failure.kind), kind != "tooManyBytes" else { return }
-        if ["tooManyRPCs", "tooFewRPCs", "tooManySteps"].contains(kind) {
-            sections = Exchanges(history: history).busiest(since: failure.since)
+        guard !history.service.consensusViolations.contains(failure.kind) else { return }
+        guard !["tooManyBytes", "tooFewRPCs", "tooManySteps"].contains(kind) else { return }
+        if kind == "tooManyRPCs" {
+            let recent: [Exchange] = history.traffic.exchanges.filter { $0.sent + .seconds(1) >= end }
+            sections = [Exchanges(history: history).section("Some requests, without Raft's:", of: recent)]
         } else if let result = wrongResult {
             tell(ofWrongResult: result)
         } else if failure.severity == .liveness && !failure.isMisbehaviour && kind != "logNeverCompacted"
@@ -141,8 +143,7 @@ struct Story {
             if stuck == nil, marks { requests.append(shard.requests(until: end)) }
         }
         if let stuck {
-            let names: String = stuck.groups.map(\.name).joined(separator: " and ")
-            requests.append(exchanges.section("Requests of \(names):", of: stuck.exchanges))
+            requests.append(exchanges.section("Some requests since \(stuck.start):", of: stuck.exchanges))
         } else if let operation {
             clue = StuckRequest(operation: operation, history: history).mark(in: &timeline)
             requests.append(exchanges.section("Requests for \(operation.words):", of: operation.exchanges))
@@ -167,18 +168,17 @@ struct Story {
     /// For a call that the test has made on a server itself. The end of the run ends it too.
     private mutating func tellOfSilentServer() {
         guard namedServers.count == 1, let server = namedServers.first,
-            let call = history.operations.first(where: { $0.end ?? end == end && $0.target == server.name }),
-            let entry = server.group.entries.first(where: { $0.server === server && $0.time == call.start })
+            let call = history.operations.first(where: { $0.end ?? end == end && $0.target == server.name })
         else { return }
-        timeline.add(entry, of: nil, nil)
-        timeline.addLeadership(of: [server], until: end)
-        addRestoration(of: server)
+        let entries: [Entry] = server.group.entries.filter { $0.server === server && $0.time == call.start }
+        guard let last = entries.last else { return }
+        timeline.addLeadership(of: [server], until: end, markingAfter: call.start)
+        let appended: String = "=> at this instant, it appends entries \(entries[0].index) to \(last.index)"
+        let details: [String] = entries.count == 1 ? [] : ["\(appended); the last is \(last.fate(until: end))"]
+        timeline.add("\(server.name) gets the call \(call.call)", at: call.start, details: details, nil)
+        if entries.count == 1 { timeline.add(last, of: nil, nil) }
+        timeline.addRestoration(of: server, until: end)
         sections = [timeline.section, Section(variablesOf: [server], at: end, focus: focus, .important)]
-    }
-
-    private mutating func addRestoration(of server: ServerHistory) {
-        guard let (time, words) = server.restorations.last(where: { $0.time <= end }) else { return }
-        timeline.add("\(server.name) \(words)", at: time, .important)
     }
 
     /// For a state that is wrong in itself: the last steps that changed it, and the variables.
@@ -196,7 +196,7 @@ struct Story {
         } else if let server = servers.first {
             addLastSteps(of: server)
         }
-        for server in servers.prefix(2) { addRestoration(of: server) }
+        for server in servers.prefix(2) { timeline.addRestoration(of: server, until: end) }
         sections += [timeline.section, Section(variablesOf: servers, at: end, focus: focus, .important)]
     }
 
@@ -222,10 +222,11 @@ struct Story {
             }
             if let lost, failure.index == nil { timeline.add(lost, of: nil, nil) }
         }
-        for step in steps.filter({ $0.to.time <= cause?.to.time ?? end }).suffix(3) {
+        for step in steps.filter({ $0.to.time <= cause?.to.time ?? end }).suffix(3).reversed() {
             let reported: [Change] = step.changes.filter { $0.isInspected && $0.new?.isConfiguration == true }
             let effects: [Change] = reported.isEmpty ? step.changes.filter { !$0.isInspected } : reported
-            timeline.add(step, effect: focus.text(of: effects), step === cause ? nil : .useful)
+            let isMarked: Bool = step === cause || step.isRestoration && step.to.index == cause?.from.index
+            timeline.add(step, effect: focus.text(of: effects), isMarked ? nil : .useful)
         }
     }
 }

@@ -112,5 +112,4 @@ struct StuckMove {
             Its log ends at index \(status.lastIndex), but its commit index stays at \(status.index).
             """, "Does a leader submit a no-op in every term that it leads, even if no client sends it a request?")
     }
-
 }

@@ -44,9 +44,6 @@ struct Timeline {
             step.from.status.serves == step.to.status.serves || step.change(of: path) != nil
             ? nil : ShardStory(focus, in: history)?.effect(of: step)
         add(step, effect: effect + (move.map { "; " + $0 } ?? ""), nil)
-        let index: Int = step.to.status.snapshotIndex
-        guard step.isRestoration, index > 0, let time = step.to.server.time(ofSnapshot: index) else { return }
-        add("\(step.to.server.name) takes a snapshot of index \(index)", at: time, nil)
     }
 
     mutating func add(_ step: Transition, effect: String, _ importance: Section.Importance?) {
@@ -58,9 +55,15 @@ struct Timeline {
                 (history.ownCommands[ObjectIdentifier($0)] ?? $0.command).map(focus.concerns) == true
             }
             let own: [Entry] = step.entries.filter { history.ownCommands[ObjectIdentifier($0)] != nil }
-            details += ([related, own].first { !$0.isEmpty } ?? step.entries).suffix(3).map(\.words)
+            details += ([related, own].first { !$0.isEmpty } ?? Array(step.entries.prefix(3))).suffix(3).map(\.words)
         }
         add("\(server.name) \(cause(of: step))", at: step.to.time, details: details, importance)
+        let index: Int = step.to.status.snapshotIndex
+        guard importance == nil, step.isRestoration, index > 0, let time = server.time(ofSnapshot: index) else {
+            return
+        }
+        let commit: String = "=> its commit index is \(server.status(at: time).index) at the end of this instant"
+        add("\(server.name) takes a snapshot of index \(index)", at: time, details: [commit], nil)
     }
 
     private func cause(of step: Transition) -> String {
@@ -82,8 +85,15 @@ struct Timeline {
             + (request.flatMap { step.isExact ? ", on receiving \($0.words)" : nil } ?? "")
     }
 
+    mutating func addRestoration(of server: ServerHistory, until end: VirtualTime) {
+        guard let (time, words) = server.restorations.last(where: { $0.time <= end }) else { return }
+        add("\(server.name) \(words)", at: time, .important)
+    }
+
     /// Adds the last few times up to `end` that these servers began or ceased to lead.
-    mutating func addLeadership(of servers: [ServerHistory], until end: VirtualTime) {
+    mutating func addLeadership(
+        of servers: [ServerHistory], until end: VirtualTime, markingAfter start: VirtualTime? = nil
+    ) {
         let changes: [(time: VirtualTime, text: String)] = servers.flatMap { server in
             zip(server.statuses, server.statuses.dropFirst()).compactMap { old, new in
                 guard old.status.isLeader != new.status.isLeader, new.time <= end else { return nil }
@@ -94,6 +104,7 @@ struct Timeline {
                 return (new.time, "\(server.name) \(words)")
             }
         }
+        if let start, let (time, text) = changes.first(where: { $0.time > start }) { add(text, at: time, nil) }
         for (time, text) in changes.sorted(by: <).suffix(3) { add(text, at: time, .essential) }
     }
 

@@ -28,8 +28,11 @@ extension FailureReport {
         addProblem(finding, of: run, explanation)
         // A story names the machines and the times itself.
         if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }
-        let caveat: String = run.evidence.options.contains("messages take") ? "; the test may add faults" : ""
-        add("Run", "seed \(LabEnvironment.name(ofSeed: seed)), \(run.evidence.options)\(caveat)")
+        // The options are only the seed's choices.
+        let options: String = run.evidence.options
+        let caveat: String =
+            options.contains("messages take") && !options.contains("the test's own") ? "; the test may add faults" : ""
+        add("Run", "seed \(LabEnvironment.name(ofSeed: seed)), \(options)\(caveat)")
         if !isStory, let gaps = explanation.conformance?.gaps, !gaps.isEmpty {
             add("Not checked", gaps.joined(separator: " "))
         }

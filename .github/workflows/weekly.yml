@@ -21,7 +21,7 @@ jobs:
       - name: Install what .ci/run expects of a machine
         env:
           DEBIAN_FRONTEND: noninteractive
-        run: apt-get update && apt-get install --yes python3-redis procps curl bzip2 xz-utils
+        run: apt-get update && apt-get install --yes python3-pip python3-redis procps curl bzip2 xz-utils
       - uses: actions/checkout@v5
         with:
           # The tests of releases read git's history.
@@ -29,6 +29,9 @@ jobs:
       - name: Let git read the checkout, which another user owns
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run test-builds
+        env:
+          # Debian has no package with the headers of Darwin, and the container is thrown away.
+          PIP_BREAK_SYSTEM_PACKAGES: "1"
       - uses: actions/upload-artifact@v6
         if: failure()
         with:

@@ -40,7 +40,7 @@ ends_with() {
     done
     holds "Swift Testing is silent" lacks "Test run"
 }
-ends_with "Evidence: " "Check: "
+ends_with "Departure: " "Exchange: "
 
 # The next solution crashes in a few runs, none of which has one of the first ten seeds. With ACCIDENT, it crashes or spins
 # in many.

@@ -102,7 +102,8 @@ step_reports() {
 step_bench() {
     expect 0 "BENCH_JSON is deprecated" env BENCH_JSON="$work/bench.json" "$products/labs" bench --lab Lab7
     holds "BENCH_JSON names the file of figures" grep -q figures "$work/bench.json"
-    expect 0 "100 groups of 5, 1000 shards" "$products/labs" bench --lab Lab4
+    # The simulator's figures take over ten minutes in this build.
+    if "$is_full"; then expect 0 "100 groups of 5, 1000 shards" "$products/labs" bench --lab Lab4; fi
 }
 
 # The README's command for the reference. course.sh runs its command for the tutorial.

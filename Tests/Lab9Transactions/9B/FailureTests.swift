@@ -73,8 +73,8 @@ final class FailureTests: LabTestCase {
         transactions(TxnServer.self, TxnClerk.self, points: 5) { try await $0.putAfterCrash() }
     }
 
-    /// After each of its requests in turn, a client is paused until another has used some of its keys. From
-    /// version 4 on, a link also falls silent for over a minute at each message.
+    /// After each of its requests in turn, a client is paused until another has used some of its keys. A link
+    /// also falls silent for over a minute at each message.
     func testEveryClientPause() {
         transactions(TxnServer.self, TxnClerk.self, points: 10) { try await $0.commitWithPause(repeatsRequests: false) }
     }

@@ -10,10 +10,9 @@ enum FirstFailure {
     }
 
     static func announce(_ verdict: RunVerdict, of test: String) {
-        PromptOutput.write(
-            ([""] + lines(about: verdict, of: test, on: LabPage.of(test), before: SelectedTests.following(test)) + [
-                "", "",
-            ]).joined(separator: "\n"))
+        let remaining: [String] = SelectedTests.following(test)
+        let notice: [String] = lines(about: verdict, of: test, on: LabPage.of(test), before: remaining)
+        PromptOutput.write(([""] + notice + ["", ""]).joined(separator: "\n"))
     }
 
     /// - Parameter remaining: the tests that have yet to run.

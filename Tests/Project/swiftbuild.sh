@@ -115,6 +115,9 @@ holds "the linked program has the tests of both parts" \
     cmp <("$linked" --list-tests | grep ^Lab2 | sort) <("$native" --list-tests | grep '^Lab2[AB]Tests' | sort)
 LAB_RESULTS=$work/linked.jsonl expect 0 "Lab2A: " "$linked" "$tests"
 holds "it makes the same runs too" cmp <(without_times "$work/native.jsonl") <(without_times "$work/linked.jsonl")
+expect 0 "testInitialElection" env -u LAB_ONLY "$labs" replay testInitialElection
+holds "without LAB_ONLY, labs builds only the test's lab" \
+    test "$("$linked" --list-tests | grep / | cut -c 1-4 | sort -u)" = Lab2
 [ "${1-}" = --all ] || exit 0
 
 expect 0 "testReElection" "$labs" soak testReElection --seeds 5

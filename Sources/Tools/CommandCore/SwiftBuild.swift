@@ -62,7 +62,7 @@ package struct SwiftBuild {
     /// Makes `<scratch>/debug` or `<scratch>/release` lead to the products, as the native build system does.
     private func linkProducts() throws {
         guard layout.system == .swiftbuild else { return }
-        let link = BuildLayout(.native, scratch: scratch).products(isRelease: isRelease)
+        let link: String = layout.link(isRelease: isRelease)
         unlink(link)
         try FileManager.default.createSymbolicLink(
             atPath: link, withDestinationPath: String(products.dropFirst(scratch.count + 1)))

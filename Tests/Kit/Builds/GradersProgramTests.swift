@@ -37,6 +37,13 @@ final class GradersProgramTests: XCTestCase {
         XCTAssertEqual(BuildLayout(.swiftbuild, scratch: root).objects(of: "Lab2Raft"), folder)
     }
 
+    func testNativeProductsAreFoundAfterSwiftbuildTakesTheLink() throws {
+        let folder = "\(root)/arm64-apple-macosx/debug"
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        try FileManager.default.createSymbolicLink(atPath: "\(root)/debug", withDestinationPath: "out/Products/Debug")
+        XCTAssertEqual(BuildLayout(.native, scratch: root).products(), folder)
+    }
+
     func testScriptListsAndRunsTestsOfSingleBundle() throws {
         let path = try program(.native, bundles: ["QuorumPackageTests"]).path
         try assertRuns(path, "--list-tests", printing: tests)

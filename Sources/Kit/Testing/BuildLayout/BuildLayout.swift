@@ -41,10 +41,23 @@ package struct BuildLayout: Equatable, Sendable {
 
     /// The folder of the programs. Call this after the build: swiftbuild adds the platform to its name.
     package func products(isRelease: Bool = false) -> String {
-        guard system == .swiftbuild else { return "\(scratch)/\(isRelease ? "release" : "debug")" }
+        guard system == .swiftbuild else { return nativeProducts(isRelease: isRelease) }
         let configuration = isRelease ? "Release" : "Debug"
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(scratch)/out/Products")) ?? []
         return "\(scratch)/out/Products/\(names.filter { $0.hasPrefix(configuration) }.min() ?? configuration)"
+    }
+
+    /// The link to the products of the latest build, whichever system made it.
+    package func link(isRelease: Bool) -> String { "\(scratch)/\(isRelease ? "release" : "debug")" }
+
+    private func nativeProducts(isRelease: Bool) -> String {
+        let files: FileManager = .default
+        let link: String = link(isRelease: isRelease)
+        guard (try? files.destinationOfSymbolicLink(atPath: link))?.contains("out/Products/") == true,
+            let names = try? files.contentsOfDirectory(atPath: scratch),
+            let triple = names.filter({ $0.contains("-linux-") || $0.contains("-apple-") }).min()
+        else { return link }
+        return "\(scratch)/\(triple)/\(isRelease ? "release" : "debug")"
     }
 
     /// The folder to search for Swift modules.

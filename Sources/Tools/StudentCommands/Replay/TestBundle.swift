@@ -14,6 +14,12 @@ enum TestBundle {
         var environment = request(for: name).merging(variables) { $1 }
         // If there is no build from `swift test` to reuse, build only the requested lab.
         if !isSharedWithSwiftTest, only.isEmpty, let lab = name.flatMap(LabName.lab) { environment["LAB_ONLY"] = lab }
+        // After an edit, swiftbuild would link a program for every part of every lab.
+        if BuildLayout(continuing: scratch).system == .swiftbuild, only.isEmpty, environment["LAB_ONLY"] == nil,
+            let meant = name.map(labs(of:)), meant.count == 1
+        {
+            environment["LAB_ONLY"] = meant[0]
+        }
         return try build("the graders", environment: environment, note).graders
     }
 

@@ -151,7 +151,9 @@ struct Summary {
     }
 
     private var buildAdvice: [String] {
-        guard linksAllParts, let lab = LabName.lab(of: (progress.focus ?? entries[0]).part) else { return [] }
+        guard linksAllParts, let part = (progress.focus ?? entries.last)?.part, let lab = LabName.lab(of: part) else {
+            return []
+        }
         return ["To make the next build quicker, run: export LAB_ONLY=\(lab)"]
     }
 

@@ -130,7 +130,12 @@ jobs:
       - name: Report the skeleton, and a Raft that elects nobody
         shell: bash
         run: |
-          fails() { ! LAB_SOLUTION=$1 swift test --filter Lab2A >failure.txt && tail -n 100 failure.txt && grep -q "$2" failure.txt; }
+          fails() {
+            local status=0
+            LAB_SOLUTION=$1 swift test --filter Lab2A >failure.txt || status=$?
+            tail -n 100 failure.txt
+            [ "$status" -ne 0 ] && grep -q "$2" failure.txt
+          }
           fails '' 'Next is step 1,'
           mkdir Faulty && cp -R Sources/Lab2Raft/Reference Faulty/Lab2Raft
           sed 's/return count > /return count > 9 + /' Sources/Lab2Raft/Reference/Quorum.swift >Faulty/Lab2Raft/Quorum.swift

@@ -51,7 +51,7 @@ package=$(grep -m 1 -oE '"-package-name","[^"]+' .build/reference/debug.yaml | c
 check() {
     local file words=()
     mkdir -p "$work/$1"
-    xargs cp -t "$work/$1" "${@:2}" <"$build/$1.build/sources"
+    xargs cp -t "$work/$1" "${@:2}" <"$build/$1.build/sources" || return 1
     sed -i -E 's/os\(Linux\)|canImport\(Glibc\)/false/g; s/os\(macOS\)|canImport\((Darwin|ObjectiveC)\)/true/g' "$work/$1"/*.swift
     for file in "$work/$1"/*.swift; do
         if grep -qE 'import (Foundation|XCTest|C[A-Z])|#if' "$file"; then words+=(-primary-file); fi
@@ -63,8 +63,9 @@ check() {
         -enable-upcoming-feature NonisolatedNonsendingByDefault "${words[@]}"
 }
 
-# The project's build lacks the benchmarks and the deprecated names.
-for module in labs $(sed -nE '/\.c[,)]/d; s/.*Row\("(\w+)".*/\1/p' Package.swift | grep -vxE "$linux_only|BenchCommands|DeprecatedNames"); do
+# The project's build lacks the benchmarks and the deprecated names. These modules of the labs import Foundation or C.
+for module in labs Lab2Raft{Rules,Grading} Lab8CurpGrading \
+    $(sed -nE '/\.c[,)]/d; s/.*Row\("(\w+)".*/\1/p' Package.swift | grep -vxE "$linux_only|BenchCommands|DeprecatedNames"); do
     holds "$module type-checks" check "$module"
 done
 printf '%s\n' 'import Foundation' '#if os(macOS)' 'let time = stat().st_mtim' '#endif' >"$work/Mistake.swift"

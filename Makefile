@@ -42,11 +42,12 @@ ifneq ($(filter-out $(LABS),$(LAB))$(word 2,$(LAB)),)
 endif
 
 # Builds only the lab, but all of its parts, as the hand-out's LAB_ONLY does, so that the two share a build.
+ONLY_LAB = $(if $(LAB),LAB_ONLY=$(shell echo $(LAB) | sed 's/[A-Z]$$//') )
+GRADE_VARIABLES = $(if $(SEEDS),LAB_SEEDS='$(SEEDS)' )$(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)' )$(ONLY_LAB)
+
 .PHONY: grade
 grade: check-lab
-	$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') $(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)') \
-	    $(if $(LAB),LAB_ONLY=$(shell echo $(LAB) | sed 's/[A-Z]$$//')) \
-	    $(SWIFT_TEST) --build-system $(BUILD_SYSTEM) --scratch-path '$(SCRATCH)' --filter '$(or $(LAB),$(ANY_LAB))'
+	$(GRADE_VARIABLES)$(SWIFT_TEST) --build-system $(BUILD_SYSTEM) --scratch-path '$(SCRATCH)' --filter '$(or $(LAB),$(ANY_LAB))'
 
 DOCS_SCRATCH = .build
 

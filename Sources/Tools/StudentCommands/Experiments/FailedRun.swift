@@ -30,7 +30,7 @@ package final class FailedRun {
     /// seed.
     private let seed: UInt64
     private let profile: Profile
-    private let bundle: String
+    let bundle: String
     private let environment: [String: String]
     private let pool: ExperimentPool
     private let note: ProgressNote

@@ -1,3 +1,4 @@
+import BuildLayout
 import Experiments
 import Foundation
 import GradePolicy
@@ -25,11 +26,14 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     print(failed.summary(of: shrunk).joined(separator: "\n"))
     // Search the whole record, because the cause can lie long before the last events.
     for line in Causes.evidence(inWhole: Array(record)) { print(Terminal.folded(line)) }
+    // Another build system would compile the kit again.
+    let system: BuildLayout.System = BuildLayout(of: failed.bundle)?.system ?? .standard
+    let command: String = (["swift test"] + (system == .standard ? [] : system.options)).joined(separator: " ")
     print(
         """
 
           The run is saved in \(path). Give that file to labs replay, or run it with:
-        \(TestName(failed.test).buildRequest)LAB_REPLAY=\(path) swift test --filter '\(failed.test)$'
+        \(TestName(failed.test).buildRequest)LAB_REPLAY=\(path) \(command) --filter '\(failed.test)$'
         """)
     return 0
 }

@@ -105,7 +105,7 @@ expect 2 "would share their static variables" "$work/stripped.xctest" Lab2ATests
 real_path=${PATH#*:}
 labs=$(echo "$PWD"/.build/out/Products/Debug*/labs)
 PATH=$real_path expect 1 "noLeader" "$labs" replay testInitialElection
-expect 0 "swift test --build-system swiftbuild" "$labs" shrink testInitialElection --seconds 5
+expect 0 "swift test --build-system swiftbuild" "$labs" shrink testInitialElection --seed 1 --seconds 5
 holds "labs starts no second build" test ! -e .build/build.db -a ! -e .build/native
 PATH=$real_path expect 0 "--build-system swiftbuild" make --dry-run --file "$top/Makefile" grade
 PATH=$real_path expect 0 "--build-system native" make --dry-run --file "$top/Makefile" grade SOLUTION=Other

@@ -73,11 +73,11 @@ mkdir "$copies" "$MANIFEST_CACHE"
 # A line for each step, for each XCTest case, and for each test that was skipped.
 touch "$temporary"/{steps,cases,skips}
 
-# show_progress STEP: says what the step is doing, until it reads the step's status. Returns that status.
+# show_progress STEP: says what the step is doing, until its input ends.
 show_progress() {
-    local status doing
+    local doing
     # A timeout has a status above 128.
-    while read -r -t "${progress_seconds}" status; [ $? -gt 128 ]; do
+    while read -r -t "${progress_seconds}"; [ $? -gt 128 ]; do
         if [ -s "$work/tests" ]; then
             doing="$(cat "$work"/*.log 2>/dev/null | grep -acE "Test Case '.*' (passed|failed|skipped) ") of $(wc -l <"$work/tests") tests"
         else
@@ -85,7 +85,6 @@ show_progress() {
         fi
         echo "    $1, $((SECONDS - start)) s${doing:+: $doing}"
     done
-    return "${status:-1}"
 }
 
 # run STEP: counts the step as one test, and each XCTest case that it ran as another.
@@ -98,9 +97,10 @@ run() {
             set -e
             if declare -F "step_$1" >/dev/null; then "step_$1"; else "Tests/Project/$1.sh"; fi
         ) >"$log" 2>&1 </dev/null
-        echo "$?"
+        # Keeps the pipe open until now. The status bypasses it, because a read that times out can lose its input.
+        exit "$?"
     } | show_progress "$1"
-    status=$?
+    status=${PIPESTATUS[0]}
     if [[ $1 =~ ^(tests|quick|manifest)$ ]]; then cases "$log" >>"$temporary/cases"; fi
     skips "$log" >>"$temporary/skips"
     if [ -n "${NO_SKIPS:-}" ] && skips "$log" | grep -vE "/shared\b|needs git's history" >/dev/null; then

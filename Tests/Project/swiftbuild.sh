@@ -105,7 +105,10 @@ expect 2 "would share their static variables" "$work/stripped.xctest" Lab2ATests
 real_path=${PATH#*:}
 labs=$(echo "$PWD"/.build/out/Products/Debug*/labs)
 PATH=$real_path expect 1 "noLeader" "$labs" replay testInitialElection
-expect 0 "swift test --build-system swiftbuild" "$labs" shrink testInitialElection --seed 1 --seconds 5
+expect 0 "swift test --build-system swiftbuild" "$labs" shrink testInitialElection --seed 1 --seconds 5 --to "$work/it's.json"
+replay=$(tail -n 1 "$work/output")
+holds "its command names the solution and the labs" grep -q '^LAB_SOLUTION=Solution LAB_ONLY=Lab2A,Lab2B ' <<<"$replay"
+expect 1 "failed: noLeader" patiently env -u LAB_ONLY -u LAB_SOLUTION -u LAB_SEEDS bash -c "$replay --skip-build"
 holds "labs starts no second build" test ! -e .build/build.db -a ! -e .build/native
 PATH=$real_path expect 0 "--build-system swiftbuild" make --dry-run --file "$top/Makefile" grade
 PATH=$real_path expect 0 "--build-system native" make --dry-run --file "$top/Makefile" grade SOLUTION=Other

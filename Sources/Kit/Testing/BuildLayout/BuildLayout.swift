@@ -1,4 +1,5 @@
 import Foundation
+import KitSupport
 
 /// The locations of build products under each of SwiftPM's build systems.
 package struct BuildLayout: Equatable, Sendable {
@@ -26,6 +27,14 @@ package struct BuildLayout: Equatable, Sendable {
 
     /// The options of SwiftPM that select this layout.
     package var options: [String] { system.options + ["--scratch-path", scratch] }
+
+    /// Those options for a command that a user copies: quoted, relative to the current folder, and without defaults.
+    package var shellOptions: [String] {
+        let here: String = FileManager.default.currentDirectoryPath + "/"
+        let path: String = scratch.hasPrefix(here) ? String(scratch.dropFirst(here.count)) : scratch
+        return (system == .standard ? [] : system.options)
+            + (path == ".build" ? [] : ["--scratch-path", path.shellQuoted])
+    }
 
     /// Whether this build system has built something here, which `labs` can reuse.
     package var isReusable: Bool {

@@ -39,15 +39,10 @@ struct VetReport {
 
     /// The commands to run before replaying a failure.
     private var preparation: [String] {
-        var commands: [String] = outside.map { "  cp -R \(Self.quoted($0.path)) Tests/Hidden" }
+        var commands: [String] = outside.map { "  cp -R \($0.path.shellQuoted) Tests/Hidden" }
         if Kit.root != FileManager.default.currentDirectoryPath {
-            commands.insert("  cd \(Self.quoted(Kit.root))", at: 0)
+            commands.insert("  cd \(Kit.root.shellQuoted)", at: 0)
         }
         return commands.isEmpty ? [] : ["", "Before a replay, run:"] + commands
-    }
-
-    /// Quotes a word for the shell, if necessary.
-    static func quoted(_ word: String) -> String {
-        word.wholeMatch(of: /[\w.\/-]+/) == nil ? "'\(word.replacing("'", with: #"'\''"#))'" : word
     }
 }

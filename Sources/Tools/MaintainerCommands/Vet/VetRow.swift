@@ -102,7 +102,7 @@ struct VetRow {
 
     private func evidence(of run: ResultLine, on solution: String) -> [String] {
         let words: [String] = [
-            "LAB_SOLUTION=\(VetReport.quoted(solution))", "LAB_ONLY=\(test.prefix { $0 != "." })", "LAB_COURSE=none",
+            "LAB_SOLUTION=\(solution.shellQuoted)", "LAB_ONLY=\(test.prefix { $0 != "." })", "LAB_COURSE=none",
             "LAB_PROFILE='\(Profile.chosen.label)'", "LAB_SEED=0x\(String(run.seed, radix: 16))",
             "swift test --manifest-cache none --filter '\(test)$'",
         ]

@@ -26,19 +26,27 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     print(failed.summary(of: shrunk).joined(separator: "\n"))
     // Search the whole record, because the cause can lie long before the last events.
     for line in Causes.evidence(inWhole: Array(record)) { print(Terminal.folded(line)) }
-    // Another build system would compile the kit again.
-    let system: BuildLayout.System = BuildLayout(of: failed.bundle)?.system ?? .standard
-    let command: String = (["swift test"] + (system == .standard ? [] : system.options)).joined(separator: " ")
     print(
         """
 
           The run is saved in \(path). Give that file to labs replay, or run it with:
-        \(TestName(failed.test).buildRequest)LAB_REPLAY=\(path) \(command) --filter '\(failed.test)$'
+        \(failed.command(replaying: path))
         """)
     return 0
 }
 
 extension FailedRun {
+    /// The command that replays a run file with the same solution, and continues the same build.
+    fileprivate func command(replaying path: String) -> String {
+        let settings: [String: String] = ProcessInfo.processInfo.environment
+            .merging(TestBundle.environment(for: test, with: ["LAB_REPLAY": path])) { $1 }
+        let variables: [String] = ["LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", Course.variable, "LAB_REPLAY"]
+            .compactMap { name in settings[name].flatMap { $0.isEmpty ? nil : "\(name)=\($0.shellQuoted)" } }
+        // `--graders` can name a copy, which belongs to no build.
+        let options: [String] = BuildLayout(of: bundle).flatMap { $0.isReusable ? $0.shellOptions : nil } ?? []
+        return (variables + ["swift test"] + options + ["--filter '\(test)$'"]).joined(separator: " ")
+    }
+
     /// Describes the failure and the result of shrinking its run.
     func summary(of shrunk: Shrunk) -> [String] {
         let outcome = shrunk.run.outcome

@@ -11,6 +11,11 @@ enum TestBundle {
     static func build(for name: String?, with variables: [String: String] = [:], _ note: ProgressNote) throws -> String
     {
         if let name { try check(name) }
+        return try build("the graders", environment: environment(for: name, with: variables), note).graders
+    }
+
+    /// The variables that such a build adds to the user's.
+    static func environment(for name: String?, with variables: [String: String] = [:]) -> [String: String] {
         var environment = request(for: name).merging(variables) { $1 }
         // If there is no build from `swift test` to reuse, build only the requested lab.
         if !isSharedWithSwiftTest, only.isEmpty, let lab = name.flatMap(LabName.lab) { environment["LAB_ONLY"] = lab }
@@ -20,7 +25,7 @@ enum TestBundle {
         {
             environment["LAB_ONLY"] = meant[0]
         }
-        return try build("the graders", environment: environment, note).graders
+        return environment
     }
 
     /// Builds optimised graders for some tests, if that saves time. A separate scratch path preserves the build of

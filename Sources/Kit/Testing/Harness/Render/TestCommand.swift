@@ -1,5 +1,6 @@
 import BuildLayout
 import Foundation
+import KitSupport
 
 /// A `swift test` or `labs` command to suggest to the user, with the same build options and settings as this process.
 struct TestCommand {
@@ -32,13 +33,13 @@ struct TestCommand {
     }
 
     private static var replayedFile: [String]? {
-        LabEnvironment.current.replay.map { ["LAB_REPLAY=\(quoted($0.file))"] }
+        LabEnvironment.current.replay.map { ["LAB_REPLAY=\($0.file.shellQuoted)"] }
     }
 
     /// The command that shows the whole run of one seed, or of the run file that is being replayed.
     static func show(_ test: String, seed: UInt64) -> TestCommand {
         if let run = LabEnvironment.current.replay {
-            return TestCommand(filter: quoted(run.file), verb: ("replay", ""))
+            return TestCommand(filter: run.file.shellQuoted, verb: ("replay", ""))
         }
         return TestCommand(filter: test, verb: ("replay", "--seed \(LabEnvironment.name(ofSeed: seed))"))
     }
@@ -56,7 +57,7 @@ struct TestCommand {
     package var line: String {
         let kept: [String] = ["LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE", Course.variable]
         var words = kept.compactMap { name in
-            setting(name).map { "\(name)=\(Self.quoted($0))" }
+            setting(name).map { "\(name)=\($0.shellQuoted)" }
         }
         words += variables
         words.append(verb == nil ? "swift test" : "swift run")
@@ -68,7 +69,7 @@ struct TestCommand {
             return (words + ["labs", verb.name, filter, verb.options]).filter { !$0.isEmpty }.joined(separator: " ")
         }
         // A filter is a regular expression: without the `$` anchor, testFigure8 would run testFigure8Unreliable too.
-        words.append("--filter " + (filter.contains("/") ? "'\(filter)$'" : Self.quoted(filter)))
+        words.append("--filter " + (filter.contains("/") ? "'\(filter)$'" : filter.shellQuoted))
         return words.joined(separator: " ")
     }
 
@@ -93,20 +94,9 @@ struct TestCommand {
         return only.split(separator: ",").contains { filter.hasPrefix($0) } ? only : LabName.lab(of: filter) ?? only
     }
 
-    /// Quotes a word for a shell, if it needs that.
-    private static func quoted(_ word: String) -> String {
-        let isPlain = word.allSatisfy { $0.isLetter || $0.isNumber || "/._-+,".contains($0) }
-        return isPlain ? word : "'\(word.replacingOccurrences(of: "'", with: "'\\''"))'"
-    }
-
     /// The options that name the build system and the scratch path of a test program, where they aren't the default.
     private static func buildOptions(of executable: String) -> [String] {
-        guard executable.hasSuffix(".xctest") || executable.hasSuffix(ScoreRelay.runnerSuffix),
-            let layout = BuildLayout(of: executable)
-        else { return [] }
-        let here = FileManager.default.currentDirectoryPath + "/"
-        let scratch = layout.scratch.hasPrefix(here) ? String(layout.scratch.dropFirst(here.count)) : layout.scratch
-        return (layout.system == .standard ? [] : ["--build-system \(layout.system.rawValue)"])
-            + (scratch == ".build" ? [] : ["--scratch-path \(quoted(scratch))"])
+        guard executable.hasSuffix(".xctest") || executable.hasSuffix(ScoreRelay.runnerSuffix) else { return [] }
+        return BuildLayout(of: executable)?.shellOptions ?? []
     }
 }

@@ -72,10 +72,22 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(FailureReport(of: run, test: "T.C/m").mainFacts.map(\.label), ["Problem"])
     }
 
+    func testTheAdviceOnBuildingNamesTheLabOfTheNextCommand() {
+        func advises(_ lab: String, seeds: Int) -> Bool? {
+            Summary(entries: book.entries, seeds: seeds, linksAllParts: true).text?.contains("export LAB_ONLY=\(lab)\n")
+        }
+        record("Lab2CTests.C/testOne", points: 1, failed: [])
+        record("Lab2CTests.C/testTwo", points: 1, failed: [])
+        XCTAssertEqual(advises("Lab2", seeds: 10), true)
+        XCTAssertEqual(advises("Lab3", seeds: 100), true)
+        record("Lab1ATests.A/testThree", points: 1, failed: [3])
+        XCTAssertEqual(advises("Lab1", seeds: 100), true)
+    }
+
     func testFullPointsLeadToTheStaticCheck() {
         func mentionsCheck(isHandedIn: Bool = true, isPicked: Bool = false) -> Bool? {
             Summary(entries: book.entries, seeds: 10, isPicked: isPicked, isHandedIn: isHandedIn).text?
-                .contains("\nswift run labs pack Lab2\n")
+                .contains("\n\(TestCommand(filter: "Lab2", verb: ("pack", ""), environment: [:]).line)\n")
         }
         record("Lab2ATests.A/testOne", points: 1, failed: [])
         record("Lab2BTests.B/testTwo", points: 1, failed: [])

@@ -23,6 +23,9 @@ static const char own[] = {QUORUM_OWN_TARGETS};
 // The piece of a filter that names labs or parts, such as Lab3, MIT2A, Lab7[AB], Lab(2A|3B) or Lab2ATests.
 static const char mention_pattern[] = "(Lab|MIT)([[:alnum:]]|\\[[[:alnum:]-]+]|\\([[:alnum:]|]+\\))+";
 
+// The command to suggest. It keeps the user's build system, because another would compile the kit again.
+static char command[64] = "swift test";
+
 static bool starts_with(const char *text, const char *start) { return strncmp(text, start, strlen(start)) == 0; }
 
 // Lab[0-9] means whichever labs are built. So does MIT[0-9], provided that one of the 6.5840 track is.
@@ -52,8 +55,8 @@ static void exit_if_unbuilt(const char *mention) {
                 part_length, part, only, *only == '\0' ? "" : ",", lab_length, part);
         print_setting("LAB_STEP");
         print_setting("LAB_SOLUTION");
-        fprintf(stderr, "LAB_ONLY=%s%s%.*s swift test --filter %.*s\n", only, *only == '\0' ? "" : ",", lab_length, part,
-                part_length, part);
+        fprintf(stderr, "LAB_ONLY=%s%s%.*s %s --filter %.*s\n", only, *only == '\0' ? "" : ",", lab_length, part,
+                command, part_length, part);
         _exit(1);
     }
     regfree(&pattern);
@@ -66,7 +69,7 @@ static void exit_if_own_and_unbuilt(const char *mention) {
     if (strstr(mention, "Tests") == NULL || strstr(own, target) == NULL || strstr(built, target) != NULL) return;
     int lab_length = 3 + (int)strspn(mention + 3, "0123456789");
     fprintf(stderr, "\nerror: Tests/%s was not built, because it needs that lab's code in Labs. Run:\n", mention);
-    fprintf(stderr, "LAB_SOLUTION= LAB_ONLY=%.*s swift test --filter %s\n", lab_length, mention, mention);
+    fprintf(stderr, "LAB_SOLUTION= LAB_ONLY=%.*s %s --filter %s\n", lab_length, mention, command, mention);
     _exit(1);
 }
 
@@ -84,7 +87,7 @@ static void exit_if_wrong_case(const char *word) {
     print_setting("LAB_STEP");
     print_setting("LAB_SOLUTION");
     print_setting("LAB_ONLY");
-    fprintf(stderr, "swift test --filter %s\n", name);
+    fprintf(stderr, "%s --filter %s\n", command, name);
     _exit(1);
 }
 
@@ -110,22 +113,33 @@ static void check_filter(const char *filter) {
     regfree(&pattern);
 }
 
+static void keep_build_system(const char *name) {
+    snprintf(command, sizeof command, "swift test --build-system %s", name);
+}
+
+// Passes on each value of an option in a command line, whether it follows "=" or is the next word.
+static void for_each_value(FILE *file, const char *option, void (*use)(const char *value)) {
+    rewind(file);
+    char *argument = NULL;
+    size_t capacity = 0;
+    while (getdelim(&argument, &capacity, '\0', file) > 0) {
+        if (starts_with(argument, option) && argument[strlen(option)] == '=') {
+            use(argument + strlen(option) + 1);
+        } else if (strcmp(argument, option) == 0 && getdelim(&argument, &capacity, '\0', file) > 0) {
+            use(argument);
+        }
+    }
+    free(argument);
+}
+
 __attribute__((constructor)) static void check_filters_of_swift_test(int argc, char **argv) {
     if (argc != 2 || strcmp(argv[1], "--dump-tests-json") != 0) return;
     char path[64];
     snprintf(path, sizeof path, "/proc/%d/cmdline", (int)getppid());
     FILE *file = fopen(path, "r");
     if (file == NULL) return;
-    char *argument = NULL;
-    size_t capacity = 0;
-    while (getdelim(&argument, &capacity, '\0', file) > 0) {
-        if (strncmp(argument, "--filter=", strlen("--filter=")) == 0) {
-            check_filter(argument);
-        } else if (strcmp(argument, "--filter") == 0 && getdelim(&argument, &capacity, '\0', file) > 0) {
-            check_filter(argument);
-        }
-    }
-    free(argument);
+    for_each_value(file, "--build-system", keep_build_system);
+    for_each_value(file, "--filter", check_filter);
     fclose(file);
 }
 

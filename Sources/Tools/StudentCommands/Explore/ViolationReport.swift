@@ -24,7 +24,8 @@ struct ViolationReport {
         let usual = ["\(run.test) failed: \(run.rule)", Terminal.folded("  \(violation.failure.message)"), ""]
         let replay = lines.drop { $0 != "  Show the whole run:" }.dropFirst().first
         let command =
-            (isChosen ? nil : replay) ?? "swift run labs replay \(file)\(isChosen ? " --graders \(bundle)" : "")"
+            (isChosen ? nil : replay)
+            ?? "\(TestBundle.labsCommand) replay \(file)\(isChosen ? " --graders \(bundle)" : "")"
         Swift.print(
             """
 

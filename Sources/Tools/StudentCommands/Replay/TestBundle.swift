@@ -77,10 +77,11 @@ enum TestBundle {
         labs.isEmpty ? request(for: nil) : ["LAB_ONLY": labs.joined(separator: ",")]
     }
 
-    /// The lab or part that a name begins with, or else the parts that have a test of that name.
+    /// The lab or part that a name begins with, or else its target, or else the parts that have a test of that name.
     private static func parts(of name: String) -> [String] {
         let test = TestName(name)
-        guard LabName.lab(of: test.coursePart) == nil else { return [test.coursePart] }
+        if name.hasPrefix("Own"), let lab = LabName.lab(of: name.dropFirst(3)) { return [lab] }
+        guard LabName.lab(of: test.coursePart) == nil, !name.contains(".") else { return [test.coursePart] }
         return TestCatalogue(kit: Kit.root).tests().filter { $0.method == test.method }.map(\.part)
     }
 
@@ -159,6 +160,12 @@ enum TestBundle {
             throw CommandError("\(solution) is outside the kit: copy it into \(Kit.root) first.", status: 2)
         }
         return String(absolute(solution).dropFirst(Kit.root.count + 1))
+    }
+
+    /// How to start `labs` in a suggested command. Another build system would compile the kit again.
+    static var labsCommand: String {
+        let options: [String] = isSharedWithSwiftTest ? BuildLayout(continuing: scratch).system.shellOptions : []
+        return (["swift run"] + options + ["labs"]).joined(separator: " ")
     }
 
     private static let only: String = ProcessInfo.processInfo.environment["LAB_ONLY"] ?? ""

@@ -19,7 +19,7 @@ enum Patience {
     static func reservation(about entries: [Gradebook.Entry]) -> String? {
         let count: Int = entries.count(where: \.wasStoppedEarly)
         guard count > 0 else { return nil }
-        return "This score is provisional: \(counted(count, "test")) got only \(reduced) s for a step. "
+        return "This score is provisional: \(counted(count, "test")) got only \(reduced) s per task. "
             + "Set LAB_WATCHDOG=\(Watchdog.defaultPatience) to wait as long as grading."
     }
 }

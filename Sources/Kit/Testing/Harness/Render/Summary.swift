@@ -151,9 +151,11 @@ struct Summary {
     }
 
     private var buildAdvice: [String] {
-        guard linksAllParts, let part = (progress.focus ?? entries.last)?.part, let lab = LabName.lab(of: part) else {
-            return []
-        }
+        guard linksAllParts else { return [] }
+        // The next command can be for another lab, and would then fail with this one's LAB_ONLY.
+        let next: String? = progress.next == nil ? nextCommand?.command.filter : nil
+        let names: [String] = [progress.focus?.part, next, entries.last?.part].compactMap(\.self)
+        guard let lab = names.compactMap(LabName.lab).first else { return [] }
         return ["To make the next build quicker, run: export LAB_ONLY=\(lab)"]
     }
 
@@ -177,7 +179,7 @@ struct Summary {
         guard isHandedIn, !isPicked, !labs.isEmpty, totals.total.earned == totals.total.worth else { return [] }
         return [
             "Grading also runs a static check of your code. Before you hand in, try it with:",
-            "swift run labs pack \(labs.joined(separator: " "))",
+            TestCommand(filter: labs.joined(separator: " "), verb: ("pack", ""), environment: [:]).line,
         ]
     }
 

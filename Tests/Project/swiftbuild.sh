@@ -110,6 +110,7 @@ replay=$(tail -n 1 "$work/output")
 holds "its command names the solution and the labs" grep -q '^LAB_SOLUTION=Solution LAB_ONLY=Lab2A,Lab2B ' <<<"$replay"
 expect 1 "failed: noLeader" patiently env -u LAB_ONLY -u LAB_SOLUTION -u LAB_SEEDS bash -c "$replay --skip-build"
 expect 1 "swift run --build-system swiftbuild labs replay" "$labs" soak testInitialElection --seeds 1
+holds "that command names the solution too" grep -q '^LAB_SOLUTION=Solution .* labs replay' "$work/output"
 holds "labs starts no second build" test ! -e .build/build.db -a ! -e .build/native
 PATH=$real_path expect 0 "--build-system swiftbuild" make --dry-run --file "$top/Makefile" grade
 PATH=$real_path expect 0 "--build-system native" make --dry-run --file "$top/Makefile" grade SOLUTION=Other

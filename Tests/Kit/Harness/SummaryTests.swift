@@ -72,14 +72,14 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(FailureReport(of: run, test: "T.C/m").mainFacts.map(\.label), ["Problem"])
     }
 
-    func testTheAdviceOnBuildingNamesTheLabOfTheNextCommand() {
-        func advises(_ lab: String, seeds: Int) -> Bool? {
-            Summary(entries: book.entries, seeds: seeds, linksAllParts: true).text?.contains("export LAB_ONLY=\(lab)\n")
+    func testTheAdviceOnBuildingIncludesTheLabOfTheNextCommand() {
+        func advises(_ labs: String, seeds: Int) -> Bool? {
+            Summary(entries: book.entries, seeds: seeds, linksAllParts: true).text?.contains("LAB_ONLY=\(labs)\n")
         }
         record("Lab2CTests.C/testOne", points: 1, failed: [])
         record("Lab2CTests.C/testTwo", points: 1, failed: [])
         XCTAssertEqual(advises("Lab2", seeds: 10), true)
-        XCTAssertEqual(advises("Lab3", seeds: 100), true)
+        XCTAssertEqual(advises("Lab2,Lab3", seeds: 100), true)
         record("Lab1ATests.A/testThree", points: 1, failed: [3])
         XCTAssertEqual(advises("Lab1", seeds: 100), true)
     }

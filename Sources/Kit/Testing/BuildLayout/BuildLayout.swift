@@ -32,7 +32,8 @@ package struct BuildLayout: Equatable, Sendable {
     package var shellOptions: [String] {
         let here: String = FileManager.default.currentDirectoryPath + "/"
         let path: String = scratch.hasPrefix(here) ? String(scratch.dropFirst(here.count)) : scratch
-        return system.shellOptions + (path == ".build" ? [] : ["--scratch-path", path.shellQuoted])
+        return (system == .standard ? [] : system.options)
+            + (path == ".build" ? [] : ["--scratch-path", path.shellQuoted])
     }
 
     /// Whether this build system has built something here, which `labs` can reuse.

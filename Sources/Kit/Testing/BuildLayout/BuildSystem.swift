@@ -19,9 +19,6 @@ extension BuildLayout {
 
         package var options: [String] { ["--build-system", rawValue] }
 
-        /// The options that a user must add to a command: none for the default system.
-        package var shellOptions: [String] { self == .standard ? [] : options }
-
         /// How many times to try a build that ends in a segmentation fault, as Swift 6.3's swiftbuild sometimes does.
         package var attempts: Int { self == .swiftbuild ? 5 : 1 }
 

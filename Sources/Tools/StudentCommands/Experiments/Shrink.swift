@@ -1,4 +1,3 @@
-import BuildLayout
 import Experiments
 import Foundation
 import GradePolicy
@@ -30,23 +29,12 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
         """
 
           The run is saved in \(path). Give that file to labs replay, or run it with:
-        \(failed.command(replaying: path))
+        \(SuggestedCommand.test(failed.test, replaying: path, in: failed.bundle))
         """)
     return 0
 }
 
 extension FailedRun {
-    /// The command that replays a run file with the same solution, and continues the same build.
-    fileprivate func command(replaying path: String) -> String {
-        let settings: [String: String] = ProcessInfo.processInfo.environment
-            .merging(TestBundle.environment(for: test, with: ["LAB_REPLAY": path])) { $1 }
-        let variables: [String] = ["LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", Course.variable, "LAB_REPLAY"]
-            .compactMap { name in settings[name].flatMap { $0.isEmpty ? nil : "\(name)=\($0.shellQuoted)" } }
-        // `--graders` can name a copy, which belongs to no build.
-        let options: [String] = BuildLayout(of: bundle).flatMap { $0.isReusable ? $0.shellOptions : nil } ?? []
-        return (variables + ["swift test"] + options + ["--filter '\(test)$'"]).joined(separator: " ")
-    }
-
     /// Describes the failure and the result of shrinking its run.
     func summary(of shrunk: Shrunk) -> [String] {
         let outcome = shrunk.run.outcome

@@ -25,7 +25,7 @@ struct ViolationReport {
         let replay = lines.drop { $0 != "  Show the whole run:" }.dropFirst().first
         let command =
             (isChosen ? nil : replay)
-            ?? "\(TestBundle.labsCommand) replay \(file)\(isChosen ? " --graders \(bundle)" : "")"
+            ?? SuggestedCommand.labs("replay \(file)\(isChosen ? " --graders \(bundle)" : "")")
         Swift.print(
             """
 

@@ -162,12 +162,6 @@ enum TestBundle {
         return String(absolute(solution).dropFirst(Kit.root.count + 1))
     }
 
-    /// How to start `labs` in a suggested command. Another build system would compile the kit again.
-    static var labsCommand: String {
-        let options: [String] = isSharedWithSwiftTest ? BuildLayout(continuing: scratch).system.shellOptions : []
-        return (["swift run"] + options + ["labs"]).joined(separator: " ")
-    }
-
     private static let only: String = ProcessInfo.processInfo.environment["LAB_ONLY"] ?? ""
     private static let isRelease: Bool = LaunchVariable.configuration.value == "release"
     private static let isSharedWithSwiftTest: Bool = LaunchVariable.scratch.value != nil

@@ -62,7 +62,7 @@ struct SoakReport {
             lines.append("  and \(rules.count - Self.most) more kinds of failure: see .labs/failures")
         }
         let chosen = graders.map { " --graders \($0)" } ?? ""
-        let command: String = "\(TestBundle.labsCommand) replay \(sorted[0].value.path)\(chosen)"
+        let command: String = SuggestedCommand.labs("replay \(sorted[0].value.path)\(chosen)")
         return lines + ["To replay the first failure, run:", command]
     }
 }

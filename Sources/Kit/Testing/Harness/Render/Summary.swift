@@ -152,11 +152,11 @@ struct Summary {
 
     private var buildAdvice: [String] {
         guard linksAllParts else { return [] }
-        // The next command can be for another lab, and would then fail with this one's LAB_ONLY.
-        let next: String? = progress.next == nil ? nextCommand?.command.filter : nil
-        let names: [String] = [progress.focus?.part, next, entries.last?.part].compactMap(\.self)
-        guard let lab = names.compactMap(LabName.lab).first else { return [] }
-        return ["To make the next build quicker, run: export LAB_ONLY=\(lab)"]
+        // The next command can be for another lab, which must be built too.
+        let names: [String?] = [(progress.focus ?? entries.last)?.part, nextCommand?.command.filter]
+        let labs: [String] = names.compactMap { $0.flatMap(LabName.lab) }.uniqued()
+        guard !labs.isEmpty else { return [] }
+        return ["To make the next build quicker, run: export LAB_ONLY=\(labs.joined(separator: ","))"]
     }
 
     /// After a full score, the commands for the extra tests that have not run.

@@ -59,7 +59,7 @@ struct ViolatedRequirement: Encodable {
         question = paragraph("Check") ?? question
     }
 
-    var replay: String { SuggestedCommand.labs("replay \(test) --seed 0x\(String(seed, radix: 16))") }
+    var replay: String { SuggestedCommand.replay(test, seed: seed) }
 
     /// The paragraphs below its heading.
     var paragraphs: [(label: String, text: String)] {

@@ -23,9 +23,8 @@ struct ViolationReport {
             .prefix { !["  Show the whole run:", "  Replay it with:"].contains($0) && !$0.hasPrefix("Test Case '") }
         let usual = ["\(run.test) failed: \(run.rule)", Terminal.folded("  \(violation.failure.message)"), ""]
         let replay = lines.drop { $0 != "  Show the whole run:" }.dropFirst().first
-        let command =
-            (isChosen ? nil : replay)
-            ?? SuggestedCommand.labs("replay \(file)\(isChosen ? " --graders \(bundle)" : "")")
+        let command: String =
+            (isChosen ? nil : replay) ?? SuggestedCommand.replay(file: file, graders: isChosen ? bundle : nil)
         Swift.print(
             """
 

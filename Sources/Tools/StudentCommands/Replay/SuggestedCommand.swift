@@ -18,6 +18,11 @@ enum SuggestedCommand {
         return labs("replay \(test) --seed 0x\(String(seed, radix: 16))", environment: settings)
     }
 
+    /// The command that replays a run file, with the graders that the user chose, if any.
+    static func replay(file: String, graders: String?) -> String {
+        labs("replay \(file.shellQuoted)" + (graders.map { " --graders \($0.shellQuoted)" } ?? ""))
+    }
+
     /// The `swift test` that replays a run file.
     static func test(_ test: String, replaying file: String, in bundle: String) -> String {
         // `--graders` can name a copy, which belongs to no build.

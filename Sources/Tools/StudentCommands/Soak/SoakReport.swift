@@ -61,8 +61,7 @@ struct SoakReport {
         if rules.count > Self.most {
             lines.append("  and \(rules.count - Self.most) more kinds of failure: see .labs/failures")
         }
-        let chosen = graders.map { " --graders \($0)" } ?? ""
-        let command: String = SuggestedCommand.labs("replay \(sorted[0].value.path)\(chosen)")
+        let command: String = SuggestedCommand.replay(file: sorted[0].value.path, graders: graders)
         return lines + ["To replay the first failure, run:", command]
     }
 }

@@ -44,6 +44,15 @@ final class CompareTests: XCTestCase {
         XCTAssert(page.contains("got &lt;b&gt;"), page)
     }
 
+    func testAReplayKeepsTheChosenGraders() throws {
+        var violation = try XCTUnwrap(ViolatedRequirement.all(in: [result("a", violating: "2B.5")]).first)
+        violation.graders = "old.xctest"
+        for text in [violation.lines.joined(), ComparePage.section(for: violation)] {
+            XCTAssert(text.contains(" --graders old.xctest"), text)
+        }
+        XCTAssertFalse(String(decoding: try JSONEncoder().encode(violation), as: UTF8.self).contains("old.xctest"))
+    }
+
     func testBugIsLinkedToTheOverloadThatItChanges() {
         let bugs = [("grant", "Servers vote twice."), ("store", "Entries vanish.")].map {
             "Bug: \($1)\nExpect: Lab2ATests.A/testOther\n@@ Lab A.answer\n-\($0)()"

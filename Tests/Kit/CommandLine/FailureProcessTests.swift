@@ -61,7 +61,8 @@ final class FailureProcessTests: ProcessTestCase {
     }
 
     func testAShrunkRunFailsAgain() throws {
-        try expect(command: ["shrink", test, "--seed", "1", "--to", "smallest.json"], 0, "LAB_REPLAY=smallest.json")
+        let replay = "labs replay smallest.json --graders "
+        try expect(command: ["shrink", test, "--seed", "1", "--to", "smallest.json"], 0, replay)
         try expectFailure(replaying: "smallest.json")
         try expect(command: ["replay", "smallest.json"], 1, "testFails, smallest.json, failed: planted")
         try expect(command: ["shrink", "smallest.json"], 0, "No smaller run was found")

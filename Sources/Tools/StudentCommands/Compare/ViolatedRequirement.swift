@@ -20,6 +20,12 @@ struct ViolatedRequirement: Encodable {
     var links: [ReferenceLinks.Link] = []
     /// How the reference is designed; set only for the first violation that links to it.
     var design: String?
+    /// The graders that the user chose, if any. Only the replay needs them.
+    var graders: String?
+
+    private enum CodingKeys: CodingKey {
+        case citation, test, seed, message, question, hint, evidence, failedTests, layers, links, design
+    }
 
     /// Failures come before warnings, and the most serious first.
     static func all(in results: [ResultLine]) -> [ViolatedRequirement] {
@@ -59,7 +65,7 @@ struct ViolatedRequirement: Encodable {
         question = paragraph("Check") ?? question
     }
 
-    var replay: String { SuggestedCommand.replay(test, seed: seed) }
+    var replay: String { SuggestedCommand.replay(test, seed: seed, graders: graders) }
 
     /// The paragraphs below its heading.
     var paragraphs: [(label: String, text: String)] {

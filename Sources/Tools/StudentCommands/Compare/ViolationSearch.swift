@@ -5,14 +5,17 @@ import RunRecord
 /// Runs the learner's tests in the order of the lab's steps, and explains each requirement when it is first violated.
 struct ViolationSearch {
     private let grader: Grader
+    /// The graders that the user chose, if any.
+    private let chosenGraders: String?
     private let finder: LinkFinder
     private let progress: ProgressNote
     private(set) var results: [ResultLine] = []
     /// After `run`, failures come before warnings, and the most serious first.
     private(set) var violations: [ViolatedRequirement] = []
 
-    init(_ grader: Grader, _ progress: ProgressNote) {
+    init(_ grader: Grader, chosenGraders: String?, _ progress: ProgressNote) {
         self.grader = grader
+        self.chosenGraders = chosenGraders
         self.progress = progress
         finder = LinkFinder(grader)
     }
@@ -52,6 +55,7 @@ struct ViolationSearch {
     private mutating func explain(_ violation: ViolatedRequirement) throws {
         guard !violations.contains(where: { $0.citation.subject == violation.citation.subject }) else { return }
         var violation: ViolatedRequirement = violation
+        violation.graders = chosenGraders
         if !violation.failedTests.isEmpty { violation.addEvidence(from: try report(of: violation)) }
         if let number = violation.citation.requirement, try CourseLab.hasReference(),
             let found = try finder.find(number, in: record(of: violation))

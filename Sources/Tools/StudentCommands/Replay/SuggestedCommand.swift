@@ -12,25 +12,28 @@ enum SuggestedCommand {
         return (variables(in: environment) + ["swift run"] + options + ["labs", arguments]).joined(separator: " ")
     }
 
-    /// The command that replays one seed. It names the test's lab, which the user's `LAB_ONLY` may leave out.
-    static func replay(_ test: String, seed: UInt64, environment: [String: String] = current) -> String {
+    /// The command that replays one seed. It sets `LAB_ONLY`, because the user's setting may leave out the test's lab.
+    static func replay(
+        _ test: String, seed: UInt64, graders: String? = nil, environment: [String: String] = current
+    ) -> String {
         let settings: [String: String] = environment.merging(TestBundle.limit(to: TestBundle.labs(of: test))) { $1 }
-        return labs("replay \(test) --seed 0x\(String(seed, radix: 16))", environment: settings)
+        return labs("replay \(test) --seed 0x\(String(seed, radix: 16))\(option(for: graders))", environment: settings)
     }
 
     /// The command that replays a run file, with the graders that the user chose, if any.
     static func replay(file: String, graders: String?) -> String {
-        labs("replay \(file.shellQuoted)" + (graders.map { " --graders \($0.shellQuoted)" } ?? ""))
+        labs("replay \(file.shellQuoted)\(option(for: graders))")
     }
 
     /// The `swift test` that replays a run file.
     static func test(_ test: String, replaying file: String, in bundle: String) -> String {
-        // `--graders` can name a copy, which belongs to no build.
         let options: [String] = BuildLayout(of: bundle).flatMap { $0.isReusable ? $0.shellOptions : nil } ?? []
         let settings: [String] = variables(in: current.merging(TestBundle.environment(for: test)) { $1 })
         return (settings + ["LAB_REPLAY=\(file.shellQuoted) swift test"] + options + ["--filter '\(test)$'"])
             .joined(separator: " ")
     }
+
+    private static func option(for graders: String?) -> String { graders.map { " --graders \($0.shellQuoted)" } ?? "" }
 
     private static func variables(in environment: [String: String]) -> [String] {
         ["LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE", Course.variable].compactMap { name in

@@ -26,13 +26,15 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     // Search the whole record, because the cause can lie long before the last events.
     for line in Causes.evidence(inWhole: Array(record)) { print(Terminal.folded(line)) }
     // `swift test` cannot run chosen graders, and might build other code.
-    if let graders = failed.chosenGraders {
-        print("\n  The run is saved in \(path). Replay it with:")
-        print(SuggestedCommand.replay(file: path, graders: graders))
-    } else {
-        print("\n  The run is saved in \(path). Give that file to labs replay, or run it with:")
-        print(SuggestedCommand.test(failed.test, replaying: path, in: failed.bundle))
-    }
+    let command: String =
+        failed.chosenGraders.map { SuggestedCommand.replay(file: path, graders: $0) }
+        ?? SuggestedCommand.test(failed.test, replaying: path, in: failed.bundle)
+    print(
+        """
+
+          The run is saved in \(path). Give that file to labs replay, or run it with:
+        \(command)
+        """)
     return 0
 }
 

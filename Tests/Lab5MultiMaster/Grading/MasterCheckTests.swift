@@ -35,6 +35,20 @@ final class MasterCheckTests: XCTestCase {
         }
     }
 
+    func testStaleReadSaysWhetherTheTestCancelledIt() {
+        func message<Lie: MasterLie>(_ lie: Lie.Type) -> String {
+            let result = Scenario(MultiMasterCluster<LyingMaster<Lie>>.self, .init(), timeLimit: .seconds(120)) {
+                try await $0.end(of: $0.append("1 ", by: 0))
+                $0.read(by: 2, cancelledAfter: .milliseconds(1))
+                try await $0.pass(1)
+            }.run(seed: 1)
+            XCTAssertEqual(result.failure?.kind, .readTooEarly)
+            return result.failure?.message ?? ""
+        }
+        XCTAssert(message(IgnoresCancellation.self).contains("The test had cancelled this read"))
+        XCTAssertFalse(message(ReadsAtOnce.self).contains("cancelled"))
+    }
+
     func testWriteMissingFromStoreIsDetected() {
         expect(.wrongStore, of: NoFault.self) { cluster in
             try await cluster.end(of: cluster.append("1 ", by: 0))
@@ -68,6 +82,10 @@ extension MasterLie {
 }
 
 enum NoFault: MasterLie {}
+
+enum IgnoresCancellation: MasterLie {
+    static func read(at master: Master) async throws { try? await master.synchronize() }
+}
 
 enum Sleeps: MasterLie {
     static func write(_ write: Write, at master: Master) async throws {

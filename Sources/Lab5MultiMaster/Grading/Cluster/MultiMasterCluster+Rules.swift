@@ -169,10 +169,27 @@ extension MultiMasterCluster: StepObserver, LifecycleObserver {
     /// Checks that a returning read sees everything that was written or read before it began.
     func didReach(_ goal: Reads.Goal, at replica: Int, _ master: Master) -> Bool {
         // The read may return in the step that applies its last slots.
-        if replicas.running[replica]?.replica === master { checkApplied(by: replica) }
+        let isRunning: Bool = replicas.running[replica]?.replica === master
+        if isRunning { checkApplied(by: replica) }
         return checkReturn(of: master) { (rules) throws(LabFailure) in
-            try rules.reads.replica(replica, didReach: goal, rules.order)
+            do throws(LabFailure) {
+                try rules.reads.replica(replica, didReach: goal, rules.order)
+            } catch {
+                throw isRunning && Task.isCancelled ? addingCancellation(to: error, at: replica) : error
+            }
         }
+    }
+
+    /// The events mention the cancellation only now, because a note would change the digest of a run that passes.
+    private func addingCancellation(to stale: LabFailure, at replica: Int) -> LabFailure {
+        world.note("the test had cancelled this read, but synchronize() did not throw", by: replica)
+        var failure: LabFailure = stale
+        failure.message += " The test had cancelled this read, so it had to throw CancellationError."
+        failure.question = """
+            Cancellation also ends a `for await` loop, and makes a call return nil. Does synchronize() call \
+            Task.checkCancellation() after each wait?
+            """
+        return failure
     }
 
     /// Checks that the position of a returning write is certain.

@@ -35,7 +35,7 @@ extension MultiMasterCluster {
     }
 
     /// Starts a read whose caller gives up. It must throw, unless the store is already safe to read.
-    private func read(by replica: Int, cancelledAfter patience: Duration) {
+    func read(by replica: Int, cancelledAfter patience: Duration) {
         guard let running = replicas.running[replica] else { return }
         let call = ClientCall(nil, by: replica, at: now)
         let master = running.replica

@@ -101,6 +101,6 @@ extension Rubric {
             Gets by lease stay linearizable through crashes, pauses and transfers, as long as no clock is worse than \
             `clockError`.
             """,
-            kinds: [.notLinearizable], tests: ["testChaosInTime", "testSearchLeases"]),
+            kinds: [.notLinearizable], isGeneral: true, tests: ["testChaosInTime", "testSearchLeases"]),
     ]
 }

@@ -47,7 +47,7 @@ extension Rubric {
             kinds: [.wronglyAccepted], tests: ["testALateMarker", "testADeposedLeaderOfFive", "testAServerIsReplaced"]),
         Requirement(
             "8B.6",
-            "A new leader accepts no command until it has executed its own marker.",
+            "A new leader accepts no command and answers no get until it has executed its own marker.",
             kinds: [.wronglyAccepted, .beforeMarker], tests: ["testNothingBeforeTheMarker"]),
         Requirement(
             "8B.7",
@@ -134,7 +134,7 @@ extension Rubric {
         Requirement(
             "8B.20",
             "The history stays linearizable through crashes, partitions, snapshots and changes of members.",
-            kinds: [.notLinearizable],
+            kinds: [.notLinearizable], isGeneral: true,
             tests: ["testChaos", "testChaosWithSnapshots", "testChaosWithOtherMembers", "testSearchRecovery"]),
     ]
 }

@@ -21,6 +21,13 @@ final class ReadCheckTests: XCTestCase {
         XCTAssert(words.isEmpty || text.contains(words), text, file: file, line: line)
     }
 
+    func testSearchesCiteTheRequirementThatListsThem() {
+        let cited = ["Lab6ATests.T/testSearchReads", "Lab6BTests.T/testSearchLeases"].map {
+            Rubric.reads.requirement(brokenBy: "notLinearizable", in: TestName($0), isInvariantViolation: true)?.number
+        }
+        XCTAssertEqual(cited, ["6A.16", "6B.16"])
+    }
+
     func testTheReferencePasses() {
         expect(nil, of: ReadServer.self, Clerk.self) { try await $0.readInTurn(by: ReadMode.allCases) }
     }

@@ -37,6 +37,13 @@ final class CurpRulesTests: XCTestCase {
 
     // MARK: - Witnesses
 
+    func testSearchesCiteTheRequirementThatListsThem() {
+        let cited = ["Lab8ATests.T/testSearchFastPath", "Lab8BTests.T/testSearchRecovery"].map {
+            Rubric.curp.requirement(brokenBy: "notLinearizable", in: TestName($0), isInvariantViolation: true)?.number
+        }
+        XCTAssertEqual(cited, ["8A.20", "8B.20"])
+    }
+
     func testConflictingCommandsAtOneWitnessAreDetected() {
         var records = Records()
         let others = [command(.get, client: 2), command(.put("1"), client: 3, at: "y"), command(.get, client: 4)]

@@ -70,7 +70,10 @@ struct RubricCheck {
         // Include later labs, because some of this lab's checks may be used only by their tests.
         let later = all.filter { $0.lab == rubric.lab || $0.allRequirements.contains(where: isOwn) }
         let known = Set(later.flatMap(\.allRequirements).flatMap(\.kinds))
-        let general = Dictionary(grouping: rubric.requirements.filter(\.isGeneral).flatMap(\.kinds), by: \.self)
+        let kinds: [String] = rubric.requirements.filter(\.isGeneral).flatMap { requirement in
+            requirement.kinds.map { "\($0) in part \(requirement.part)" }
+        }
+        let general = Dictionary(grouping: kinds, by: \.self)
         return Set(raised).subtracting(known).sorted().map {
             "no requirement of this lab or a later one has the kind \($0)."
         }

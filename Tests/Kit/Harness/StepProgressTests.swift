@@ -158,7 +158,7 @@ final class StepProgressTests: XCTestCase {
     func testAPassWithFewSeedsNamesTheNextStep() {
         let ending = """
             Steps 1 to 4 pass. Next, run more seeds than 1:
-            \(TestCommand(filter: "Lab2A").line)
+            \(TestCommand(variables: ["LAB_SEEDS=10"], filter: "Lab2A").line)
             Then go on with step 5, replicate:
               \(Self.page.path)#step-5-replicate
             \(TestCommand(filter: "Lab2B").line)

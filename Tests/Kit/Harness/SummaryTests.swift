@@ -178,7 +178,8 @@ final class SummaryTests: XCTestCase {
 
     func testPassingRunSuggestsNextCommand() {
         record("Lab2BTests.ReplicationTests/testA", points: 5, failed: [])
-        XCTAssertEqual(next(seeds: 1), TestCommand(filter: "Lab2BTests.ReplicationTests/testA").line)
+        XCTAssertEqual(
+            next(seeds: 1), TestCommand(variables: ["LAB_SEEDS=10"], filter: "Lab2BTests.ReplicationTests/testA").line)
         XCTAssertEqual(next(seeds: 10), TestCommand(filter: "Lab2B").line)
         record("Lab2BTests.ReplicationTests/testB", points: 5, failed: [])
         XCTAssertEqual(next(seeds: 10), TestCommand(variables: ["LAB_SEEDS=100"], filter: "Lab2B").line)

@@ -34,6 +34,8 @@ struct Gradebook: Sendable {
         private(set) var beginning: Beginning?
         /// The message of its first crash or endless loop, which names the student's line.
         private(set) var accident: String?
+        /// The message and the question of each failure, to compare with what the lab's page expects.
+        private(set) var failureTexts: Set<String> = []
 
         init(test: String, points: Int, isMITs: Bool = false, position: Int? = nil) {
             self.test = test
@@ -56,6 +58,7 @@ struct Gradebook: Sendable {
             if let finding = verdict.finding {
                 beginning = failures.isEmpty || beginning == verdict.beginning ? verdict.beginning : nil
                 Self.count(finding.citation, of: verdict, in: &failures)
+                failureTexts.insert("\(finding.failure.message) \(finding.failure.question ?? "")")
                 let isAccident: Bool = ["crashed", "blocked"].contains(finding.failure.kind.rawValue)
                 if isAccident, accident == nil { accident = finding.failure.message }
             }

@@ -10,9 +10,17 @@ enum FirstFailure {
     }
 
     static func announce(_ verdict: RunVerdict, of test: String) {
+        guard !isExpected(verdict, of: test) else { return }
         let remaining: [String] = SelectedTests.following(test)
         let notice: [String] = lines(about: verdict, of: test, on: LabPage.of(test), before: remaining)
         PromptOutput.write(([""] + notice + ["", ""]).joined(separator: "\n"))
+    }
+
+    /// A failure that the chosen step expects is no reason to stop.
+    private static func isExpected(_ verdict: RunVerdict, of test: String) -> Bool {
+        var entry: Gradebook.Entry = Gradebook.Entry(test: test, points: 0)
+        entry.add(verdict)
+        return StepSelection.number != nil && StepProgress(entries: [entry]).failsAsExpected
     }
 
     /// - Parameter remaining: the tests that have yet to run.

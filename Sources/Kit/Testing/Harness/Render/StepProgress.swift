@@ -5,7 +5,7 @@ struct StepProgress {
     /// The tests that were not asked for. A step passes only if it has none of them.
     var unselected: [String] = []
     /// The step that `LAB_STEP` names.
-    var chosen: Int?
+    var chosen: Int? = StepSelection.number
     var page: (_ test: String) -> LabPage? = LabPage.of
     var course: Course = Course()
     var isReleased: (_ part: String) -> Bool = LabPage.isReleased
@@ -33,8 +33,22 @@ struct StepProgress {
     }
 
     private func isOpen(_ entry: Gradebook.Entry) -> Bool {
-        entry.worst != nil || entry.tally.missingWork != nil && step(of: entry.test) != nil
+        guard entry.worst == nil else { return true }
+        guard entry.tally.missingWork != nil, let step = step(of: entry.test) else { return false }
+        return step.payingStep == nil
     }
+
+    /// The step whose command has run this test, if that is known.
+    private func commandedStep(of entry: Gradebook.Entry) -> LabPage.Step? {
+        page(entry.test)?.step(thatRan: entries.map(\.test), chosen: chosen)
+    }
+
+    private func isExpected(_ entry: Gradebook.Entry) -> Bool {
+        commandedStep(of: entry)?.expectedFailure?.matches(entry) == true
+    }
+
+    /// Whether tests have failed, but only as the page expects after a correct step.
+    var failsAsExpected: Bool { focus.map(isExpected) ?? false }
 
     private func step(of test: String) -> LabPage.Step? { page(test)?.step(of: test) }
 
@@ -55,6 +69,7 @@ struct StepProgress {
                 entry.worst?.citation.severity ?? .safety, vagueness(of: entry)
             )
         }
+        guard isExpected(left) == isExpected(right) else { return isExpected(right) }
         let ranks = (rank(left), rank(right))
         guard ranks.0 == ranks.1 else { return ranks.0 < ranks.1 }
         let positions: [Int] = [left, right].map { step(of: $0.test)?.position(of: $0.test) ?? .max }
@@ -111,12 +126,15 @@ struct StepProgress {
         guard let own = current, let passed else { return nil }
         let hasOthers: Bool = entries.contains { page($0.test).map { $0.lab != own.lab } == true }
         let subject: String = Self.name(of: passed) + (hasOthers ? " of \(own.lab)" : "")
-        return "S\(subject.dropFirst()) \(passed.count == 1 ? "passes" : "pass")."
+        let paying: Int? = entries.filter { $0.tally.missingWork != nil && page($0.test)?.lab == own.lab }
+            .compactMap { own.step(of: $0.test) }.filter { passed.contains($0.number) }.compactMap(\.payingStep).max()
+        let points: String = paying.map { ", but the points need the work of step \($0)" } ?? ""
+        return "S\(subject.dropFirst()) \(passed.count == 1 ? "passes" : "pass")\(points)."
     }
 
     /// Names the earlier step that teaches what the failure to work on violates.
     var reminder: String? {
-        guard let focus, focus.beginning == nil else { return nil }
+        guard let focus, focus.beginning == nil, !isExpected(focus) else { return nil }
         return current?.reminder(of: focus.worst?.citation.requirement, violatedIn: focus.test)
     }
 
@@ -162,19 +180,35 @@ struct StepProgress {
         }
         guard let focus else {
             guard let step = upcoming else { return nil }
-            return advice("Next is step \(step.number), \(step.title):", read: step, run: step)
+            return ("Next is step \(step.number), \(step.title):", own.directions(to: step))
         }
         guard let step = own.step(of: focus.test) else { return nil }
-        let number: Int? = chosen ?? self.step(for: focus)?.number
+        let number: Int? =
+            isExpected(focus) ? commandedStep(of: focus)?.number : chosen ?? self.step(for: focus)?.number
         if let early = own.steps.first(where: { $0.number == number }), early.number < step.number,
             let following = own.steps.first(where: { $0.number > early.number })
         {
             guard focus.beginning == nil else {
                 return advice("Next is step \(early.number), \(early.title):", read: early, run: early)
             }
+            if let expected = early.expectedFailure, expected.matches(focus) {
+                // A failure turns the findings before it into warnings, even those that would fail the test.
+                guard entries.allSatisfy(\.warnings.isEmpty) else {
+                    return advice("Next, finish step \(early.number), \(early.title):", read: early, run: early)
+                }
+                let sentence: String =
+                    "The page expects this failure after step \(early.number): \(expected.kind) goes away in a later "
+                    + "step. Next is step \(following.number), \(following.title):"
+                return (sentence, own.directions(to: following))
+            }
             guard focus.failures.allSatisfy(\.citation.canBeExpected) else {
                 return advice(
                     "Next, fix this failure in step \(early.number), \(early.title):", read: early, run: early)
+            }
+            guard early.expectedFailure == nil else {
+                let sentence: String =
+                    "This is not the failure that the page expects. Next, finish step \(early.number), \(early.title):"
+                return advice(sentence, read: early, run: early)
             }
             let sentence: String =
                 "Next, compare this failure with the one that the page expects after step \(early.number). If they "

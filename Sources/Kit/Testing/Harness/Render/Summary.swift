@@ -44,6 +44,10 @@ struct Summary {
                 return LastScreen(report: report, scoreHeading: "", score: [], next: next).lines.joined(separator: "\n")
             }
         }
+        // A page expects a safety violation only in order to show its report.
+        if isOver, progress.failsAsExpected, focus?.worst?.citation.canBeExpected == true {
+            return ([""] + expectedFailures + nextStep).joined(separator: "\n")
+        }
         let failures = groups { $0.beginning == nil ? [$0.worst].compactMap(\.self) : [] }
         let warnings = groups { $0.beginning == nil ? $0.warnings : [] }
         let overview: [String] = [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
@@ -55,6 +59,15 @@ struct Summary {
             LastScreen(report: $0, scoreHeading: heading, score: score, next: next).lines
         }
         return (overview + (ending ?? [heading] + score.map(\.line) + next)).joined(separator: "\n")
+    }
+
+    /// Stands in for the report and the score, which would be about code that is not due yet.
+    private var expectedFailures: [String] {
+        let names: String = entries.filter { $0.worst != nil }.map { TestName($0.test).method }.joined(separator: ", ")
+        let warnings: [String] = groups(by: \.warnings).flatMap(details)
+        return Report.wrapped("Failed as expected: \(names)", indent: 0)
+            + (warnings.isEmpty ? [] : ["Before that, your code violated these requirements, which is not expected:"])
+            + warnings
     }
 
     private var ordered: [Gradebook.Entry] {
@@ -111,14 +124,15 @@ struct Summary {
             let kinds: String = warnings.map(\.citation.kind).uniqued().joined(separator: ", ")
             return Report.wrapped("Warnings, which cost no points: \(kinds)", indent: 0)
         }
-        return ["Warnings, which cost no points"]
-            + warnings.flatMap { citation, tests in
-                let runs = counted(tests.reduce(0) { $0 + $1.runs.runs }, "run")
-                return Report.wrapped(citation.line, indent: 2) + [
-                    "      in \(runs) of \(counted(tests.count, "test")). Replay one with:",
-                    TestCommand.replay(tests[0].entry.test, seed: tests[0].runs.seed).line,
-                ]
-            }
+        return ["Warnings, which cost no points"] + warnings.flatMap(details)
+    }
+
+    private func details(ofWarning warning: Group) -> [String] {
+        let runs: String = counted(warning.tests.reduce(0) { $0 + $1.runs.runs }, "run")
+        return Report.wrapped(warning.citation.line, indent: 2) + [
+            "      in \(runs) of \(counted(warning.tests.count, "test")). Replay one with:",
+            TestCommand.replay(warning.tests[0].entry.test, seed: warning.tests[0].runs.seed).line,
+        ]
     }
 
     var totals: Totals {
@@ -199,7 +213,8 @@ struct Summary {
         return lines + ["Then go on with step \(postponed.number), \(postponed.title):"] + onPage.lines
     }
 
-    private var hasFewSeeds: Bool { seeds < course.seeds ?? Int(LabEnvironment.defaultSeedCount) }
+    private var usualSeeds: Int { course.seeds ?? Int(LabEnvironment.defaultSeedCount) }
+    private var hasFewSeeds: Bool { seeds < usualSeeds }
 
     /// What to run if no step of a page comes next.
     private var nextCommand: (why: String, command: TestCommand)? {
@@ -213,7 +228,9 @@ struct Summary {
         }
         let ran = Set(entries.map(\.part)).sorted()
         if hasFewSeeds {
-            let variables: [String] = step.map { ["\(StepSelection.variable)=\($0)"] } ?? []
+            // The user's shell may have exported the lower number.
+            var variables: [String] = ["LAB_SEEDS=\(usualSeeds)"]
+            if let step { variables.append("\(StepSelection.variable)=\(step)") }
             let filter = entries.count == 1 && step == nil ? entries[0].test : common(ran)
             return ("run more seeds than \(seeds)", TestCommand(variables: variables, filter: filter))
         }

@@ -10,11 +10,14 @@ struct LabPage {
         /// The methods and classes that its paragraph "Tests" lists. If there are any, they narrow the filters.
         fileprivate(set) var names: [Substring] = []
         fileprivate var isMarked: Bool = false
+        fileprivate(set) var expectedFailure: ExpectedFailure?
+        /// The later step that adds the work without which this one's tests pass, but earn no points.
+        fileprivate(set) var payingStep: Int?
         /// Its text up to its first command. The rest is about its tests, and may cite what a later step teaches.
         fileprivate var instructions: [Substring] = []
 
         /// False if its tests still fail afterwards, or passed before. Such a step counts with the next.
-        var makesTestsPass: Bool { !isMarked && !filters.isEmpty }
+        var makesTestsPass: Bool { !isMarked && expectedFailure == nil && !filters.isEmpty }
 
         /// The test's position among the tests of this step; nil if the step does not run it.
         func position(of test: String) -> Int? {
@@ -56,6 +59,10 @@ struct LabPage {
                 steps[last].names += stride(from: 1, to: pieces.count, by: 2).map { pieces[$0] }
             } else if line == "<!-- no new test passes -->" {
                 steps[last].isMarked = true
+            } else if let text = Self.text(ofComment: line, after: "fails with") {
+                steps[last].expectedFailure = ExpectedFailure(text)
+            } else if let text = Self.text(ofComment: line, after: "points need step") {
+                steps[last].payingStep = Int(text)
             } else if let filter = Self.filter(in: line) {
                 steps[last].filters.append(filter)
             } else if steps[last].filters.isEmpty {
@@ -72,6 +79,11 @@ struct LabPage {
         return Step(number: number, title: halves[1].trimmingCharacters(in: .whitespaces))
     }
 
+    private static func text(ofComment line: Substring, after words: String) -> Substring? {
+        let (start, end): (String, String) = ("<!-- \(words) ", " -->")
+        return line.hasPrefix(start) && line.hasSuffix(end) ? line.dropFirst(start.count).dropLast(end.count) : nil
+    }
+
     private static func filter(in line: Substring) -> NSRegularExpression? {
         // Skip commands that are only mentioned in prose, where they appear between backticks.
         guard !line.contains("`"), let command = line.range(of: "swift test --filter ") else { return nil }
@@ -84,6 +96,22 @@ struct LabPage {
 
     /// The first step that runs a test, perhaps only to see it fail.
     func firstStep(running test: String) -> Step? { steps.first { $0.position(of: test) != nil } }
+
+    /// The step whose command has run these tests: the one that `LAB_STEP` names, or else one that expects a failure
+    /// and names its only test in its filter, as the tutorial does.
+    func step(thatRan tests: [String], chosen: Int?) -> Step? {
+        if let chosen { return steps.first { $0.number == chosen } }
+        guard tests.count == 1, let first = firstStep(running: tests[0]) else { return nil }
+        return first.expectedFailure != nil && first.names.isEmpty ? first : nil
+    }
+
+    /// A step's link and command. If it runs no tests, no summary can lead on from it, so the next step follows.
+    func directions(to step: Step) -> [String] {
+        let link: String = "  " + link(to: step)
+        if let command = command(for: step) { return [link, command.line] }
+        guard let next = steps.first(where: { $0.number > step.number }) else { return [link] }
+        return [link, "Then go on with step \(next.number), \(next.title):"] + directions(to: next)
+    }
 
     /// A step, preceded by those that count with it.
     func group(endingWith step: Step) -> [Step] {

@@ -84,7 +84,7 @@ share_build() {
 }
 step_zoo() { share_build; Tests/Project/zoo.sh; }
 step_search() { share_build; Tests/Project/search.sh; }
-step_steps() { share_build; sampled steps.sh Lab2Raft; }
+step_steps() { share_build; forget_extended_raft; sampled steps.sh Lab2Raft; }
 step_isolated() { share_build; Tests/Project/isolated.sh; }
 step_poor() { share_build; sampled poor.sh heartbeats-only wasteful; }
 step_marks() { share_build; forget_extended_raft; sampled marks.sh --sample; }

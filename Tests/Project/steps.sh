@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# steps.sh [LAB...]: the tests that each step of a lab's page selects pass with the code of the steps so far, and the
-# next step's do not pass yet. Tests/<Lab>/Steps/step-N.edit removes what step N adds, so the stage after a step is
-# the reference with the edits of all later steps, which must not overlap. A step without a file adds no behaviour.
+# steps.sh [LAB...]: the tests that each step of a lab's page selects pass with the code of the steps so far, or fail
+# as the page expects. The summary leads to the next step, whose tests are not satisfied yet.
+# Tests/<Lab>/Steps/step-N.edit removes what step N adds, so the stage after a step is the reference with the edits of
+# all later steps, which must not overlap. A step without a file adds no behaviour.
 # Needs the reference's build of labs.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -12,12 +13,16 @@ labs=$project_labs
 scratch=$zoo_scratch
 graders=$scratch/debug/QuorumPackageTests.xctest
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_SOLUTION=.build/steps/solution LAB_SEEDS=${LAB_SEEDS:-1} LAB_RERUNS=0
-all=(Lab2Raft Lab3KVRaft Lab4ShardMaster Lab4ShardKV Lab9Transactions)
+all=(Lab2Raft Lab3KVRaft Lab4ShardMaster Lab4ShardKV Lab5PaxosKV Lab5MultiMaster Lab6Reads Lab8Curp Lab9Transactions)
 (($#)) || set -- "${all[@]}"
 
 run() { LAB_STEP=$1 "$graders" "$("$graders" --list-tests | grep -E "^Lab($parts)" | paste -s -d ,)"; }
-# The step after which its test still fails, and the one whose tests only warn without it.
-unfinished=Lab2Raft:1 advice=Lab2Raft:12
+# says PATTERN: the last output matches, wherever its lines are wrapped.
+says() { grep -qE -- "$1" <(tr -s ' \n' ' ' <"$work/output"); }
+# is_marked STEP WORDS: a comment in that step of the page begins with these words.
+is_marked() { grep -q "^<!-- $2" <(sed -n "/^### Step $1:/,/^##/p" "$page"); }
+# Steps whose tests pass without them: with a warning, without points, and because they must merely keep passing.
+advice=Lab2Raft:12 unpaid=Lab6Reads:2 harmless=Lab8Curp:2
 
 # build STEP: only the files that differ are copied, so that the build is incremental.
 build() {
@@ -31,8 +36,11 @@ build() {
         printf 'Shape: A stage.\nPass: Up to its step.\nLab: %s\n' "$LAB_ONLY" | cat - "$work/edits" >"$work/edit/stage.edit"
         expect 0 "1 of 1 apply" "$labs" zoo "$work/edit" --only stage --to "$work"
     else
-        mkdir "$work/stage"
-        for file in "${all[@]}"; do cp -R "Sources/$file/Reference" "$work/stage/$file"; done
+        copy_reference "$work/stage"
+        if ! grep -q ExtendedRaft "Sources/$lab/lab.json"; then
+            rm -r "$work/stage/Lab2Raft"
+            cp -R Sources/Lab2Raft/Reference "$work/stage/Lab2Raft"
+        fi
     fi
     (cd "$work/stage" && find . -name '*.swift') | while read -r file; do
         cmp -s "$work/stage/$file" "$LAB_SOLUTION/$file" || install -D -m 644 "$work/stage/$file" "$LAB_SOLUTION/$file"
@@ -46,22 +54,28 @@ build() {
 for lab; do
     page=Sources/$lab/HANDOUT.md steps=Tests/$lab/Steps
     export LAB_ONLY=${lab:0:4}
-    # Lab 4 has a page for each part.
+    # Labs 4 and 5 have a page for each part.
     parts=$(basename -a "Tests/$lab"/[0-9]* | paste -s -d '|')
     last=$(grep -c '^### Step ' "$page")
     for step in $(seq "$last"); do
         echo "$lab, step $step"
         build "$step"
-        if [ "$lab:$step" = "$unfinished" ]; then
-            expect 1 "Next, compare this failure with the one that the page expects" run "$step"
+        next=$((step + 1))
+        if is_marked "$step" "fails with"; then
+            expect 1 "The page expects this failure after step $step" run "$step"
+            holds "it prints no report" lacks "Problem:"
         else
             expect 0 "Score, " run "$step"
-            holds "it says so" grep -qE "^Steps? ([0-9]+ (to|and) )?$step pass" "$work/output"
+            holds "it says so" says "Steps? ([0-9]+ (to|and) )?$step pass"
+            if is_marked "$step" "points need"; then holds "its points wait" says "but the points need the work of step"; fi
         fi
-        if [ "$lab:$((step + 1))" = "$advice" ]; then
-            expect 0 "Warnings, " run $((step + 1))
-        elif [ -f "$steps/step-$((step + 1)).edit" ]; then
-            expect 1 "Next, finish step $((step + 1)), " run $((step + 1))
+        if ((step < last)); then holds "it leads to step $next" says "$page#step-$next-"; fi
+        if [ "$lab:$next" = "$advice" ]; then
+            expect 0 "Warnings, " run "$next"
+        elif [ "$lab:$next" = "$unpaid" ]; then
+            expect 0 "Next, finish step $next, " run "$next"
+        elif [ -f "$steps/step-$next.edit" ] && [ "$lab:$next" != "$harmless" ]; then
+            expect 1 "Next, finish step $next, " run "$next"
         fi
     done
 done

@@ -110,6 +110,8 @@ package final class ClusterView {
     private(set) var unseenVotes: UnseenVotes
     /// For each term, the most up-to-date log with which each candidate may have asked for votes.
     package private(set) var candidates: [Int: [Int: LogEnd]] = [:]
+    /// The start of every election, the oldest first.
+    package private(set) var candidacies: [(server: Int, term: Int, time: VirtualTime)] = []
     /// The first entry that was committed at each index, starting at index 1.
     private(set) var committed: [CommittedEntry] = []
 
@@ -150,7 +152,7 @@ package final class ClusterView {
 
     /// The voters that were seen to vote for a candidate.
     @_optimize(none)
-    func voters(for candidate: Int, in term: Int) -> [Int] {
+    package func voters(for candidate: Int, in term: Int) -> [Int] {
         (votes[term] ?? [:]).filter { $0.value == candidate }.keys.sortedUnspecialised()
     }
 
@@ -327,6 +329,7 @@ package final class ClusterView {
         // Check the role too. A candidate may request its own vote over the network, as raft.tla allows, so `votedFor`
         // may not be set yet.
         if state.role == .candidate || change.newVote == server {
+            if candidates[state.term]?[server] == nil { candidacies.append((server, state.term, change.time)) }
             // Keep the most up-to-date log seen. This step may have truncated the log after requesting votes, and a
             // server that lost its term in a crash can campaign twice in that term.
             let known = candidates[state.term]?[server] ?? (change.isRestart ? state : change.before).logEnd

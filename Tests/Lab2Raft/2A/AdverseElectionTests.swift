@@ -187,7 +187,11 @@ final class AdverseElectionTests: LabTestCase {
             cluster.disconnect(alone)
 
             // The intervals between its elections must vary, and be at most 2.5 s.
-            let waits = try await cluster.waitsBeforeElections(of: alone, count: 6, within: .seconds(12))
+            var waits = try await cluster.waitsBeforeElections(of: alone, count: 6, within: .seconds(12))
+            // A timer that ticks has few values to draw from, so six can be equal by chance.
+            if let shortest = waits.min(), waits.allSatisfy({ $0 - shortest < .milliseconds(5) }) {
+                waits += try await cluster.waitsBeforeElections(of: alone, count: 40, within: .seconds(30))
+            }
             try cluster.expectDifferent(waits, of: alone)
             try cluster.expectShort(waits, of: alone)
 

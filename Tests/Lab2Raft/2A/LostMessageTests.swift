@@ -23,27 +23,42 @@ final class LostMessageTests: LabTestCase {
 
     /// A single lost heartbeat must not start an election, even while another follower is disconnected.
     func testALostHeartbeatStartsNoElection() {
-        raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
-            let leader = try await cluster.checkOneLeader()
-            try await cluster.sleep(for: .milliseconds(300))
-            let term = try cluster.settledTerm()
+        raft(Raft.self, servers: 5, points: 3, stage: .election, timeLimit: .seconds(180)) { cluster in
+            // In the first attempt, one follower has two turns in a row. In the second, none has.
+            for (cut, ordinal) in [(10, "tenth"), (12, "twelfth")] {
+                let leader = try await cluster.checkOneLeader()
+                try await cluster.sleep(for: .milliseconds(300))
+                let term = try cluster.settledTerm()
+                let away = (leader + 4) % 5
 
-            // The followers take turns to miss one heartbeat. After ten rounds, one of them is disconnected.
-            for round in 0..<40 {
-                if round == 10 { cluster.disconnect((leader + 4) % 5) }
-                let follower = (leader + 1 + round % (round < 10 ? 4 : 3)) % 5
-                let lost = cluster.world.messages.drop(.requests(from: [leader], to: [follower]))
-                try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) { lost.count > 0 }
-                lost.end()
-                try await cluster.sleep(for: .milliseconds(350))
+                // The followers take turns to miss one heartbeat. After some rounds, one of them is disconnected.
+                var lastLoss: (follower: Int, time: VirtualTime)?
+                var hasLostTwo = false
+                for round in 0..<40 {
+                    if round == cut { cluster.disconnect(away) }
+                    let follower = (leader + 1 + round % (round < cut ? 4 : 3)) % 5
+                    let lost = cluster.world.messages.drop(.requests(from: [leader], to: [follower]))
+                    try await cluster.world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) { lost.count > 0 }
+                    lost.end()
+                    if lost.count > 0, let lastLoss, lastLoss.follower == follower {
+                        hasLostTwo = cluster.lastRequest(from: leader, to: follower) ?? .zero < lastLoss.time
+                    }
+                    lastLoss = (follower, cluster.world.now)
+                    try await cluster.sleep(for: .milliseconds(350))
+                }
+
+                // If heartbeats are rare, two turns lose two in a row, which may start an election.
+                if hasLostTwo, cluster.status(of: leader)?.term != term {
+                    cluster.connect(away)
+                    try await cluster.sleep(for: .seconds(5))
+                    continue
+                }
+
+                // No connected follower may have started an election.
+                return try cluster.expectSameTerm(
+                    term, as: try cluster.settledTerm(),
+                    though: "but one heartbeat at a time was lost, and S\(away) was cut off after the \(ordinal)")
             }
-
-            // No connected follower may have started an election.
-            try cluster.expectSameTerm(
-                term, as: try cluster.settledTerm(),
-                though: """
-                    but one heartbeat at a time was lost, and S\((leader + 4) % 5) was cut off after the tenth
-                    """)
         }
     }
 

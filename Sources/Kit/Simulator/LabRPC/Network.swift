@@ -138,6 +138,20 @@ public final class Network: @unchecked Sendable {
         links.setSlowdown(factor, of: machine)
     }
 
+    /// The longest time that a request can now take on a link, unless a rule holds it; nil if there is no bound.
+    @_optimize(none)
+    package func longestRequestTime(from: Int, to: Int) -> Duration? {
+        let latency: Duration
+        switch links.latency(from: from, to: to) ?? conditions.latency {
+        case .constant(let duration): latency = duration
+        case .uniform(let range): latency = range.upperBound
+        case .exponential, .logNormal: return nil
+        }
+        let travel: Double = min(Double(latency.wholeNanoseconds) * links.slowdown(from: from, to: to), 1e18)
+        return .nanoseconds(Int64(travel)) + (conditions.requestDelay?.upperBound ?? .zero)
+            + max(conditions.timerWait, conditions.arrivalInterval)
+    }
+
     // MARK: - Messages
 
     /// Messages are numbered when they are made; calls that begin together may leave in another order.

@@ -12,7 +12,8 @@ extension RaftCluster {
     /// Waits for about half a second, and then until a connected server reports that it leads.
     ///
     /// Like MIT's tester, it polls up to ten times, about every half second. Several connected servers may claim to
-    /// lead different terms, because an old leader may not yet know of the new one.
+    /// lead different terms, because an old leader may not yet know of the new one. If the test has made the network
+    /// slow, it waits longer while votes keep being split.
     /// - Parameter servers: the servers to poll; nil for all connected servers.
     /// - Returns: the leader of the newest term that one of them leads.
     /// - Throws: `twoLeaders` if two connected servers lead one term; `noLeader` if there is no leader after about 5
@@ -29,9 +30,13 @@ extension RaftCluster {
             try await sleep(for: .milliseconds(450 + random(below: 100)))
             if let leader = try newestLeader(among: servers ?? connectedServers) { return leader }
         }
-        if try excusesSlowElection(among: servers ?? connectedServers, sinceTerm: term),
-            let leader = try await waitForLeader(among: servers ?? connectedServers, within: Self.grace)
-        {
+        let lateLeader: Int? =
+            if try excusesSlowElection(among: servers ?? connectedServers, sinceTerm: term) {
+                try await waitForLeader(among: servers ?? connectedServers, within: Self.grace)
+            } else {
+                try await waitOutSplitVotes(among: servers ?? connectedServers, since: start)
+            }
+        if let leader = lateLeader {
             // Let the leader's first heartbeats arrive, as the pauses above would.
             try await sleep(for: .milliseconds(200))
             return leader
@@ -40,18 +45,20 @@ extension RaftCluster {
             throw LabFailure.mistake(
                 "no server that it polls can reach \(size / 2 + 1) of the \(size) servers, so none can be elected.")
         }
+        // The ten pauses add up to only about five seconds.
+        let seconds: Int64 = max(5, (world.now - start).components.seconds)
         throw LabFailure(
             .noLeader, nodes: servers ?? connectedServers, since: start, section: "5.2",
             message: """
-                no leader among \(names(servers ?? connectedServers)) after 5 seconds, though they are connected and a \
-                majority of \(size). \(situation) \(obstacles)
+                no leader among \(names(servers ?? connectedServers)) after \(seconds) seconds, though they are \
+                connected and a majority of \(size). \(situation) \(obstacles(among: servers ?? connectedServers))
                 """,
             question: electionQuestion(among: servers ?? connectedServers))
     }
 
     /// Returns the leader with the newest term among these servers.
     /// - Throws: `twoLeaders` if two of them lead one term.
-    private func newestLeader(among servers: [Int]) throws -> Int? {
+    func newestLeader(among servers: [Int]) throws -> Int? {
         var leaders: [Int: Int] = [:]
         for server in servers {
             guard let status = status(of: server), status.isLeader else { continue }
@@ -145,6 +152,11 @@ extension RaftCluster {
         }
         let elections = terms.isEmpty ? rounds : terms
         return zip(elections.dropFirst(), elections).map { $0 - $1 }
+    }
+
+    /// When `receiver` last started to handle a request from `sender`; nil if it never did.
+    package func lastRequest(from sender: Int, to receiver: Int) -> VirtualTime? {
+        rules.lastHeard(by: receiver, from: sender)
     }
 
     /// Waits up to one second until `receiver` starts to handle the next request from `sender`.
@@ -259,7 +271,7 @@ extension RaftCluster {
             message: """
                 \(oneLine(bytes: Array(command.utf8))) was not applied\(place) by \(serverCount(servers)) within \
                 \(limit.inSeconds) s; connected: \(names(connectedServers)).\(progress) \(situation) \
-                \(leader == nil ? "None of them leads. \(obstacles)" : "")
+                \(leader == nil ? "None of them leads. \(obstacles(among: connectedServers))" : "")
                 """,
             question: stuckQuestion(since: start ?? world.now))
     }
@@ -314,7 +326,8 @@ extension RaftCluster {
                 .notRecovered, nodes: connectedServers, term: status(of: leader)?.term, since: start, section: "5.3",
                 message: """
                     all faults have ended and all servers are running and connected, but no new command was applied by \
-                    all of them within 10 seconds. \(situation) \(newestLeaders.isEmpty ? obstacles : "")
+                    all of them within 10 seconds. \(situation) \
+                    \(newestLeaders.isEmpty ? obstacles(among: connectedServers) : "")
                     """,
                 question: stuckQuestion(since: start))
         }
@@ -340,7 +353,7 @@ extension RaftCluster {
             .notRecovered, nodes: connectedServers, section: "5.2",
             message: """
                 all faults have ended and all servers are running and connected, but no leader was elected within \
-                \(limit.inSeconds) seconds. \(situation) \(obstacles)
+                \(limit.inSeconds) seconds. \(situation) \(obstacles(among: connectedServers))
                 """,
             question: """
                 Does the election timer run in every follower and candidate, including a former leader? Does a server \

@@ -16,8 +16,9 @@ extension RaftCluster {
         world.enforces(limit, .tooSlow)
         try await sleep(for: limit)
         let late = servers.first { $0 != leader && (rules.lastHeard(by: $0, from: leader) ?? .zero) + poll < seenAt }
-        // The leader may have been deposed meanwhile.
-        guard rules.areChecked, let late, status(of: leader)?.isLeader == true, status(of: leader)?.term == term
+        // The leader may have been deposed meanwhile, or be an old one that does not know of its successor yet.
+        guard rules.areChecked, let late, status(of: leader)?.isLeader == true, status(of: leader)?.term == term,
+            rules.monitor?.cluster.leaders.keys.max() == term
         else {
             return
         }

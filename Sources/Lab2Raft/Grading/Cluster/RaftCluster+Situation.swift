@@ -107,8 +107,9 @@ extension RaftCluster {
         return pause > .seconds(3) ? "No server started an election in the last \(pause.inSeconds) s." : nil
     }
 
-    /// Describes the known reasons for a lack of progress: elections that did not start, and refused votes.
-    var obstacles: String {
+    /// Describes the known reasons for a lack of progress: elections that did not start, and split or refused votes.
+    func obstacles(among servers: [Int]) -> String {
+        if let sentence = repeatedSplitVotes(among: servers) { return sentence }
         guard let cluster = rules.monitor?.cluster else { return "" }
         if cluster.servers.allSatisfy({ $0.lastCandidacy == nil }) {
             return "No server was ever seen as a candidate."
@@ -150,6 +151,12 @@ extension RaftCluster {
         }
         guard world.now - last < .seconds(3) else {
             return "Does a candidate that neither wins nor loses start another election after a new timeout?"
+        }
+        guard repeatedSplitVotes(among: servers) == nil else {
+            return """
+                Is each election timeout drawn anew, from a range that is many times wider than the time that a request \
+                takes? A timer that ticks should tick many times within that range.
+                """
         }
         let recent: VirtualTime = VirtualTime(
             nanoseconds: world.now.nanoseconds - min(world.now.nanoseconds, 3_000_000_000))

@@ -216,8 +216,8 @@ extension MembershipTests {
 
             // With short timeouts, the departing leader may have been re-elected. It then needs a write in its new term
             // to commit its removal.
-            try await cluster.write(within: .seconds(3))
-            try await cluster.write(among: others, within: .seconds(3))
+            try await cluster.write()
+            try await cluster.write(among: others)
 
             // The removal is now committed, so the leader must have stepped down.
             if cluster.membership(of: others[0])?.index == index, !cluster.leaders.contains(leader) { return }

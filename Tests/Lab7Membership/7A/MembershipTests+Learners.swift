@@ -147,7 +147,7 @@ extension MembershipTests {
             cluster.servers.connect(absent)
 
             // Both remaining voters start elections, but the outdated one cannot win. Allow time for split votes.
-            try await cluster.write(among: new.servers, within: .seconds(30))
+            try await cluster.write(among: new.servers, within: .seconds(30), despite: absent)
         }
     }
 

@@ -55,7 +55,7 @@ extension MembershipTests {
 
             // The others do not compact their logs, so the old leader's entry is overwritten by one of theirs.
             cluster.servers.snapshotInterval = 1000
-            try await cluster.write(among: others)
+            try await cluster.write(among: others, despite: leader)
             blockedRequests.end()
             try await cluster.expectAllApplied(on: leader, after: "its requests were delivered again")
             try await cluster.write()

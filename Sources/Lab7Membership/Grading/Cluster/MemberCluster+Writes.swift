@@ -24,9 +24,17 @@ extension MemberCluster {
         world.enforces(.seconds(3), .noLeader)
         let candidates = candidates ?? Array(0..<size)
         var leader: Int?
-        try await world.wait(within: limit, lookingEvery: pause) {
+        func isElected() -> Bool {
             leader = leaders.first { candidates.contains($0) && servers.isConnected($0) }
             return leader != nil
+        }
+        let term: Int = servers.lastSeenTerm
+        var limit: Duration = limit
+        try await world.wait(within: limit, lookingEvery: pause, until: isElected)
+        // With long timeouts, the usual limit holds only a few elections, which the scenario's faults can all spoil.
+        if leader == nil, limit == .seconds(5), servers.lastSeenTerm > term, servers.lastSeenTerm - 4 <= term {
+            try await world.wait(within: limit * 2, lookingEvery: pause, until: isElected)
+            limit *= 3
         }
         if let leader { return leader }
         throw LabFailure(
@@ -138,6 +146,18 @@ extension MemberCluster {
         throw notCommitted(by: candidates ?? Array(0..<size), within: limit, since: start)
     }
 
+    /// Like `write`, while a rival's requests do not reach the server that can win. With a narrow range of timeouts,
+    /// the rival can enter every term first and spoil its election, so a second attempt slows the rival's clock.
+    package func write(among candidates: [Int], within limit: Duration = .seconds(5), despite rival: Int) async throws {
+        do {
+            try await write(among: candidates, within: limit)
+        } catch let failure as LabFailure where [.noLeader, .noAgreement].contains(failure.kind) {
+            servers.setClockRate(0.3, of: rival)
+            try await write(among: candidates, within: .seconds(30))
+            servers.setClockRate(1, of: rival)
+        }
+    }
+
     /// Checks that the given leader commits a new command within the limit.
     /// - Throws: `tooSlow` if it is late, and `noAgreement` if it is still not committed 3 s after that.
     public func write(at leader: Int, within limit: Duration) async throws {
@@ -189,7 +209,16 @@ extension MemberCluster {
     /// Checks that a server soon applies every entry that any other server has applied.
     /// - Parameter event: the words that follow "3 s after" in the report.
     public func expectAllApplied(on server: Int, after event: String) async throws {
-        try await servers.expectApplied(upTo: servers.lastApplied, on: server, within: .seconds(3), after: event)
+        let index: Int = servers.lastApplied
+        let term: Int = servers.lastSeenTerm
+        do {
+            try await servers.expectApplied(upTo: index, on: server, within: .seconds(3), after: event)
+        } catch let failure as LabFailure where servers.lastSeenTerm > term {
+            // A server that returns can cause an election, for which Lab 2 allows 5 s.
+            guard try await world.wait(within: .seconds(5), until: { servers.lastApplied(on: server) >= index }) else {
+                throw failure
+            }
+        }
     }
 
     private func notCommitted(

@@ -64,17 +64,21 @@ extension CurpCluster {
     /// Waits until one of the candidates is elected and at least one reply to its `Collect` is being held.
     /// - Parameter reports: the rules that hold the replies to `Collect`.
     /// - Returns: the new leader.
-    /// - Throws: `notRecovered` if no leader sends `Collect` within 5 s.
+    /// - Throws: `notRecovered` if no leader sends `Collect` within 5 s, or 15 s if a candidate's clock is slow.
     public func waitForQuestions(among candidates: [Int], _ reports: [MessageRule]) async throws -> Int {
         world.enforces(.seconds(5), .notRecovered)
-        let haveAsked = try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(2)) {
+        // A voter whose clock the test has slowed keeps its promise to the old leader for longer.
+        let isSlowed: Bool = candidates.contains { world.machine($0)?.clockRate ?? 1 < 0.9 }
+        let limit: Duration = .seconds(isSlowed ? 15 : 5)
+        let haveAsked = try await world.wait(within: limit, lookingEvery: .milliseconds(2)) {
             reports.contains { $0.heldCount > 0 } && newestLeader(among: candidates) != nil
         }
         if haveAsked, let leader = newestLeader(among: candidates) { return leader }
         throw LabFailure(
             .notRecovered, nodes: candidates, section: "3.4",
             message: """
-                the leader is gone, and no new leader sent Collect to the other servers within 5 s. \(situation)
+                the leader is gone, and no new leader sent Collect to the other servers within \(limit.inSeconds) s. \
+                \(situation)
                 """,
             question: "Does the server notice that Raft has made it the leader, and then collect the records?")
     }

@@ -43,6 +43,12 @@ final class SeedListTests: XCTestCase {
         XCTAssertEqual(try SeedList.read(path), seeds)
     }
 
+    func testSecretSeedsHaveTheRemaindersOfThePublicOnes() throws {
+        XCTAssertEqual(SeedList.drawn(130).map { $0 % 60 }, (1...130).map { $0 % 60 })
+        try SeedList.write([40, 50], to: path)
+        XCTAssertEqual(try SeedList.extend(path, to: 5).map { $0 % 60 }, [40, 50, 3, 4, 5])
+    }
+
     func testRandomSeedsAreDistinctAndRoundTrip() throws {
         let seeds = SeedList.drawn(50)
         XCTAssertEqual(Set(seeds).count, 50)

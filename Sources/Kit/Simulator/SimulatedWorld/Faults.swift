@@ -148,7 +148,7 @@ package struct FaultProfile: Sendable, Equatable {
 
 extension World {
     /// Begins the fault profile that the seed selects. Consecutive seeds cycle through the profiles, so that a few
-    /// seeds cover all of them.
+    /// seeds cover all of them. So do the secret seeds of `SeedList`, if the number of profiles divides 60.
     /// - Parameter isTimed: whether the scenario measures speed, which rules out the profiles that make clients wait.
     package func begin(oneOf profiles: [FaultProfile], isTimed: Bool) {
         let turn = Int((seed &- 1) % UInt64(profiles.count))

@@ -4,11 +4,15 @@ import GradePolicy
 /// The seeds of an exam. They are the same for the whole class, and unpredictable, so that no submission can be tuned
 /// to them.
 package enum SeedList {
-    /// Distinct seeds from the system's secure generator.
-    package static func drawn(_ count: Int) -> [UInt64] {
-        var seeds: [UInt64] = []
+    /// A test chooses among its fault profiles or cases by the seed's remainder. Their number must divide this one.
+    private static let period: UInt64 = 60
+
+    /// Adds distinct seeds from the system's secure generator, until there are `count`. The nth has the same remainders
+    /// as the public seed n, so that grading covers the same cases as `swift test`.
+    package static func drawn(_ count: Int, keeping stored: [UInt64] = []) -> [UInt64] {
+        var seeds: [UInt64] = stored
         while seeds.count < count {
-            let seed = UInt64.random(in: 1 ... .max)
+            let seed: UInt64 = UInt64.random(in: 1..<UInt64.max / period) * period + UInt64(seeds.count + 1) % period
             if !seeds.contains(seed) { seeds.append(seed) }
         }
         return seeds
@@ -59,7 +63,7 @@ package enum SeedList {
     /// Appends new seeds until the file has `count` of them. Its existing lines are kept.
     package static func extend(_ path: String, to count: Int) throws -> [UInt64] {
         let old = try read(path)
-        let new = drawn(count).filter { !old.contains($0) }.prefix(count - old.count)
+        let new: ArraySlice<UInt64> = drawn(count, keeping: old).dropFirst(old.count)
         let lines = (try? UserText.lines(of: FileManager.default.contents(atPath: path) ?? Data())) ?? []
         try write(lines: lines, Array(new), to: path)
         return old + new

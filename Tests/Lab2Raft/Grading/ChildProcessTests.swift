@@ -114,6 +114,16 @@ final class ChildProcessTests: XCTestCase {
             ["runs 3", "--- The same seed again, continuing past votedTwice ---", "runs 3"])
     }
 
+    func testStandardErrorAppearsOnceOrIsLabelledToo() throws {
+        let text = "a line that is left open"
+        let label = "--- The same seed again, continuing past votedTwice (standard error) ---\n"
+        for (fixture, runs) in [("testShortRun", 1), ("testLongRunFails", 1), ("testLongRunHasPrecursorAndSlip", 2)] {
+            let errors = try Child(fixture, ["LAB_SEED": "3"]).errors
+            XCTAssertEqual(errors.ranges(of: text).count, runs, errors)
+            XCTAssertEqual(errors.ranges(of: label + text).count, runs - 1, errors)
+        }
+    }
+
     func testRemainingSeedsAreSkippedAfterSlowFailure() throws {
         for (fixture, kind, count) in [("testLivelock", "livelock", 1), ("testTooManySteps", "tooManySteps", 1)] {
             try? FileManager.default.removeItem(atPath: results)

@@ -63,7 +63,7 @@ enum Progress {
             let line: String =
                 "\(ReportText.progressPrefix)\(current.test) after \(seconds) s, \(current.activity)."
                 + (current.situation.map { "\n" + ReportText.situationPrefix + $0 } ?? "") + "\n"
-            _ = write(STDERR_FILENO, line, line.utf8.count)
+            _ = write(RunOutput.standardError, line, line.utf8.count)
         }
     }
 

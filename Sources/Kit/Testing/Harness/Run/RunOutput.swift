@@ -1,13 +1,38 @@
 import Foundation
 
-/// Keeps a solution's `print` from appearing several times without an explanation. Only the tests' thread and the
-/// report of a crash use it.
+/// Keeps what a solution prints, on either stream, from appearing several times without an explanation. Only the tests'
+/// thread and the report of a crash redirect and restore the streams.
 enum RunOutput {
-    /// A copy of the real standard output, while that is redirected.
-    nonisolated(unsafe) private static var original: Int32 = -1
-    /// The label of the run whose output is being kept in `file`.
+    private struct Stream {
+        let descriptor: Int32
+        /// A copy of the real stream.
+        let original: Int32
+        /// Receives the output while the stream is redirected.
+        let file: Int32
+
+        init?(_ descriptor: Int32) {
+            self.descriptor = descriptor
+            original = fcntl(descriptor, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
+            guard original >= 0, let temporary = tmpfile() else { return nil }
+            file = fileno(temporary)
+        }
+
+        func printKept(under label: String, evenIfEmpty: Bool = false) {
+            guard lseek(file, 0, SEEK_CUR) > 0 || evenIfEmpty else { return }
+            lseek(file, 0, SEEK_SET)
+            let kept: Data = (try? FileHandle(fileDescriptor: file).readToEnd()) ?? Data()
+            try? FileHandle(fileDescriptor: descriptor).write(contentsOf: Data("--- \(label) ---\n".utf8) + kept)
+        }
+    }
+
+    private static let output: Stream? = Stream(STDOUT_FILENO)
+    private static let errors: Stream? = Stream(STDERR_FILENO)
+    nonisolated(unsafe) private static var isRedirected: Bool = false
+    /// The label of the run whose output is being kept.
     nonisolated(unsafe) private static var label: String?
-    private static let file: Int32? = tmpfile().map { fileno($0) }
+
+    /// The real standard error, for what the kit itself must say during a run. Any thread may use it.
+    static var standardError: Int32 { errors?.original ?? STDERR_FILENO }
 
     /// For a run that exactly repeats another.
     static func discarding<Value>(_ run: () -> Value) -> Value { redirecting(label: nil, run) }
@@ -18,37 +43,35 @@ enum RunOutput {
     }
 
     private static func redirecting<Value>(label: String?, _ run: () -> Value) -> Value {
-        guard original < 0, case .grading = LabEnvironment.current.mode, LabEnvironment.current.order == nil, let file
+        guard !isRedirected, case .grading = LabEnvironment.current.mode, LabEnvironment.current.order == nil,
+            let output, let errors
         else { return run() }
         fflush(nil)
-        original = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0)
-        guard original >= 0 else { return run() }
+        isRedirected = true
         self.label = label
-        dup2(file, STDOUT_FILENO)
+        for stream in [output, errors] { dup2(stream.file, stream.descriptor) }
         defer {
             fflush(nil)
             restore()
             printKept()
-            try? FileHandle(fileDescriptor: file).truncate(atOffset: 0)
+            for stream in [output, errors] { try? FileHandle(fileDescriptor: stream.file).truncate(atOffset: 0) }
         }
         return run()
     }
 
     /// Ends the redirection. A signal handler may call this.
     static func restore() {
-        guard original >= 0 else { return }
-        dup2(original, STDOUT_FILENO)
-        close(original)
-        original = -1
+        guard isRedirected, let output, let errors else { return }
+        dup2(output.original, output.descriptor)
+        dup2(errors.original, errors.descriptor)
+        isRedirected = false
     }
 
     /// Prints the output of a labelled run. Call it after `restore`.
     static func printKept() {
-        guard let label = label.take(), let file, lseek(file, 0, SEEK_CUR) > 0 || FatalEnding.world != nil else {
-            return
-        }
-        lseek(file, 0, SEEK_SET)
-        let output: Data = (try? FileHandle(fileDescriptor: file).readToEnd()) ?? Data()
-        try? FileHandle.standardOutput.write(contentsOf: Data("--- \(label) ---\n".utf8) + output)
+        guard let label = label.take() else { return }
+        errors?.printKept(under: label + " (standard error)")
+        // After a crash, the end of the standard output is still in its buffer.
+        output?.printKept(under: label, evenIfEmpty: FatalEnding.world != nil)
     }
 }

@@ -138,7 +138,7 @@ struct CompareOptions {
         guard shown == nil || (seed ?? html ?? json) == nil else {
             throw CommandError("--show only prints code: leave out --seed, --html and --json.", status: 2)
         }
-        seeds = try arguments.seedCount()
+        seeds = try arguments.seedCount(runsTests: shown == nil)
         let words = try arguments.rest()
         guard words.count == 1 else {
             throw CommandError("name one lab, such as Lab2, or with --seed one test.", status: 2)

@@ -198,7 +198,7 @@ package struct Grader {
         let folder: TemporaryFolder = try TemporaryFolder()
         defer { folder.remove() }
         let file: URL = folder.url(of: "survey.jsonl")
-        _ = try start(listedTests(), environment: [SurveyLine.variable: file.path]).finish()
+        _ = try start(listedTests(), environment: [SurveyLine.variable: file.path, "LAB_SEEDS": ""]).finish()
         let lines = ((try? Data(contentsOf: file)) ?? Data()).split(separator: 0x0a)
         return try lines.map { try JSONDecoder().decode(SurveyLine.self, from: $0) }
     }
@@ -222,6 +222,6 @@ package struct Grader {
         guard FileManager.default.isExecutableFile(atPath: bundle) else {
             throw CommandError("\(bundle) cannot be run: there is no such program; build it first.", status: 2)
         }
-        return .path(bundle)
+        return .graders(bundle)
     }
 }

@@ -180,6 +180,13 @@ final class StudentProcessTests: ProcessTestCase {
         try expect([labs, "compare", "Lab2", "--show", "2A.2", "--kit", "kit", "--with", graders], 2, "releases omit")
     }
 
+    func testCompareAcceptsAsManySeedsAsSwiftTest() throws {
+        let compare = [labs, "compare", "Lab2A", "--graders", graders, "--with"]
+        try expect(compare + ["nowhere"], 2, "no folder nowhere", environment: ["LAB_SEEDS": "1000000"])
+        try expect(compare + ["nowhere"], 2, "from 1 to 1000000.", environment: ["LAB_SEEDS": "1000001"])
+        try expect(compare + [graders, "--show", "2A.2"], 0, "func answer", environment: ["LAB_SEEDS": "many"])
+    }
+
     func testWhyCommandRequiresFailedRun() throws {
         try expect(
             labs: "why",
@@ -249,6 +256,39 @@ final class StudentProcessTests: ProcessTestCase {
     }
 
     #if os(Linux)
+        func testGradersEndHoweverWatchEnds() throws {
+            // These graders would outlast the test.
+            let script = """
+                #!/bin/sh
+                if [ "$1" = --list-tests ]; then echo Lab2ATests.ElectionTests/testReElection; exit; fi
+                printf %s $$ >pid
+                LAB_SEEDS=1000000 LAB_RESULTS=results exec '\(graders)' "$1"
+                """
+            try write(script, to: "mock.xctest")
+            XCTAssertEqual(chmod("\(folder)/mock.xctest", 0o755), 0)
+            try write("", to: "Labs/Saved.swift")
+            let watch = try start(
+                [tools, "watch", "Lab2A", "--graders", "\(folder)/mock.xctest"],
+                environment: ["QUORUM_KIT": folder, "TMPDIR": folder])
+            let deadline = Date() + 120
+            while !exists("results"), Date() < deadline { usleep(50_000) }
+            let pid = try XCTUnwrap(pid_t(contents(of: "pid")))
+            // Unlike its folder, this link is gone before the process is reaped.
+            var isRunning: Bool { access("/proc/\(pid)/exe", F_OK) == 0 }
+            XCTAssert(isRunning)
+            kill(watch.processIdentifier, SIGKILL)
+            while isRunning, Date() < deadline { usleep(50_000) }
+            XCTAssertFalse(isRunning)
+            if isRunning { kill(pid, SIGKILL) }
+        }
+
+        func testWorkerEndsIfItsParentDiedBeforeItStarted() throws {
+            // A worker that gets as far as its empty queue exits with 0.
+            let worker = [graders, "Lab2ATests.ElectionTests/testInitialElection"]
+            try expect(worker, 0, environment: ["LAB_SHARE": "2", "QUORUM_OWNER": "\(getpid())"])
+            try expect(worker, 1, environment: ["LAB_SHARE": "2", "QUORUM_OWNER": "\(pid_t.max)"])
+        }
+
         func testWatchKeepsNoDescriptorOfAnEarlierRound() throws {
             try write("#!/bin/sh\necho Lab2ATests.T/testA\n", to: "mock.xctest")
             XCTAssertEqual(chmod("\(folder)/mock.xctest", 0o755), 0)

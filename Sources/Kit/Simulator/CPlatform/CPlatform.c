@@ -6,6 +6,7 @@
 
 #include <limits.h>
 #include <pthread.h>
+#include <signal.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,7 +19,6 @@
 #include <mach/mach.h>
 #elif defined(__linux__) && !defined(QUORUM_PORTABLE)
 #define HAS_PROC
-#include <signal.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #endif
@@ -52,7 +52,11 @@ unsigned long long quorum_parent_start_time(void) {
     return scan_stat("/proc", getppid(), format, &time) ? time : 0;
 }
 
-void quorum_exit_with_parent(void) { prctl(PR_SET_PDEATHSIG, SIGKILL); }
+void quorum_exit_with_parent(pid_t parent) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    // No signal comes if the parent has already died.
+    if (getppid() != parent) _exit(1);
+}
 
 #else
 
@@ -70,17 +74,21 @@ char *quorum_copy_program_path(const char *name) {
 
 unsigned long long quorum_parent_start_time(void) { return 0; }
 
-static void *wait_for_end_of(void *parent) {
-    while (getppid() == (pid_t)(intptr_t)parent) usleep(200000);
-    _exit(0);
-}
-
-void quorum_exit_with_parent(void) {
-    pthread_t thread;
-    pthread_create(&thread, NULL, wait_for_end_of, (void *)(intptr_t)getppid());
-}
+void quorum_exit_with_parent(pid_t parent) { quorum_exit_with_ancestor(parent); }
 
 #endif
+
+static void *wait_for_end_of(void *ancestor) {
+    // A process that has died can still be signalled until it is reaped, but it loses its children at once.
+    pid_t parent = getppid();
+    while (getppid() == parent && kill((pid_t)(intptr_t)ancestor, 0) == 0) usleep(200000);
+    _exit(1);
+}
+
+void quorum_exit_with_ancestor(pid_t ancestor) {
+    pthread_t thread;
+    pthread_create(&thread, NULL, wait_for_end_of, (void *)(intptr_t)ancestor);
+}
 
 // MARK: - The watched thread
 

@@ -54,9 +54,12 @@ static _Noreturn void relay(int output, pid_t child) {
 void quorum_silence_empty_run(void) {
     int ends[2];
     if (pipe(ends) != 0) return;
+    pid_t parent = getpid();
     pid_t child = fork();
     if (child == 0) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
+        // No signal comes if the parent has already died.
+        if (getppid() != parent) _exit(1);
         dup2(ends[1], STDOUT_FILENO);
         dup2(ends[1], STDERR_FILENO);
     }

@@ -8,6 +8,8 @@ package struct Subprocess {
         /// A program that is searched for in PATH, unless the name has a slash.
         case name(String)
         case path(String)
+        /// The path of a test program. It ends when this process does, even if this one is killed.
+        case graders(String)
     }
 
     package enum Stream {
@@ -18,6 +20,11 @@ package struct Subprocess {
     /// On Linux, a child inherits any descriptor that another thread opens during its launch. If that is another
     /// child's pipe, or the socket by which Foundation notices its exit, then waiting for that child can last forever.
     private static let launchLock: NSLock = NSLock()
+
+    private static let ownerVariable: String = "QUORUM_OWNER"
+
+    /// The process that has started this one as `graders`, if any.
+    package static var owner: pid_t? { ProcessInfo.processInfo.environment[ownerVariable].flatMap { pid_t($0) } }
 
     private let process: Process = Process()
     /// This process's end of the pipe to standard input.
@@ -41,7 +48,7 @@ package struct Subprocess {
             program = name
             process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
             process.arguments = [name] + arguments
-        case .path(let path):
+        case .path(let path), .graders(let path):
             guard access(path, X_OK) == 0 else { throw Problem(errno: errno, "\(path) can't be started") }
             program = path
             process.executableURL = URL(fileURLWithPath: path)
@@ -49,6 +56,7 @@ package struct Subprocess {
         }
         process.environment = ProcessInfo.processInfo.environment.filter { isInherited($0.key) }
             .merging(environment) { $1 }
+        if case .graders = executable { process.environment?[Self.ownerVariable] = "\(getpid())" }
         if let workingDirectory { process.currentDirectoryURL = URL(fileURLWithPath: workingDirectory) }
         Self.launchLock.lock()
         defer { Self.launchLock.unlock() }

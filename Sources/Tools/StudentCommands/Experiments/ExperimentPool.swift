@@ -123,7 +123,7 @@ private final class Worker: @unchecked Sendable {
     private func start() throws -> Subprocess {
         let own = ["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]
         return try Subprocess(
-            .path(bundle), arguments: [test], environment: own.merging(environment) { $1 },
+            .graders(bundle), arguments: [test], environment: own.merging(environment) { $1 },
             inheriting: { !$0.hasPrefix("LAB_") }, input: .pipe, error: .pipe)
     }
 

@@ -75,7 +75,7 @@ final class PlayProcess {
         #endif
         let folder: TemporaryFolder = try TemporaryFolder()
         let process: Subprocess = try Subprocess(
-            .path(bundle), arguments: [test], environment: environment, inheriting: { !unused.contains($0) },
+            .graders(bundle), arguments: [test], environment: environment, inheriting: { !unused.contains($0) },
             input: .pipe, output: .pipe, error: .file(folder.createFile("log", flags: O_APPEND)))
         return (process, folder)
     }

@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 /// Whether this program uses the portable path, which needs no /proc, ELF or .preinit_array. That is so on every system
 /// but Linux, and on Linux if it was built with LAB_PORTABLE=1.
@@ -37,7 +38,12 @@ int quorum_copy_interrupted_stack(uintptr_t *_Nonnull addresses, int capacity);
 int quorum_sample_stack(uintptr_t *_Nonnull addresses, int capacity, bool stops);
 
 /// Makes this process end when its parent does, whatever it is doing then. Call it once.
-void quorum_exit_with_parent(void);
+/// - Parameter parent: the ID that the parent has passed on. After its death, `getppid` names another process.
+void quorum_exit_with_parent(pid_t parent);
+
+/// Likewise, but by polling. Linux signals a child when the thread that started it ends, so use this if that may not be
+/// the main thread, or if a script may be in between.
+void quorum_exit_with_ancestor(pid_t ancestor);
 
 /// Makes allocations fail beyond this many bytes, unless a lower limit applies. 0 restores the earlier limit.
 void quorum_limit_memory(uint64_t bytes);

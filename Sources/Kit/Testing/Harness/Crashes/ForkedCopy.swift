@@ -21,8 +21,9 @@ enum ForkedCopy {
 
     /// - Returns: whether `body` ran to its end.
     static func run(by fork: Fork?, _ body: () -> Void) -> Bool {
+        let parent: pid_t = getpid()
         guard let child = fork?(), child >= 0 else { return false }
-        if child == 0 { finish(with: body) }
+        if child == 0 { finish(childOf: parent, with: body) }
         return status(of: child) == 0
     }
 
@@ -31,11 +32,12 @@ enum ForkedCopy {
     static func output(of body: (_ descriptor: Int32) -> Void) -> Data? {
         var ends: [Int32] = [0, 0]
         guard pipe(&ends) == 0 else { return nil }
+        let parent: pid_t = getpid()
         let child: pid_t = fork?() ?? -1
         if child == 0 {
             let nowhere: Int32 = open("/dev/null", O_WRONLY)
             for stream in [STDOUT_FILENO, STDERR_FILENO] { dup2(nowhere, stream) }
-            finish { body(ends[1]) }
+            finish(childOf: parent) { body(ends[1]) }
         }
         close(ends[1])
         // The copy has its own time limit, and waiting for it must not use up that of the caller.
@@ -45,9 +47,9 @@ enum ForkedCopy {
         return child > 0 && status(of: child) == 0 ? output ?? Data() : nil
     }
 
-    private static func finish(with body: () -> Void) -> Never {
+    private static func finish(childOf parent: pid_t, with body: () -> Void) -> Never {
         isCurrent = true
-        if !quorum_is_portable() { quorum_exit_with_parent() }
+        if !quorum_is_portable() { quorum_exit_with_parent(parent) }
         // Exit on a crash, because dying from the signal could write a core file.
         for number in crashSignals { handle(number) { _ in _exit(1) } }
         quorum_limit_memory(0)

@@ -141,7 +141,11 @@ struct LabEnvironment: Sendable {
             let order = try RunOrder.take()
             // Under `labs grade`, ignore the course file, because the parent process applies it.
             let course = try Course(ofKit: kit, override: order == nil ? variables[Course.variable] : "none")
-            return try LabEnvironment(variables, order: order, course: course)
+            let environment: LabEnvironment = try LabEnvironment(variables, order: order, course: course)
+            if let owner = Subprocess.owner {
+                if environment.isWorker { quorum_exit_with_parent(owner) } else { quorum_exit_with_ancestor(owner) }
+            }
+            return environment
         }
     }()
 

@@ -74,6 +74,8 @@ enum SelectedTests {
             posix_spawn_file_actions_init(&actions)
             defer { posix_spawn_file_actions_destroy(&actions) }
             posix_spawn_file_actions_adddup2(&actions, pipe.fileHandleForWriting.fileDescriptor, STDOUT_FILENO)
+            // With a reader of its own, the child would wait for ever if this process were killed.
+            posix_spawn_file_actions_addclose(&actions, pipe.fileHandleForReading.fileDescriptor)
             posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0)
             let words = [strdup(program), strdup(argument), nil]
             defer { for word in words { free(word) } }

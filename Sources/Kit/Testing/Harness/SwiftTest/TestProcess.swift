@@ -45,7 +45,7 @@ struct TestProcess: Equatable {
     func start(_ tests: [String], adding variables: [String: String], input: FileHandle) throws -> Subprocess {
         guard let program else { throw Problem("the test program's path is unknown.") }
         return try Subprocess(
-            .path(program), arguments: arguments(running: tests), environment: variables, input: .file(input),
+            .graders(program), arguments: arguments(running: tests), environment: variables, input: .file(input),
             error: .pipe)
     }
 

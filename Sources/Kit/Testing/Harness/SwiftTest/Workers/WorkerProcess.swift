@@ -14,7 +14,6 @@ enum WorkerProcess {
 
     /// The parent repeats a run that a worker gives up, with its own, higher limits.
     private static let preparation: Void = {
-        quorum_exit_with_parent()
         Watchdog.patience = Patience.isFlexible ? Patience.reduced : LabEnvironment.current.patience
         let count: UInt64 = ProcessInfo.processInfo.environment[variable].flatMap { UInt64($0) } ?? 1
         quorum_limit_memory(Workers.memory / max(1, count))

@@ -128,6 +128,8 @@ package final class ClusterView {
     var hiddenEntries: HiddenEntries = HiddenEntries()
     /// Receives evidence that proves nothing by itself.
     var hint: (String) -> Void = { _ in }
+    /// Ends the run, because a server has reported a value that the invariants cannot use.
+    var refuse: (LabFailure) -> Void = { _ in }
 
     init(names: [String]) {
         self.names = names
@@ -136,6 +138,23 @@ package final class ClusterView {
     }
 
     func name(_ server: Int) -> String { names[server] }
+
+    /// The name of a server's `votedFor`, for a finding. If it is no server, the run ends with that mistake instead.
+    @_optimize(none)
+    func name(ofVote vote: Int, by server: Int) -> String {
+        if names.indices.contains(vote) { return names[vote] }
+        refuse(
+            ReportedNumber(vote, as: "votedFor", from: "\(name(server))'s inspect()")
+                .misuse("no vote is nil, and the servers' IDs are 0 to \(names.count - 1)", nodes: [server]))
+        return "\(vote)"
+    }
+
+    /// The term after one that a server has reported. If there is none, the run ends.
+    func term(after term: Int) -> Int {
+        if term < .max { return term + 1 }
+        refuse(ReportedNumber(term, as: "term", from: "a server's inspect()").misuse())
+        return term
+    }
 
     var majority: Int { servers.count / 2 + 1 }
 

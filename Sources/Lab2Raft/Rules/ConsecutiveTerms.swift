@@ -28,7 +28,7 @@ final class ConsecutiveTerms: ChangeRule {
                     election from before the crash.
                     """)
         }
-        if !change.isRestart, after.term > cluster.newestTerm + 1 {
+        if !change.isRestart, after.term > cluster.term(after: cluster.newestTerm) {
             throw LabFailure(
                 .termSkipped, nodes: [change.server], term: after.term, section: "5.2",
                 message: """

@@ -159,9 +159,10 @@ struct Durability {
             restored.votedFor == nil || restored.votedFor != cluster.leaders[revealed.term],
             !cluster.hasReleased(server, from: vote, in: revealed.term), !restored.abstains(as: server)
         {
-            let found = restored.votedFor.map { "with a vote for \(cluster.name($0))" } ?? "without a vote"
+            let found: String =
+                restored.votedFor.map { "with a vote for \(cluster.name(ofVote: $0, by: server))" } ?? "without a vote"
             throw violation(
-                nil, "\(found), but had voted for \(cluster.name(vote))",
+                nil, "\(found), but had voted for \(cluster.name(ofVote: vote, by: server))",
                 """
                 Is votedFor saved before the vote leaves the server, and does init load it? A server that forgets its \
                 vote can help to elect two leaders in one term.

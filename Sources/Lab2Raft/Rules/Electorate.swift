@@ -1,3 +1,5 @@
+import SimulatedWorld
+
 /// Defines the quorums of a cluster whose members change (Lab 7). Without one, a quorum is a majority of all servers.
 package protocol Electorate: AnyObject {
     /// Whether the servers that satisfy a condition are a quorum, according to the membership in one server's log.
@@ -16,14 +18,14 @@ extension Electorate {
 
 extension ClusterView {
     func isQuorum(for server: Int, _ condition: (_ server: Int) -> Bool) -> Bool {
-        if let electorate { return electorate.isQuorum(for: server, condition) }
+        if let electorate { return electorate.isQuorum(for: server) { exists($0, for: server) && condition($0) } }
         return servers.indices.count(where: condition) >= majority
     }
 
     /// Whether these servers intersect every election quorum, so that an entry on all of them is safe. Exactly half of
     /// a fixed cluster is enough. With membership changes it is not, because the next membership has other quorums.
     func canCommit(for server: Int, _ condition: (_ server: Int) -> Bool) -> Bool {
-        if let electorate { return electorate.isQuorum(for: server, condition) }
+        if let electorate { return electorate.isQuorum(for: server) { exists($0, for: server) && condition($0) } }
         return servers.indices.count(where: condition) > servers.count - majority
     }
 
@@ -42,5 +44,14 @@ extension ClusterView {
     @_optimize(none)
     func quorum(for server: Int) -> String {
         electorate.map { "it needs \($0.quorum(for: server))" } ?? "a majority of \(servers.count) is \(majority)"
+    }
+
+    /// Ends the run unless a voter in a server's membership is one of the servers.
+    private func exists(_ voter: Int, for server: Int) -> Bool {
+        if servers.indices.contains(voter) { return true }
+        refuse(
+            ReportedNumber(voter, as: "a voter", from: "\(name(server))'s membership()")
+                .misuse("the servers' IDs are 0 to \(servers.count - 1)", nodes: [server]))
+        return false
     }
 }

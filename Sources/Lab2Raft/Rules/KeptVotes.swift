@@ -41,7 +41,7 @@ struct KeptVotes {
             .voteNotAskedFor, nodes: [server], term: state.term, section: "5.2",
             message: """
                 \(cluster.name(server)) went from term \(before.term) to term \(state.term), and its votedFor is \
-                still \(cluster.name(candidate)). That vote belongs to the older term.
+                still \(cluster.name(ofVote: candidate, by: server)). That vote belongs to the older term.
                 """,
             question: "Is votedFor cleared wherever currentTerm is raised, for every kind of request and reply?")
     }

@@ -22,6 +22,7 @@ final class OneVotePerTerm: ChangeRule {
         // Setting `votedFor` to the elected leader is not a vote.
         if let noted = change.after.votedFor, noted != server, noted == cluster.leaders[term] { return }
         let name = cluster.name(server)
+        let firstName: String = cluster.name(ofVote: first, by: server)
         let question = """
             Does the server reject a candidate if votedFor names another one? Is votedFor cleared only in a newer \
             term? From Lab 2C on, is it saved before the reply leaves?
@@ -30,8 +31,7 @@ final class OneVotePerTerm: ChangeRule {
             throw LabFailure(
                 .votedTwice, nodes: [server], term: term, section: "5.2",
                 message: """
-                    \(name) forgot in term \(term) that it had voted for \(cluster.name(first)), and is free to vote \
-                    again.
+                    \(name) forgot in term \(term) that it had voted for \(firstName), and is free to vote again.
                     """,
                 question: """
                     Is votedFor cleared only when the term increases? A heartbeat or a change of role must not clear \
@@ -41,7 +41,8 @@ final class OneVotePerTerm: ChangeRule {
         throw LabFailure(
             .votedTwice, nodes: [server, first, second].uniqued(), term: term, section: "5.2",
             message: """
-                \(name) voted twice in term \(term): first for \(cluster.name(first)), then for \(cluster.name(second)).
+                \(name) voted twice in term \(term): first for \(firstName), then for \
+                \(cluster.name(ofVote: second, by: server)).
                 """,
             question: question)
     }

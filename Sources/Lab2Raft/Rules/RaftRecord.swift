@@ -109,7 +109,7 @@ final class RaftRecord {
     private func readLog(of server: Int, _ state: RaftState, _ logTerm: (Int) -> Int?) -> RecordValue {
         var new: [Int] = []
         // A broken solution may report any index.
-        var index = max(0, min(state.lastIndex, 1_000_000))
+        var index: Int = (0...1_000_000).contains(state.lastIndex) ? state.lastIndex : 0
         while index > 0 {
             let term = index < state.snapshotIndex ? 0 : logTerm(index) ?? 0
             if index <= logs[server].count, logs[server][index - 1] == term || term == 0 { break }

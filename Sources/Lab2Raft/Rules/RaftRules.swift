@@ -98,6 +98,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         monitor.didSlip = { [unowned self] in violate($0) }
         monitor.didSuspect = { [unowned self] in investigate($0) }
         monitor.cluster.hint = { [unowned world] in world.hint($0) }
+        monitor.cluster.refuse = { [unowned self] in world.fail(withMachineNumbers($0)) }
         monitor.cluster.hiddenEntries.savedState = { [disks] in disks[$0].storage.raftState }
         monitor.cluster.hiddenEntries.didExcuse = { [unowned self] in world.noteExcuse(withMachineNumbers($0)) }
         monitor.cluster.acceptsLibraryHabits = world.revision.acceptsLibraryHabits
@@ -421,7 +422,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     @_optimize(none)
     private func withMachineNumbers(_ failure: LabFailure) -> LabFailure {
         var failure = failure
-        failure.nodes = failure.nodes.map { numbers[$0] }
+        failure.nodes = failure.nodes.filter(numbers.indices.contains).map { numbers[$0] }
         return failure
     }
 }

@@ -135,7 +135,8 @@ package final class SafetyMonitor {
         }
         if isRestart, followsCrashes {
             try checkRestart(of: server, state, isTrial: false, logTerm: logTerm)
-            cluster.takeBackVotes(of: server, since: state.votedFor == nil ? state.term : state.term + 1)
+            cluster.takeBackVotes(
+                of: server, since: state.votedFor == nil ? state.term : cluster.term(after: state.term))
         }
         try checkLogEnd(of: server, state, logTerm)
         let change = cluster.look(at: server, state, isRestart: isRestart, time: time, logTerm: logTerm)

@@ -68,7 +68,7 @@ struct StateOutsideDisk {
 
     @_optimize(none)
     private func describe(_ state: RaftState) -> String {
-        let vote = state.votedFor.map { "a vote for \(names[$0])" } ?? "no vote"
+        let vote = state.votedFor.map { "a vote for \(names.indices.contains($0) ? names[$0] : "\($0)")" } ?? "no vote"
         return """
             in term \(state.term) with \(vote), a log up to \(state.lastIndex) and a commit index of \
             \(state.commitIndex)

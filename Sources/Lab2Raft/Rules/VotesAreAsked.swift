@@ -16,8 +16,8 @@ final class VotesAreAsked: ChangeRule {
         throw LabFailure(
             .voteNotAskedFor, nodes: [change.server, candidate], term: term, section: "5.2",
             message: """
-                \(cluster.name(change.server)) voted in term \(term) for \(cluster.name(candidate)), which was not a \
-                candidate in that term.
+                \(cluster.name(change.server)) voted in term \(term) for \
+                \(cluster.name(ofVote: candidate, by: change.server)), which was not a candidate in that term.
                 """,
             question: """
                 Is a request from an older term rejected first (Figure 2, RequestVote step 1)? Does a candidate vote \

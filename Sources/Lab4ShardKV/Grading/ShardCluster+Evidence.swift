@@ -6,7 +6,8 @@ extension ShardCluster: ShardedService {
     package func shard(holding key: String) -> Int { master.configurations.log.latest.shard(of: key) }
 
     package var ownersByConfiguration: [[Int]] {
-        (0...master.latestNumber).map { master.configurations.log[$0] }.prefix { $0 != nil }.compactMap { $0?.shards }
+        let log: ConfigurationLog = master.configurations.log
+        return (0...master.latestNumber).prefix { log[$0] != nil }.compactMap { log[$0]?.shards }
     }
 }
 

@@ -165,8 +165,12 @@ struct ShardRules: Sendable {
         of shard: Int, in config: ShardConfig, _ server: Int, _ name: String, _ group: Int,
         _ configurations: ConfigurationLog
     ) throws(LabFailure) {
-        var number = config.number - 1
+        var number: Int = try ReportedNumber(config.number, as: "its configuration's number", from: name).adding(-1)
         while number > 0, let earlier = configurations[number] {
+            guard earlier.shards.indices.contains(shard) else {
+                throw ReportedNumber(shard, as: "a shard in serves", from: "\(name)'s inspect()")
+                    .misuse("the shards are 0 to \(earlier.shards.count - 1)", nodes: [server])
+            }
             let owner = earlier.shards[shard]
             if owner != group, owner != ShardConfig.nobody {
                 let reached = reached(by: owner)

@@ -8,7 +8,7 @@ import LabKit
 /// The configurations form one sequence. Each follows from the previous one by one request, executed once, and a
 /// rebalancing is even and moves as few shards as possible.
 package struct ConfigurationLog: Sendable {
-    private var known: [Int: ShardConfig] = [:]
+    private(set) var known: [Int: ShardConfig] = [:]
     /// The requests that have not produced a configuration yet.
     private var outstanding: [Int: ShardRequest] = [:]
     /// The requests that have produced a configuration but have not returned yet.
@@ -147,6 +147,10 @@ package struct ConfigurationLog: Sendable {
                     Does the result of a command depend on the order of a dictionary's keys? Does any command modify \
                     an existing configuration?
                     """)
+        }
+        // The tests look up to two numbers ahead.
+        guard config.number > .min, config.number < .max - 1 else {
+            throw ReportedNumber(config.number, as: "a configuration's number", from: source()).misuse(nodes: nodes)
         }
         checkOwners(of: config, nodes)
         known[config.number] = config

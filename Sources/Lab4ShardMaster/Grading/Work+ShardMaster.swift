@@ -18,8 +18,8 @@ extension MasterCluster {
 extension ConfigurationLog {
     /// Whether two consecutive configurations that were observed satisfy a condition.
     package func hasChange(where condition: (_ before: ShardConfig, _ after: ShardConfig) -> Bool) -> Bool {
-        (0..<latest.number).contains { number in
-            guard let before = self[number], let after = self[number + 1] else { return false }
+        known.keys.contains { number in
+            guard number >= 0, let before = self[number], let after = self[number + 1] else { return false }
             return condition(before, after)
         }
     }

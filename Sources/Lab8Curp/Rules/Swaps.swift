@@ -38,7 +38,7 @@ package enum Swaps {
                     var swaps = 0
                     for _ in 0..<attempts {
                         let value = try await clerk.get("count")
-                        let next = (Int(value) ?? 0) + 1
+                        let next: Int = try ReportedNumber(Int(value) ?? 0, as: "the counter", from: "get").adding(1)
                         guard try await clerk.compareAndSwap("count", old: value, new: "\(next)") else { continue }
                         swaps += 1
                         let seen = try await clerk.get("count")

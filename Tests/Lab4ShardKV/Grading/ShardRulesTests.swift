@@ -38,6 +38,23 @@ final class ShardRulesTests: XCTestCase {
         }
     }
 
+    func testOddNumbersInAServersStateGetAVerdict() {
+        let odd = [.min, -1, 0, 99, .max]
+        for (number, shard) in odd.flatMap({ number in odd.map { (number, $0) } }) {
+            var (rules, log) = (ShardRules(), configurations)
+            rules.demandsService = true
+            var state = ShardKVState(
+                configuration: log.latest, serves: [shard, shard], duplicateTableEntries: 0, waitingRequests: 0)
+            state.configuration.number = number
+            do throws(LabFailure) {
+                _ = try rules.look(at: 0, "S100.0", of: 100, state, &log)
+                XCTAssert(shard == 0 && number != .max)
+            } catch {
+                XCTAssertEqual(error.kind, number == .max || shard == 0 ? .misuse : .foreignShard, error.message)
+            }
+        }
+    }
+
     func testServingUnownedShardIsToleratedInHarmOnlyMode() {
         rules.checks = .harmOnly
         rules.demandsService = true

@@ -50,6 +50,24 @@ final class MasterRulesTests: XCTestCase {
         try rules.replica(proposer, treatsAsDecided: value, at: request.slot)
     }
 
+    func testSlotsAndDependenciesThatCannotExistAreMisuses() {
+        for column in [.min, -1, 3, .max] {
+            expect(.misuse) { (rules) throws(LabFailure) in
+                try decide(request(Slot(column: column, number: 1), value(1, 1, 0)), by: 1, &rules)
+            }
+            expect(.misuse) { (rules) throws(LabFailure) in
+                rules.checks = .harmOnly
+                try rules.replica(0, didApply: Slot(column: column, number: 1), nil)
+            }
+        }
+        for (number, kind) in [(.min, LabFailure.Kind.misuse), (-1, nil), (99, nil), (Int.max, .misuse)] {
+            expect(kind) { (rules) throws(LabFailure) in try decide(request(a1, value(1, 1, number)), by: 1, &rules) }
+            expect(number == .max ? .misuse : nil) { (rules) throws(LabFailure) in
+                try decide(request(Slot(column: 0, number: number), value(1, 1, 0)), by: 1, &rules)
+            }
+        }
+    }
+
     func testASlotIsDecidedOnce() {
         let first = request(a1, value(1, 1, 0))
         expect(nil) { (rules) throws(LabFailure) in

@@ -255,7 +255,7 @@ extension PaxosCluster {
             let y = Instance(key: "elsewhere", version: version)
             try await expect(propose("w", at: y, by: 0), "w")
             let numbers = (0..<size).compactMap { inspect($0, y)?.vote?.ballot.number }
-            if (numbers.max() ?? 0) + 1 >= used.number { return }
+            if (numbers.max() ?? 0) &+ 1 >= used.number { return }
         }
     }
 

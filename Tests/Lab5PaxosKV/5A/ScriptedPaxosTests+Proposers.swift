@@ -266,7 +266,7 @@ extension PaxosCluster {
         let answers = messages.hold(.replies(to: Prepare.self, from: [2], to: [1]))
         let first = read(x, by: 1)
         try await until("S2 replies to S1's read") { answers.heldCount > 0 }
-        let larger = Ballot(number: (inspect(2, x)?.promised.number ?? 0) + 1000, proposer: 10)
+        let larger = Ballot(number: try number(1000, abovePromiseOf: 2, x), proposer: 10)
         try await script.accept(value("new"), in: larger, x, at: [0, 2])
         let proposal = propose("own", at: x, by: 1)
         let second = read(x, by: 1)

@@ -228,7 +228,7 @@ final class ScriptedPaxosTests: LabTestCase {
                 try await cluster.until("S1 proposes what S0 has accepted") { accepts.heldCount > 0 }
 
                 // All acceptors promise a larger ballot. In some cases, S2 also accepts a third value.
-                let larger = ballot((cluster.inspect(0, x)?.promised.number ?? 0) + 1000, 10)
+                let larger = ballot(try cluster.number(1000, abovePromiseOf: 0, x), 10)
                 try await script.prepare(larger, x, at: [0, 1, 2])
                 if let third { try await script.accept(cluster.value(third), in: larger, x, at: [2]) }
 
@@ -296,7 +296,7 @@ extension PaxosCluster {
         let accepts = messages.hold(.requests(Accept.self, from: [server]))
         let proposal = propose("v", at: x, by: server)
         try await until("S\(server) sends Accept for its value") { accepts.heldCount > 0 }
-        let larger = ballot((inspect(server, x)?.promised.number ?? 0) + 5000, 10)
+        let larger = ballot(try number(5000, abovePromiseOf: server, x), 10)
         try await makeScript().prepare(larger, x, at: [0, 1, 2])
         let refusals = messages.count(.replies(to: Accept.self, to: [server]) { !$1.isGranted })
         accepts.end()

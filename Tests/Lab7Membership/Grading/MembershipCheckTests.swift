@@ -23,6 +23,17 @@ final class MembershipCheckTests: XCTestCase {
     private let old = Voters.majority([0, 1, 2])
     private let new = Voters.majority([3, 4, 5])
 
+    func testVoterThatIsNoServerIsAMisuse() {
+        for voter in [.min, -1, 6, .max] {
+            AddsVoter.voter = voter
+            expect(.misuse, says: "membership() reports \(voter) as a voter", of: Liar<AddsVoter>.self) { cluster in
+                let leader = try await cluster.settle()
+                _ = cluster.propose(Membership(voters: .majority([0, 1, 2]), learners: [3]), at: leader)
+                try await cluster.write()
+            }
+        }
+    }
+
     func testReferenceSolutionPassesMembershipChecks() {
         expect(nil, of: MemberServer.self) { [old, new] cluster in
             _ = try await cluster.settle()
@@ -194,6 +205,17 @@ enum IsOneBehind: Lie {
         let entry = server.assumeIsolated { $0.membership() }
         let first = MembershipEntry(index: 0, membership: Membership(voters: entry.membership.voters))
         return server.raft.assumeIsolated { $0.status().isLeader } ? entry : first
+    }
+}
+
+enum AddsVoter: Lie {
+    /// Used on the run's thread only, which is the test's own.
+    nonisolated(unsafe) static var voter = 0
+
+    static func membership(of server: MemberServer) -> MembershipEntry {
+        var entry = server.assumeIsolated { $0.membership() }
+        if entry.index > 0 { entry.membership.voters = .majority([0, 1, 2, voter]) }
+        return entry
     }
 }
 

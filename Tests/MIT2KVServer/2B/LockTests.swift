@@ -67,7 +67,8 @@ final class LockTests: LabTestCase {
                     let version = try await client.get("l0")?.version ?? 0
                     try await client.put("l0", "C\(client.number)", version: version)
                     try await world.sleep(for: .milliseconds(10))
-                    try await client.put("l0", "", version: version + 1)
+                    let next = try ReportedNumber(version, as: "a version", from: "a clerk's get").adding(1)
+                    try await client.put("l0", "", version: next)
                     try await first.release()
                 }
             }

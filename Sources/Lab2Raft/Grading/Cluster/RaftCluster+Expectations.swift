@@ -78,13 +78,14 @@ extension RaftCluster {
     ///   - first: the result for the first command of the series.
     ///   - number: how many commands after the first this one came.
     public func expectNext(_ submission: Submission, after first: Submission, number: Int, from server: Int) throws {
-        guard submission.index != first.index + number else { return }
+        let next: Int = try ReportedNumber(first.index, as: "index", from: "S\(server)'s start()").adding(number)
+        guard submission.index != next else { return }
         let failure = LabFailure(
-            submission.index > first.index + number ? .extraEntry : .wrongSubmission, nodes: [server],
+            submission.index > next ? .extraEntry : .wrongSubmission, nodes: [server],
             term: first.term, index: submission.index,
             message: """
                 S\(server)'s start() returned index \(submission.index) for command \(number + 1) of a series. The \
-                first command got index \(first.index), so this one must get \(first.index + number).
+                first command got index \(first.index), so this one must get \(next).
                 """,
             question: "Is the command already in the log when start() returns?")
         guard failure.kind == .extraEntry else { throw failure }

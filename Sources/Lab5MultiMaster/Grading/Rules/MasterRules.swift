@@ -37,11 +37,13 @@ struct MasterRules {
         }
         votes.replica(sender, didAsk: request)
         slots.replica(sender, didAsk: request)
-        note(request.value, at: request.slot)
+        try note(request.value, at: request.slot)
     }
 
-    private mutating func note(_ value: SlotValue, at slot: Slot) {
-        if let write = value.write { proposed[write.id, default: []].insert(slot) }
+    private mutating func note(_ value: SlotValue, at slot: Slot) throws(LabFailure) {
+        guard let write = value.write else { return }
+        try slot.checkNumber()
+        proposed[write.id, default: []].insert(slot)
     }
 
     /// Checks and records a reply to `AcceptSlot`.
@@ -52,7 +54,7 @@ struct MasterRules {
         case .accepted(let value):
             // A replica that recovers another replica's undecided slot may learn the slot's write here, before the
             // owner has sent any request.
-            note(value, at: request.slot)
+            try note(value, at: request.slot)
             votes.replica(replica, didAccept: value, in: request.ballot, at: request.slot)
             try slots.replica(replica, didAccept: value, in: request.ballot, at: request.slot)
         case .committed(let value):
@@ -183,7 +185,11 @@ struct MasterRules {
                     """
             )
             try checks.raise(failure.citing("5B.6"))
-            if order.isAhead(replica) { _ = turns.replica(replica, isFirstToApply: slot) { _ in nil } }
+            if order.isAhead(replica) {
+                try slot.checkColumn()
+                try slot.checkNumber()
+                _ = turns.replica(replica, isFirstToApply: slot) { _ in nil }
+            }
             return try order.replica(replica, didApply: slot, write)
         }
         let isDone = value.write.map { order.place(of: $0) != nil } ?? true

@@ -8,7 +8,13 @@ struct RelatedSlots {
 
     /// Checks a newly decided slot against the decided slots of the other columns.
     mutating func slot(_ slot: Slot, isDecidedAs value: SlotValue) throws(LabFailure) {
+        try slot.checkColumn()
+        try slot.checkNumber()
         for column in Frontier.columns where column != slot.column {
+            guard (-ReportedNumber.limit..<Int.max).contains(value.dependencies[column]) else {
+                throw ReportedNumber(value.dependencies[column], as: "a dependency of \(slot)", from: "a replica")
+                    .misuse("a frontier holds each column's last known slot, or 0")
+            }
             // The decided slot depends on all slots of this column before `first`.
             let first = value.dependencies[column] + 1
             for number in first..<max(first, last[column] + 1) {

@@ -112,6 +112,12 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
         return servers.look(at: server) { $0.inspect(instance) }
     }
 
+    /// A ballot number that is larger by `margin` than the one that a server has promised.
+    package func number(_ margin: Int, abovePromiseOf server: Int, _ instance: Instance) throws -> Int {
+        let promised: Int = inspect(server, instance)?.promised.number ?? 0
+        return try ReportedNumber(promised, as: "promised.number", from: "S\(server)'s inspect(_:)").adding(margin)
+    }
+
     /// Returns the number of bytes on a server's disk.
     public func diskSize(of server: Int) -> Int { servers.disks[server].size(of: \.raftState) }
 

@@ -51,7 +51,8 @@ public final class ScriptedProposer: @unchecked Sendable {
         var seen = Ballot.zero
         var failures = 0
         while node.clock.now < deadline {
-            let ballot = Ballot(number: seen.number + 1, proposer: proposer)
+            let number: Int = try ReportedNumber(seen.number, as: "promised.number", from: "an acceptor").adding(1)
+            let ballot = Ballot(number: number, proposer: proposer)
             let promises = await askAll(Prepare(instance: instance, ballot: ballot))
             seen = promises.map(\.promised).reduce(ballot, max)
             if promises.count(where: \.isGranted) >= quorum {

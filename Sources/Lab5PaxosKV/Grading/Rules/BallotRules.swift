@@ -28,7 +28,7 @@ struct BallotRules {
         guard let first, first != request.value else { return }
         rivals[request.instance, default: []].append(Vote(ballot: request.ballot, value: request.value))
         throw LabFailure(
-            .twoValuesInOneBallot, nodes: [request.ballot.proposer - 1], section: "2.2",
+            .twoValuesInOneBallot, nodes: [request.ballot.proposer &- 1], section: "2.2",
             message: """
                 two values were proposed for \(request.instance.oneLine) in ballot \(request.ballot.oneLine): \
                 '\(first.content)' and '\(request.value.content)'.

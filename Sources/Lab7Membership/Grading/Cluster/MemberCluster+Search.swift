@@ -44,7 +44,9 @@ extension MembershipEntry {
 extension MemberCluster {
     fileprivate func attack(hasHierarchies: Bool) async throws {
         let target = servers.target
-        target.voters = { [unowned self] in membership(of: $0)?.membership.voters.servers ?? [] }
+        target.voters = { [unowned self] in
+            membership(of: $0)?.membership.voters.servers.filter((0..<size).contains) ?? []
+        }
         target.mustProgress = { [unowned self] in MembershipEntry.shared(byQuorum: $0, membership(of:)) != nil }
         let adversary = Adversary(against: [target], within: FaultModel(.service), hasAdministration: true, in: world)
         let dice = adversary.dice

@@ -165,7 +165,7 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
     private func noteUnobserved(in observed: ObservedState, of server: Int, after end: Int) {
         let state = observed.state
         let index = observed.entry.index
-        let lastHidden = index > state.snapshotIndex ? index - 1 : index
+        let lastHidden: Int = min(index > state.snapshotIndex ? index - 1 : index, state.lastIndex)
         if powerless.remove(server) != nil {
             unobserved.formUnion(stride(from: end + 1, through: lastHidden, by: 1))
         } else if state.role == .leader {

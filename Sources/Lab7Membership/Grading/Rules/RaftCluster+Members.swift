@@ -1,3 +1,4 @@
+import Harness
 import Lab2RaftGrading
 import LabKit
 
@@ -13,6 +14,14 @@ extension RaftCluster {
     ) -> MembershipRules {
         let rules = MembershipRules(first: first, in: world) { [unowned self] server in
             guard let state = inspect(server), let entry = membership(server) else { return nil }
+            // The rules count through these indexes.
+            let (index, field): (Int, String) =
+                state.snapshotIndex > ReportedNumber.limit
+                ? (state.snapshotIndex, "snapshotIndex") : (state.lastIndex, "lastIndex")
+            guard index.magnitude <= ReportedNumber.limit else {
+                world.fail(ReportedNumber(index, as: field, from: "S\(server)'s inspect()").misuse(nodes: [server]))
+                return nil
+            }
             return .init(state: state, entry: entry)
         } logTerm: { [unowned self] server, index in
             group.running[server].flatMap { running in

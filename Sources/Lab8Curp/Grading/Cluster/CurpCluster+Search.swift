@@ -36,7 +36,9 @@ extension CurpCluster {
     fileprivate func attack(hasRecovery: Bool) async throws {
         let target = servers.target
         if membersMayChange {
-            target.voters = { [unowned self] in membership(of: $0)?.voters.servers ?? [] }
+            target.voters = { [unowned self] in
+                membership(of: $0)?.voters.servers.filter((0..<size).contains) ?? []
+            }
             target.mustProgress = { [unowned self] in isSettledQuorum($0) }
         }
         var model = FaultModel(.service, crashes: hasRecovery, separatesServers: hasRecovery)

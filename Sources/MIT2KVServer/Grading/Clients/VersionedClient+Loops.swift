@@ -38,7 +38,7 @@ extension VersionedClient {
             version = try await get(key)?.version ?? 0
             try clients.expectNoAbandonedPut()
         }
-        return version + 1
+        return try ReportedNumber(version, as: "a version", from: "C\(number)'s get").adding(1)
     }
 
     /// Puts and reads keys until a time (MIT's `OneClientPut`).

@@ -108,7 +108,7 @@ struct PropertyDump {
     private func list(_ children: Mirror.Children, level: Int) -> String {
         func child(_ offset: Int) -> Any { children[children.index(children.startIndex, offsetBy: offset)].value }
         let count: Int = children.count
-        guard let entry, count > 0, (0...1).contains(count - entry.lastIndex + entry.snapshotIndex),
+        guard let entry, count > 0, (0...1).contains(count - entry.lastIndex &+ entry.snapshotIndex),
             entry.index > entry.lastIndex - count, entry.index <= entry.lastIndex, Self.isLogEntry(child(0))
         else { return Self.shortened(count: count) { element(child($0), level: level) } }
         // The list ends with the entry at `lastIndex`, with or without a placeholder at its start.

@@ -20,7 +20,7 @@ extension RaftCluster {
     package func excusesSlowElection(among servers: [Int], sinceTerm term: Int) throws -> Bool {
         guard world.revision.excusesOutdatedCandidates else { return false }
         let states = servers.filter(isConnected).map(rules.lastSeen)
-        let terms = (states.map(\.term).max() ?? 0) - term
+        let terms = (states.map(\.term).max() ?? 0) &- term
         guard terms >= 2, !states.contains(where: { $0.role == .leader }),
             states.contains(where: { ($0.lastTerm, $0.lastIndex) != (states[0].lastTerm, states[0].lastIndex) })
         else { return false }

@@ -79,7 +79,7 @@ extension RaftCluster {
                     .tooSlow, nodes: [leader], term: last.term, index: before.commitIndex + 1, section: "5.3",
                     message: """
                         S\(leader) was given \(count) commands at once. Its commit index has stalled three times for \
-                        80 ms, with \(last.index - before.commitIndex) commands left. A message takes only a few \
+                        80 ms, with \(last.index &- before.commitIndex) commands left. A message takes only a few \
                         milliseconds. \(situation)
                         """,
                     question: """

@@ -32,7 +32,7 @@ extension MemberCluster {
         var limit: Duration = limit
         try await world.wait(within: limit, lookingEvery: pause, until: isElected)
         // With long timeouts, the usual limit holds only a few elections, which the scenario's faults can all spoil.
-        if leader == nil, limit == .seconds(5), servers.lastSeenTerm > term, servers.lastSeenTerm - 4 <= term {
+        if leader == nil, limit == .seconds(5), servers.lastSeenTerm > term, servers.lastSeenTerm &- 4 <= term {
             try await world.wait(within: limit * 2, lookingEvery: pause, until: isElected)
             limit *= 3
         }

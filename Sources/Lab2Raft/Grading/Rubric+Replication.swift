@@ -161,8 +161,8 @@ extension Rubric {
         Requirement(
             "2B.23",
             """
-            Three servers use at most 30 RPCs for the first election, 42 RPCs for a dozen commands and 60 RPCs for an \
-            idle second.
+            Three servers use at most 30 RPCs for the first election, not counting split votes, 42 RPCs for a dozen \
+            commands and 60 RPCs for an idle second.
             """,
             kinds: [.tooManyRPCs], tests: ["testCount"]),
         Requirement(

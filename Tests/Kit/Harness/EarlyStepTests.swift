@@ -61,6 +61,7 @@ final class EarlyStepTests: XCTestCase {
         hasty.warnings = [try XCTUnwrap(sampleVerdict(failure: LabFailure(.tooSoon, message: "oops")).finding)]
         let text = summary([expected], [hasty], step: 1)
         XCTAssert(text.contains("tooSoon") && text.contains("Next, finish step 1, begin:"), text)
+        XCTAssert(text.contains("Then go on with step 2"), text)
     }
 
     func testAFailureIsExpectedOnlyInItsStep() {

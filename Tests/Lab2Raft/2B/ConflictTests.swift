@@ -92,7 +92,7 @@ final class ConflictTests: LabTestCase {
                 cluster.setLink(from: voter, to: upToDate, isUp: false)
 
                 // The outdated follower starts an election. The leader adopts its term, but rejects it.
-                let term = (cluster.status(of: voter)?.term ?? 0) + 1
+                let term = (cluster.status(of: voter)?.term ?? 0) &+ 1
                 try await cluster.world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
                     cluster.status(of: voter)?.term == term
                 }

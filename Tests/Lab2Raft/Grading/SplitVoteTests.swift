@@ -26,6 +26,7 @@ final class SplitVoteTests: XCTestCase {
     func testFixedTimeoutsFailOnASlowNetwork() throws {
         let message = try XCTUnwrap(failure(latency: 30)).message
         XCTAssert(message.contains("The vote was split in 10 elections") && message.contains("up to 30 ms"), message)
+        XCTAssertFalse(message.contains("after 5 seconds"), message)
     }
 
     func testElectionsThatABugSpoilsAreNotSplitVotes() throws {

@@ -154,8 +154,8 @@ extension RaftCluster {
         }
         guard repeatedSplitVotes(among: servers) == nil else {
             return """
-                Is each election timeout drawn anew, from a range that is many times wider than the time that a request \
-                takes? A timer that ticks should tick many times within that range.
+                Is each election timeout drawn anew, from a range that is many times wider than the time that a \
+                request takes? A timer that ticks should tick many times within that range.
                 """
         }
         let recent: VirtualTime = VirtualTime(

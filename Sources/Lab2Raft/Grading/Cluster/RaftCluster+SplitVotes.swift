@@ -39,7 +39,7 @@ extension RaftCluster {
         return silence == nil && !areSplit.dropFirst().dropLast().contains(false) ? areSplit.count { $0 } : 0
     }
 
-    /// On a network that the test has made slow, waits for as long as votes keep being split, up to `grace`.
+    /// On a network that is slower than usual, waits for as long as votes keep being split, up to `grace`.
     /// - Parameter start: when the wait for a leader began.
     /// - Returns: the leader, if one was elected meanwhile.
     func waitOutSplitVotes(among servers: [Int], since start: VirtualTime) async throws -> Int? {
@@ -48,7 +48,7 @@ extension RaftCluster {
         else { return nil }
         world.note("votes were split on a slow network, so the test waits longer", by: MachineNames.tester)
         var leader: Int?
-        try await world.wait(within: Self.grace) {
+        try await world.wait(within: Self.grace, lookingEvery: .milliseconds(500)) {
             leader = try newestLeader(among: servers)
             return leader != nil || splitVotes(among: servers, since: start) == 0
         }

@@ -182,7 +182,7 @@ extension ReadCluster {
         let states = (0..<size).compactMap { servers.inspect($0) }
         let end = states.map(\.lastIndex).max() ?? index
         let newest = states.map(\.term).max() ?? term
-        guard end - index > newest - term else { return }
+        guard end - index > newest &- term else { return }
         try world.report(
             LabFailure(
                 .readInLog, nodes: servers.connectedServers, term: newest, section: "8",

@@ -13,7 +13,8 @@ extension MemberCluster {
         return terms.sorted { $0.term > $1.term }.map(\.server)
     }
 
-    /// Waits until one of the candidates is leader. By default, every server is a candidate.
+    /// Waits until one of the candidates is leader. By default, every server is a candidate. A limit of 5 s grows to
+    /// 15 s if one to four elections have failed in that time.
     /// - Parameter pause: the polling interval.
     /// - Throws: `noLeader`.
     public func leader(
@@ -32,7 +33,9 @@ extension MemberCluster {
         var limit: Duration = limit
         try await world.wait(within: limit, lookingEvery: pause, until: isElected)
         // With long timeouts, the usual limit holds only a few elections, which the scenario's faults can all spoil.
-        if leader == nil, limit == .seconds(5), servers.lastSeenTerm > term, servers.lastSeenTerm &- 4 <= term {
+        if leader == nil, limit == .seconds(5), (1...4).contains(servers.lastSeenTerm &- term),
+            isElected() || !leaders.contains(where: servers.isConnected)
+        {
             try await world.wait(within: limit * 2, lookingEvery: pause, until: isElected)
             limit *= 3
         }

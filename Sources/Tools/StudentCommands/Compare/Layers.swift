@@ -151,7 +151,7 @@ func addLayers(to violations: inout [ViolatedRequirement], _ options: CompareOpt
     // Prebuilt graders cannot be rebuilt, because their source is unknown.
     guard options.graders == nil, solution != "reference" else { return }
     // The same seed gives a different run with a different Raft, so a rare failure needs more seeds to recur.
-    let seeds: Int = max(6, 2 * options.seeds)
+    let seeds: Int = min(max(6, 2 * options.seeds), 1_000_000)
     var checked: [String: [ResultLine]] = [:]
     func grader(of lab: String) throws -> Grader {
         Grader(

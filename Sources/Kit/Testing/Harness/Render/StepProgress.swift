@@ -194,7 +194,11 @@ struct StepProgress {
             if let expected = early.expectedFailure, expected.matches(focus) {
                 // A failure turns the findings before it into warnings, even those that would fail the test.
                 guard entries.allSatisfy(\.warnings.isEmpty) else {
-                    return advice("Next, finish step \(early.number), \(early.title):", read: early, run: early)
+                    let (sentence, lines): (String, [String]) = advice(
+                        "Next, finish step \(early.number), \(early.title):", read: early, run: early)
+                    // A warning can also be harmless, and must not be a dead end.
+                    let onward: String = "Then go on with step \(following.number), \(following.title):"
+                    return (sentence, lines + [onward] + own.directions(to: following))
                 }
                 let sentence: String =
                     "The page expects this failure after step \(early.number): \(expected.kind) goes away in a later "

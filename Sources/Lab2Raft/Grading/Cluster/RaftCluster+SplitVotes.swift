@@ -39,20 +39,20 @@ extension RaftCluster {
         return silence == nil && !areSplit.dropFirst().dropLast().contains(false) ? areSplit.count { $0 } : 0
     }
 
-    /// On a network that is slower than usual, waits for as long as votes keep being split, up to `grace`.
+    /// On a network that is slower than usual, waits for as long as votes keep being split, up to `grace` in a run.
     /// - Parameter start: when the wait for a leader began.
     /// - Returns: the leader, if one was elected meanwhile.
     func waitOutSplitVotes(among servers: [Int], since start: VirtualTime) async throws -> Int? {
         guard let delay = longestRequestTime(among: servers), delay > world.faults.latency.upperBound,
-            splitVotes(among: servers, since: start) > 0
+            timeForSplitVotes < Self.grace, splitVotes(among: servers, since: start) > 0
         else { return nil }
         world.note("votes were split on a slow network, so the test waits longer", by: MachineNames.tester)
-        var leader: Int?
-        try await world.wait(within: Self.grace, lookingEvery: .milliseconds(500)) {
-            leader = try newestLeader(among: servers)
-            return leader != nil || splitVotes(among: servers, since: start) == 0
+        let extended: VirtualTime = world.now
+        defer { timeForSplitVotes += world.now - extended }
+        try await world.wait(within: Self.grace - timeForSplitVotes, lookingEvery: .milliseconds(500)) {
+            try newestLeader(among: servers) != nil || splitVotes(among: servers, since: start) == 0
         }
-        return leader
+        return try newestLeader(among: servers)
     }
 
     /// The vote requests that split votes have cost so far, at one from each candidate to each other server.

@@ -56,6 +56,8 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     var applied: AppliedLog
     /// What the scenario is waiting for right now.
     var waits: [Wait] = []
+    /// The extra time that split votes have been given in this run.
+    var timeForSplitVotes: Duration = .zero
     /// Whether every quorum is a majority of all servers.
     var hasFixedMembers: Bool { rules.hasFixedMembers }
     /// A separate random stream for the service's pauses, so that they do not affect the scenario's draws.

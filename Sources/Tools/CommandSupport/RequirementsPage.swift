@@ -81,7 +81,7 @@ package struct RequirementsPage {
         }
     }
 
-    /// The extra tests with their commands. Those to which the course gives points are listed with their part.
+    /// The extra tests that run only on request, with their commands. The others are listed with their part.
     private var extra: [[String]] {
         let shown: [SurveyLine] = tests.filter {
             TestName.isExtra($0.test) && $0.points(in: course, profile: profile) == nil

@@ -34,7 +34,7 @@ final class ElectiveTests: XCTestCase {
     func testProfilesBeforeVersion3HaveNoLab9Tests() {
         XCTAssertThrowsError(try read("format = 2\nlabs = Lab9")) {
             XCTAssertEqual(
-                "\($0)", "course.ini:2: the profile standard 2 has no tests of Lab9. Write profile = standard 5.")
+                "\($0)", "course.ini:2: the profile standard 2 has no tests of Lab9. Write profile = standard 6.")
         }
         let rubric = Rubric(lab: "Lab9Transactions", buildsOn: [], requirements: [])
         let points = [Revision.first, .second, .third].map {

@@ -80,7 +80,7 @@ final class TrackTests: XCTestCase {
 
     func testProfileVersion1HasNoMITLabTests() throws {
         XCTAssertThrowsError(try read("labs = MIT2\nprofile = mit")) {
-            XCTAssertEqual("\($0)", "course.ini:2: the profile mit 1 has no tests of MIT2. Write profile = mit 5.")
+            XCTAssertEqual("\($0)", "course.ini:2: the profile mit 1 has no tests of MIT2. Write profile = mit 6.")
         }
         let rubric = Rubric(lab: "MIT2KVServer", buildsOn: [], requirements: [])
         let points = [Revision.first, .second].map {

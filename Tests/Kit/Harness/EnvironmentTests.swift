@@ -16,7 +16,7 @@ final class EnvironmentTests: XCTestCase {
             try ["standard 4", "standard"].map { try LabEnvironment(["LAB_PROFILE": $0]).safetyCap }, [75, 85])
         var course = Course()
         course.safetyCap = 60
-        XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "standard 5"], course: course).safetyCap, 60)
+        XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "standard 6"], course: course).safetyCap, 60)
         for variables in [["LAB_PROFILE": "MIT"], ["LAB_SAFETY_CAP": "101"], ["LAB_SAFETY_CAP": "75%"]] {
             XCTAssertThrowsError(try LabEnvironment(variables))
         }
@@ -33,7 +33,7 @@ final class EnvironmentTests: XCTestCase {
             try LabEnvironment(["LAB_PROFILE": $0], course: course).profile.label
         }
         XCTAssertEqual(labels, ["standard 1", "mit 1", "mit 2", "strict 2"])
-        XCTAssertEqual(try LabEnvironment([:]).profile.label, "standard 5")
+        XCTAssertEqual(try LabEnvironment([:]).profile.label, "standard 6")
         XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "standard 1"]).profile.revision, .first)
         for name in ["standard 0", "standard 99", "standard 1 1", "1"] {
             XCTAssertThrowsError(try LabEnvironment(["LAB_PROFILE": name]), name)

@@ -6,10 +6,23 @@ final class ExtraTestTests: XCTestCase {
     private let extra: String = "Lab2BTests.T/testCommandRatesAsExtra"
     private let usual: String = "Lab2BTests.T/testExtra"
 
-    func testAnExtraTestIsInNoProfile() {
+    func testOnlyStandardAndStrictHaveExtraTestsFromVersion6On() {
         let tests: [String] = [extra, usual, "Lab2BExam.T/testCommandRatesAsExtra"]
         for profile in Profile.all {
-            XCTAssertEqual(tests.map { Rubric.kit.points(of: TestName($0), declared: 2, in: profile) }, [nil, 2, 2])
+            let isIncluded = tests.map { Rubric.kit.points(of: TestName($0), declared: 0, in: profile) != nil }
+            XCTAssertEqual(isIncluded, [profile.version >= 6 && profile.name != .mit, true, true], profile.label)
+        }
+    }
+
+    func testAFailureKeepsThePointsUnlessItIsUnsafe() throws {
+        for (kind, points) in [(LabFailure.Kind(harm: "lostWrite"), 85), (.testError, 100)] {
+            var entries = [Gradebook.Entry(test: usual, points: 100), Gradebook.Entry(test: extra, points: 0)]
+            entries[0].add(sampleVerdict(failure: nil))
+            entries[1].add(sampleVerdict(failure: LabFailure(kind, message: "oops")))
+            let text = try XCTUnwrap(Summary(entries: entries, seeds: 10, isHandedIn: true).text)
+            XCTAssert(text.contains("\(points) of 100 points, 1 of 2 tests"), text)
+            XCTAssertFalse(text.contains("Before you hand in"), text)
+            XCTAssertEqual(text.contains("An extra test failed"), points == 100, text)
         }
     }
 

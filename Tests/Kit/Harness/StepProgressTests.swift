@@ -214,7 +214,7 @@ final class StepProgressTests: XCTestCase {
         for (part, tests) in Dictionary(grouping: tests, by: \.part) {
             let names = tests.map { "\(part)Tests.T/\($0.method)" }
             let page = try XCTUnwrap(LabPage.of(names[0]))
-            XCTAssertEqual(names.filter { page.step(of: $0) == nil }, names.filter(TestName.isExtra))
+            XCTAssertEqual(names.filter { page.step(of: $0) == nil }, [])
             XCTAssertEqual(names.compactMap(page.step).min { $0.number < $1.number }.flatMap(page.part), part)
             for name in names {
                 let filter = page.step(of: name).flatMap { page.command(for: $0, including: name) }?.filter

@@ -25,4 +25,7 @@ extension World {
         marks[situation] = marks[situation] ?? false
         return Mark(world: self, situation: situation)
     }
+
+    /// Declares a mark only from a revision on. A missed mark causes more runs, which would change an older version.
+    package func mark(_ situation: String, from first: Revision) -> Mark? { revision >= first ? mark(situation) : nil }
 }

@@ -31,6 +31,9 @@ package struct Profile: Hashable, Sendable {
         Profile(name: .mit, version: 5, revision: .fifth),
         Profile(name: .standard, version: 5, revision: .fifth),
         Profile(name: .strict, version: 5, revision: .fifth),
+        Profile(name: .mit, version: 6, revision: .sixth),
+        Profile(name: .standard, version: 6, revision: .sixth),
+        Profile(name: .strict, version: 6, revision: .sixth),
     ]
 
     /// The default version of each profile.

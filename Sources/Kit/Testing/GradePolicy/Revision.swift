@@ -12,11 +12,13 @@ package enum Revision: Int, Comparable, Sendable {
     case fourth
     /// Points follow the work that was done, and the output accounts for each one that was lost.
     case fifth
+    /// The extra tests run with their parts, and tests create their situations in designs other than the reference.
+    case sixth
 
     /// The default revision.
-    package static let newest: Revision = .fifth
+    package static let newest: Revision = .sixth
     /// The revision that can still change, because its profiles are not published yet. Nil if all are published.
-    package static let open: Revision? = nil
+    package static let open: Revision? = .sixth
 
     package static func < (left: Revision, right: Revision) -> Bool { left.rawValue < right.rawValue }
 }
@@ -47,6 +49,8 @@ extension Revision {
     package var paysOnlyForWorkSeen: Bool { self >= .fifth }
     /// Whether a score lists the lost points by cause, and takes the safety cap from the unsafe parts first.
     package var itemisesLosses: Bool { self >= .fifth }
+    /// Whether a scenario waits for its situation or forces it, where a fixed schedule would suit only some designs.
+    package var adaptsToDesigns: Bool { self >= .sixth }
     /// Whether the adversary also starts a client's operation at the instant at which a message arrives.
     package var startsOperationsAsMessagesArrive: Bool { self >= .second }
     /// Whether the adversary requires minimal quorums to make progress before it ends all faults.

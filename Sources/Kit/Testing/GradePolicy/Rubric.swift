@@ -55,7 +55,7 @@ package struct Rubric: Codable, Sendable {
     /// - Parameter declared: the points in its source.
     /// - Returns: nil if the profile does not have the test.
     package func points(of test: TestName, declared: Int, in profile: Profile) -> Int? {
-        guard profile.has(part: test.coursePart), !test.isExtra else { return nil }
+        guard profile.has(part: test.coursePart), !test.isExtra(outside: profile) else { return nil }
         guard position(of: test) != nil else { return declared }
         return switch profile.name {
         case .mit: isMITs(test) ? declared : nil

@@ -24,7 +24,7 @@ final class VariantRun {
         tree = job.tree
         self.planted = planted
         var grader: Grader = Grader(bundle: planted.program.path, lab: variant.selection)
-        // Unfinished work is judged by its score, of which extra tests are no part.
+        // Unfinished work is judged by its score, so only the profile's tests run.
         grader.includesExtraTests = variant.limit == nil
         self.grader = grader
     }

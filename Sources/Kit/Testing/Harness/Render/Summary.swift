@@ -154,12 +154,19 @@ struct Summary {
         return lines.count > 2 ? [lines[0], lines[1].dropLast(4) + " ..."] : lines
     }
 
+    private var hasFailedExtraTest: Bool {
+        entries.contains { TestName.isExtra($0.test) && $0.points == 0 && $0.worst != nil }
+    }
+
     /// - Parameter part: the part whose line must stay on the last screen, with the total.
     private func score(around part: String?) -> [(line: String, isEssential: Bool)] {
         let totals: Totals = totals
         var lines: [(String?, Bool)] = totals.parts.map { ($0.line, totals.parts.count <= 3 || $0.name == part) }
         lines += [(totals.parts.count > 1 ? totals.total.line : nil, true), (totals.mit?.line, false)]
         lines += (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
+        if hasFailedExtraTest, totals.total.worth > 0, totals.total.earned == totals.total.worth {
+            lines.append(("An extra test failed. It is worth no points, but it has found a bug.", true))
+        }
         lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]
         return lines.compactMap { text, isEssential in text.map { ("  " + $0, isEssential) } }
     }
@@ -190,7 +197,8 @@ struct Summary {
     /// Full points here do not yet mean full points in grading.
     private var staticCheck: [String] {
         let labs: [String] = ordered.filter { $0.points > 0 }.compactMap { LabName.lab(of: $0.part) }.uniqued()
-        guard isHandedIn, !isPicked, !labs.isEmpty, totals.total.earned == totals.total.worth else { return [] }
+        guard isHandedIn, !isPicked, !labs.isEmpty, totals.total.earned == totals.total.worth, !hasFailedExtraTest
+        else { return [] }
         return [
             "Grading also runs a static check of your code. Before you hand in, try it with:",
             TestCommand(filter: labs.joined(separator: " "), verb: ("pack", ""), environment: [:]).line,

@@ -1,10 +1,17 @@
 import Foundation
 
-/// Decides whether an extra test runs. A filter for its lab, part or class selects it too, but does not ask for it.
+/// Decides whether an extra test runs although the profile lacks it. A filter for its lab, part or class selects it
+/// too, but does not ask for it.
 enum ExtraTests {
-    /// Whether this is an extra test to which the course gives no points.
+    static func isOutsideProfile(_ test: String) -> Bool {
+        TestName.isExtra(test) && TestName(test).isExtra(outside: LabEnvironment.current.profile)
+    }
+
+    /// Whether this is an extra test that the profile and the course leave out.
     static func isUngraded(_ test: String) -> Bool {
-        TestName.isExtra(test) && LabEnvironment.current.course.points(of: TestName(test), usually: nil) == nil
+        guard TestName.isExtra(test) else { return false }
+        let usual: Int? = isOutsideProfile(test) ? nil : 0
+        return LabEnvironment.current.course.points(of: TestName(test), usually: usual) == nil
     }
 
     /// Whether this is an extra test that nobody has asked for.

@@ -6,8 +6,6 @@ extension Revision {
     var putsArbitraryValues: Bool { self >= .fourth }
     /// Whether a pause or a silent link interrupts a transaction for over a minute.
     var hasLongOutages: Bool { self >= .fourth }
-    /// Whether scenarios declare coverage marks, which cause extra runs if the marked situation is not reached.
-    var marksTransactions: Bool { self >= .fourth }
     /// Whether the random tests end with races, in which a rival or a restart comes between a transaction's requests.
     var racesRequests: Bool { self >= .fifth }
 }

@@ -78,9 +78,15 @@ final class LostMessageTests: LabTestCase {
 
             // The voter grants its vote, but the network holds the reply.
             let vote = messages.hold(.replies(from: [voter], to: [candidate]))
-            // A candidate with PreVote never gets this far, because it receives no replies.
-            let hasVoted = try await cluster.world.wait(within: .seconds(3)) {
-                cluster.status(of: voter)?.term ?? 0 > first
+            // Earlier replies pass, because they may answer a PreVote, or refuse while the old leader seems alive.
+            let adapts = cluster.world.revision.adaptsToDesigns
+            let requests = adapts ? messages.hold(.requests(from: [voter], to: [candidate])) : nil
+            let hasVoted = try await cluster.world.wait(within: .seconds(adapts ? 30 : 3)) {
+                let isInNewTerm = cluster.status(of: voter)?.term ?? 0 > first
+                guard adapts else { return isInNewTerm }
+                if isInNewTerm, cluster.inspect(voter)?.votedFor == candidate { return true }
+                vote.release()
+                return false
             }
 
             // The candidate times out and starts another election, whose request is lost.
@@ -89,10 +95,11 @@ final class LostMessageTests: LabTestCase {
             let hasMovedOn = try await cluster.world.wait(within: .seconds(3)) {
                 cluster.status(of: candidate)?.term ?? 0 > term
             }
-            lateVote.reach(if: hasVoted && hasMovedOn && vote.heldCount > 0)
+            lateVote.reach(if: hasVoted && hasMovedOn && vote.heldCount + (requests?.heldCount ?? 0) > 0)
 
             // The old vote arrives. An invariant checks that it does not elect the candidate (`unelectedLeader`).
             vote.end()
+            requests?.end()
             try await cluster.sleep(for: .milliseconds(100))
         }
     }
@@ -126,8 +133,16 @@ final class LostMessageTests: LabTestCase {
 
                 // The third server stops receiving heartbeats, and is elected with the old leader's vote.
                 messages.drop(.requests(from: [old], to: [next]))
-                let isElected = try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
-                    cluster.status(of: next)?.isLeader == true && rejections[1].heldCount > 0
+                let hasWon = { cluster.status(of: next)?.isLeader == true && rejections[1].heldCount > 0 }
+                var isElected = try await cluster.world.wait(
+                    within: .seconds(5), lookingEvery: .milliseconds(1), until: hasWon)
+                if !isElected, cluster.world.revision.adaptsToDesigns {
+                    // A leader may ignore candidates, so its first rejection deposes it. Its last one stays held.
+                    rejections[0].release(1)
+                    rejections[0].lose(rejections[0].heldCount - 1)
+                    rejections[1].lose()
+                    isElected = try await cluster.world.wait(
+                        within: .seconds(5), lookingEvery: .milliseconds(1), until: hasWon)
                 }
                 lateRejection.reach(if: isElected && rejections[0].heldCount > 0)
 

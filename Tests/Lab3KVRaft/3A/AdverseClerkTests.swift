@@ -210,6 +210,7 @@ final class AdverseClerkTests: LabTestCase {
 extension KVCluster {
     /// Checks that a client's appends are fast once the leader has answered it.
     fileprivate func expectToRemember(_ leader: Int, _ client: KVClient<Clerk>) async throws {
+        let isStable = world.mark("one leader answers a series of appends", from: .sixth)
         try await client.put("k", "first of \(client.number)")
         let start = world.now
         let operations = 20
@@ -219,6 +220,7 @@ extension KVCluster {
         for number in 0..<operations { try await client.append("k", " \(number)") }
         let duration = world.now - start
         let count = requests(by: [client]) - before
+        isStable?.reach(if: servers.status(of: leader)?.isLeader == true)
         guard duration > limit, servers.status(of: leader)?.isLeader == true else { return }
         // Extra requests show that the clerk forgot the leader. Otherwise, blame slow commits.
         let isClerksFault = count > operations

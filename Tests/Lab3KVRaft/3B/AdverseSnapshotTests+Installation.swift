@@ -280,7 +280,10 @@ extension KVCluster {
             servers.setClockRate(0.05, of: server)
             servers.restart(server)
         }
-        let isElected = try await world.wait(within: .seconds(3)) { servers.status(of: nextLeader)?.isLeader == true }
+        var isElected = try await world.wait(within: .seconds(3)) { servers.status(of: nextLeader)?.isLeader == true }
+        if !isElected, world.revision.adaptsToDesigns {
+            isElected = try await servers.forceElection(of: nextLeader)
+        }
         election.reach(if: isElected)
         for server in others { servers.setClockRate(1, of: server) }
     }
@@ -384,8 +387,11 @@ extension RaftCluster {
 
         // The first rejection deposes the leader. The others arrive after its re-election.
         rejections.release(1)
-        let isElected = try await world.wait(within: .seconds(2)) {
+        var isElected = try await world.wait(within: .seconds(2)) {
             status(of: leader).map { $0.isLeader && $0.term > term } ?? false
+        }
+        if !isElected, world.revision.adaptsToDesigns {
+            isElected = try await forceElection(of: leader, after: term)
         }
         lateRejection.reach(if: isElected && rejections.heldCount > 0)
         rejections.end()

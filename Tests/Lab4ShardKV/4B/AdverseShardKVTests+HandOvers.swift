@@ -73,6 +73,8 @@ extension AdverseShardKVTests {
 
     /// A shard's installation is in the log twice, with client writes in between. The second copy must not overwrite
     /// those writes.
+    ///
+    /// The second copy comes from a duplicated request, or from a new leader that has not executed the first.
     func testAShardComesTwice() {
         shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
             try await cluster.join(100, 101)
@@ -90,6 +92,14 @@ extension AdverseShardKVTests {
                     heal()
                     try await cluster.join(oldOwner)
                     try await cluster.settle()
+                }
+
+                // A group that pulls its shards logs one twice only after a change of leader.
+                guard cluster.world.revision.adaptsToDesigns else { return }
+                cluster.world.network.conditions.duplication = 0
+                for (oldOwner, newOwner) in [(100, 101), (101, 100)] {
+                    try await cluster.changeLeaderAfterInstallation(from: oldOwner, to: newOwner)
+                    try await cluster.join(oldOwner)
                 }
             }
         }
@@ -166,6 +176,50 @@ extension ShardCluster {
             for shard in shards { try await administrator.move(shard: shard, to: group) }
             try await sleep(for: .milliseconds(300))
         }
+    }
+
+    /// A group leaves, and the new owner's leader crashes as it installs a shard. The next leader has that entry, but
+    /// cannot execute it before the old owner has sent more. Those messages arrive when clients have had time to write.
+    fileprivate func changeLeaderAfterInstallation(from oldOwner: Int, to newOwner: Int) async throws {
+        let secondCopy = world.mark("the old owner of a shard sends to a new leader that has not installed it yet")
+        let (old, new) = (machines(of: [oldOwner]), machines(of: [newOwner]))
+        let group = self[newOwner]
+        try await waitForShards()
+
+        // The leader's last messages are lost, so no follower learns that the installation is committed.
+        var crash: (leader: Int, shard: Int)?
+        didArrive = { [weak self] shard, receiver in
+            guard let self, crash == nil, receiver == newOwner, let leader = group.leader else { return }
+            crash = (leader, shard)
+            setLinks(from: [new[leader]], to: new, areUp: false)
+            group.crash(leader)
+        }
+        defer { didArrive = nil }
+        try await leave(oldOwner)
+        try await world.wait(within: .seconds(10)) { crash != nil }
+        guard let crash else { return }
+        var copies = [world.messages.hold(.requests(from: Set(old), to: Set(new)))]
+        try await world.wait(within: .seconds(10), lookingEvery: .microseconds(500)) { group.leader != nil }
+
+        // The new leader commits nothing until it has had time to pull the shard again.
+        let commits = world.messages.hold(.replies(from: Set(new), to: Set(new)))
+        let pulled = world.messages.hold(.replies(from: Set(old), to: Set(new)))
+        copies.append(pulled)
+        setLinks(from: [new[crash.leader]], to: new, areUp: true)
+        group.start(crash.leader)
+        try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(5)) { pulled.heldCount > 0 }
+        func isServed() -> Bool {
+            group.leader.flatMap { group.look(at: $0) { $0.inspect() } }?.serves.contains(crash.shard) ?? false
+        }
+        secondCopy.reach(if: !isServed() && copies.contains { $0.heldCount > 0 })
+        commits.end()
+
+        // The delay varies, because it must be shorter than the timeout of the solution's call.
+        try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(5), until: isServed)
+        try await sleep(for: .milliseconds(30 + random(below: 300)))
+        for rule in copies { rule.end() }
+        try await waitForShards()
+        try await sleep(for: .milliseconds(200))
     }
 
     /// Delays one group's messages to another by up to 150 ms, and the receiving leader's commits by 200 ms.

@@ -159,6 +159,7 @@ extension ShardCluster {
     /// Checks that a blocked hand-over does not delay a later one. Group 100 must send a shard to group 101, which is
     /// down, and in the next configuration another shard to group 102.
     fileprivate func expectLaterShardToOvertake(_ values: [String], by client: KVClient<Clerk>) async throws {
+        let overtaking = world.mark("a group applies the next configuration while a hand-over is blocked", from: .sixth)
         let owned = try await shards(of: 100, atLeast: 2)
         guard let key = values.indices.first(where: { shard(of: $0) == owned[1] }) else { return }
         self[101].crashAll()
@@ -169,6 +170,7 @@ extension ShardCluster {
         let haveApplied = try await world.wait(within: .seconds(2)) {
             [100, 102].allSatisfy { reached(by: $0) >= number }
         }
+        overtaking?.reach(if: haveApplied)
         let limit = Duration.seconds(10)
         world.enforces(limit, .unanswered)
         guard haveApplied,

@@ -45,6 +45,9 @@ extension MultiMasterTests {
     /// second read begins then, so it cannot share the first one's reply.
     func testReadsAmongWrites() {
         masters(Master.self, points: 6) { cluster in
+            let overlap = cluster.world.mark(
+                "a read begins after a write, while a read from before it still waits", from: .sixth)
+
             // R0 asks only R1, and all messages to R2 are slow.
             let pairing = try await cluster.pair([0: 1])
             let late = [MessageMatch.requests(from: [0, 1], to: [2]), .replies(from: [0, 1], to: [2])]
@@ -57,6 +60,7 @@ extension MultiMasterTests {
 
             // The second read begins after that write, so it must see it.
             let second = cluster.read(by: 2)
+            overlap?.reach(if: !first.isOver)
             try await cluster.pass(3)
             for rule in late + pairing { rule.end() }
             for read in [first, second] { try await cluster.end(of: read, within: 40) }

@@ -129,6 +129,8 @@ final class MultiMasterTests: LabTestCase {
     /// same holds at any replica: R0 also receives the second write, and learns that it is decided in R1's column.
     func testReturnsInOrder() {
         masters(Master.self, points: 7) { cluster in
+            let outOfOrder = cluster.world.mark("a slot is decided before an earlier one of its column", from: .sixth)
+
             // R1's first write is held.
             try await cluster.pair([0: 1, 1: 2])
             let held = cluster.hold("b1 ")
@@ -143,6 +145,10 @@ final class MultiMasterTests: LabTestCase {
             let elsewhere = cluster.ask(again: second, by: 0)
             try await cluster.until("R1's second write is accepted") { answers.count > 0 }
             try await cluster.pass(1)
+            func isDecided(_ call: ClientCall) -> Bool? {
+                cluster.ownSlot(of: call).flatMap { cluster.inspect(1, $0)?.isCommitted }
+            }
+            outOfOrder?.reach(if: [first, second].map(isDecided) == [false, true])
 
             // A later write returns at R0.
             heldElsewhere.end()
@@ -160,6 +166,7 @@ extension MultiMasterCluster {
     /// Holds R2's write. R1 knows of it only as a dependency of its own write, and then R0 asks R1.
     /// - Parameter isRestarted: whether R1 restarts before R0 asks.
     fileprivate func writeWithIndirectDependency(at key: String, isRestarted: Bool) async throws {
+        let indirect = world.mark("a write returns while a slot that it depends on indirectly is open", from: .sixth)
         let pairing = try await pair([0: 1, 1: 2, 2: 0])
         let commits = loseCommits()
         let held = messages.hold(.requests(AcceptSlot.self, from: [2]))
@@ -171,6 +178,7 @@ extension MultiMasterCluster {
             start(1)
         }
         try await end(of: append("a ", to: key, by: 0))
+        indirect?.reach(if: !late.isOver)
         held.end()
         try await end(of: late)
         for rule in pairing + [commits] { rule.end() }

@@ -149,6 +149,7 @@ final class PaxosKVTests: LabTestCase {
     /// Replies to a clerk are lost while another client writes the same key. The retried write must take effect once.
     func testLostAnswers() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
+            let retry = cluster.world.mark("a clerk retries a write that is already chosen", from: .sixth)
             let deaf = cluster.makeClient()
             let other = cluster.makeClient()
             for round in 0..<3 {
@@ -164,6 +165,7 @@ final class PaxosKVTests: LabTestCase {
                 }
 
                 // The replies arrive again. The append must return, and a read must find it only once.
+                retry?.reach(if: cluster.countWrites(of: "x") >= 6 * (round + 1))
                 cluster.setReplies(to: deaf, areDropped: false)
                 try await write
                 try await other.get("x")
@@ -178,6 +180,8 @@ final class PaxosKVTests: LabTestCase {
     /// the next version, but still holds its losing vote for the contested one.
     func testAskingAgain() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
+            let lostVersion = cluster.world.mark(
+                "a write that one acceptor has accepted loses its version", from: .sixth)
             let writer = cluster.makeClient()
             let other = cluster.makeClient()
 
@@ -214,6 +218,7 @@ final class PaxosKVTests: LabTestCase {
             // The write comes first if it was chosen after all, for example because S0 called its own
             // acceptor directly.
             let isFirst = cluster.mayBeChosen("a ", at: Instance(key: "x", version: 1))
+            lostVersion?.reach(if: !isFirst)
             try await other.expect(isFirst ? "a b c " : "b c a ", at: "x")
         }
     }
@@ -267,6 +272,9 @@ final class PaxosKVTests: LabTestCase {
     /// server is cut off, it must not answer.
     func testAServerThatWasAway() {
         paxos(PaxosServer.self, Clerk.self, servers: 5, points: 5) { cluster in
+            let staleVote = cluster.world.mark(
+                "a server answers while its acceptor has votes for values that lost", from: .sixth)
+
             // Two clients see the first version, and can then reach only S0.
             let reader = cluster.makeClient()
             let writer = cluster.makeClient()
@@ -302,6 +310,7 @@ final class PaxosKVTests: LabTestCase {
             }
 
             // A write through S0 must build on that value.
+            staleVote?.reach()
             try await writer.append("x", "!")
 
             // S0 can learn the next version only from S1. The other two acceptors that it reaches have not seen it.

@@ -12,6 +12,7 @@ extension ScriptedPaxosTests {
     /// was that of its second attempt; and a refusal had made it jump far ahead.
     func testAProposerRestarts() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
+            let otherValue = cluster.world.mark("a restarted proposer gets another value chosen", from: .sixth)
             let parts = [(1, 2, 0), (0, 1, 2), (1, 2, 0), (1, 2, 0), (1, 2, 0)]
             for (version, (voter, witness, other)) in parts.enumerated() {
                 // Each case has its own instance. In the last one, a large promise makes S0 jump far ahead.
@@ -56,6 +57,7 @@ extension ScriptedPaxosTests {
                 }
 
                 // The new value must have been accepted in a larger ballot.
+                otherValue?.reach()
                 if let vote = cluster.inspect(witness, x)?.vote, vote.ballot <= used {
                     throw LabFailure(
                         .notDurable, nodes: [0], section: "2.5",

@@ -115,9 +115,11 @@ final class ScriptedPaxosTests: LabTestCase {
     /// whatever order the replies arrive. The key of each case says which reply is late, and where the old vote is.
     ///
     /// The ballots differ in their numbers, or only in their proposers. A vote that a refusal reports does not count,
-    /// even if its ballot is larger.
+    /// even if its ballot is larger. An acceptor's later promise does not make its vote any newer.
     func testTheLargestVote() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
+            let bothVotes = cluster.world.mark(
+                "a proposer receives two votes, and the older comes with the larger promise", from: .sixth)
             let script = cluster.makeScript()
             for (smaller, larger) in [(ballot(1, 11), ballot(2, 10)), (ballot(1, 10), ballot(1, 11))] {
                 for (late, old) in [(0, 0), (0, 1), (1, 0), (1, 1)] {
@@ -126,10 +128,18 @@ final class ScriptedPaxosTests: LabTestCase {
                     try await script.accept(cluster.value("v1"), in: smaller, x, at: [old])
                     try await script.accept(cluster.value("v2"), in: larger, x, at: [1 - old, 2])
 
+                    // The acceptor with the old vote has since promised a ballot above both.
+                    if cluster.world.revision.adaptsToDesigns {
+                        try await script.prepare(ballot(100, 10), x, at: [old])
+                    }
+                    let oldVotes = cluster.messages.count(
+                        .replies(to: Prepare.self, from: [old], to: [0]) { $1.isGranted && $1.promised > larger })
+
                     // S0 receives both votes, one of them late, and must adopt v2.
                     let delay = cluster.messages.delay(.replies(to: Prepare.self, from: [late]), by: cluster.latency)
                     let blocked = cluster.block(0, from: [2])
                     try await cluster.expect(cluster.propose("v3", at: x, by: 0), "v2")
+                    bothVotes?.reach(if: oldVotes.count > 0)
                     for rule in blocked + [delay] { rule.end() }
                 }
             }
@@ -147,6 +157,7 @@ final class ScriptedPaxosTests: LabTestCase {
     /// reports a vote.
     func testTheSmallestBallot() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
+            let oneVote = cluster.world.mark("only one of the promises to a proposer reports a vote", from: .sixth)
             let script = cluster.makeScript()
             for late in [1, 2] {
                 // S0 and S1 choose a value in the smallest ballot.
@@ -157,7 +168,10 @@ final class ScriptedPaxosTests: LabTestCase {
                 // first.
                 let delay = cluster.messages.delay(.replies(to: Prepare.self, from: [late]), by: cluster.latency)
                 let blocked = cluster.block(2, from: [0])
+                let emptyPromises = cluster.messages.count(
+                    .replies(to: Prepare.self) { $1.isGranted && $1.vote == nil })
                 try await cluster.expect(cluster.propose("v2", at: x, by: 2), "v1")
+                oneVote?.reach(if: emptyPromises.count > 0)
                 for rule in blocked + [delay] { rule.end() }
             }
         }
@@ -169,33 +183,40 @@ final class ScriptedPaxosTests: LabTestCase {
     /// The acceptor with the largest promise replies first. In a second instance, the refusal comes in phase 2.
     func testCatchingUp() {
         paxos(PaxosServer.self, Clerk.self, servers: 5, points: 3) { cluster in
-            // S0 reaches three acceptors. Their refusals arrive in the order 5000, 500, 50.
+            let refusal = cluster.world.mark("acceptors with different promises refuse a proposer", from: .sixth)
+
+            // A proposer may start above its own acceptor's promise, so that must not be the largest.
+            let proposer = cluster.world.revision.adaptsToDesigns ? 3 : 0
+
+            // It reaches three acceptors. Their refusals arrive in the order 5000, 500, 50.
             let x = Instance(key: "x", version: 1)
             let script = cluster.makeScript()
             for (acceptor, number) in [(0, 5000), (1, 500), (2, 50)] {
                 try await script.prepare(ballot(number, 10), x, at: [acceptor])
                 cluster.messages.delay(.replies(to: Prepare.self, from: [acceptor]), by: cluster.latency * acceptor)
             }
-            cluster.block(0, from: [3, 4])
+            cluster.block(proposer, from: [3, 4])
 
-            // S0 proposes, and the test records each ballot that it uses.
+            // It proposes, and the test records each ballot that it uses.
             let ballots = Ballots()
             cluster.messages.count(
-                .requests(Prepare.self, from: [0]) {
+                .requests(Prepare.self, from: [proposer]) {
                     if $0.ballot > .zero { ballots.seen.insert($0.ballot) }
                     return true
                 })
-            try await cluster.expect(cluster.propose("v", at: x, by: 0), "v")
+            try await cluster.expect(cluster.propose("v", at: x, by: proposer), "v")
+            refusal?.reach(if: ballots.seen.count > 1)
 
             // A proposer that jumps above the largest promise needs few ballots.
             let bound = 3
             cluster.world.enforces(bound, "ballots", .tooManyRPCs)
             if ballots.seen.count > bound {
                 let failure = LabFailure(
-                    .tooManyRPCs, nodes: [0], section: "2.4",
+                    .tooManyRPCs, nodes: [proposer], section: "2.4",
                     message: """
-                        acceptors had promised ballot numbers up to 5000, and S0 needed \(ballots.seen.count) ballots \
-                        to exceed them: \(ballots.seen.sorted().map(\.oneLine).joined(separator: ", ")).
+                        acceptors had promised ballot numbers up to 5000, and S\(proposer) needed \
+                        \(ballots.seen.count) ballots to exceed them: \
+                        \(ballots.seen.sorted().map(\.oneLine).joined(separator: ", ")).
                         """,
                     question: """
                         Is the next ballot above the largest ballot that any refusal reported, and not only above the \
@@ -205,7 +226,7 @@ final class ScriptedPaxosTests: LabTestCase {
             }
 
             // It must also jump when the refusal answers an `Accept`.
-            try await cluster.refuseAValue(of: 0)
+            try await cluster.refuseAValue(of: proposer)
         }
     }
 
@@ -215,6 +236,8 @@ final class ScriptedPaxosTests: LabTestCase {
     /// value, both complete that value.
     func testOthersValuesAreForgotten() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
+            let secondAttempt = cluster.world.mark(
+                "a proposer that has adopted a vote gets promises without it", from: .sixth)
             for (isRead, third) in [(false, nil), (true, nil), (false, "bar"), (true, "bar")] {
                 // S1 finds a vote at S0 and proposes that value. Its `Accept` requests are held.
                 let x = Instance(key: "\(isRead ? "read" : "written"), \(third ?? "nothing") at S2", version: 1)
@@ -240,6 +263,7 @@ final class ScriptedPaxosTests: LabTestCase {
                 // `borrowedValue`.
                 let isBorrowed = try await cluster.end(of: proposal)?.content == "foo" && third == nil
                 if !isBorrowed { try await cluster.expect(proposal, third ?? (isRead ? nil : "own")) }
+                secondAttempt?.reach(if: !isBorrowed)
                 for rule in others + [prepares] { rule.end() }
             }
         }
@@ -249,6 +273,9 @@ final class ScriptedPaxosTests: LabTestCase {
     /// value in the same ballot.
     func testASilentMajority() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
+            let noVote = cluster.world.mark(
+                "after its Accept is lost, a proposer gets promises without a vote", from: .sixth)
+
             // Only S0 has a vote.
             let x = Instance(key: "x", version: 1)
             let script = cluster.makeScript()
@@ -263,9 +290,11 @@ final class ScriptedPaxosTests: LabTestCase {
             // S1 now reaches only itself and S2, which have no vote. An invariant checks that each ballot has one
             // value.
             let others = cluster.block(1, from: [0])
+            let promises = cluster.messages.count(.replies(to: Prepare.self, from: [2], to: [1]) { $1.isGranted })
             for rule in blocked + [accepts] { rule.end() }
             // Either value may be returned, because the proposer may also resend "foo" in the same ballot.
             try await cluster.end(of: proposal)
+            noVote?.reach(if: promises.count > 0)
 
             // A read by S2 must return too.
             for rule in others { rule.end() }
@@ -280,6 +309,7 @@ extension PaxosCluster {
     /// S1's query finds a vote at S0, but the promises for its ballot report another value with a larger ballot. The
     /// read must complete and return that other value.
     fileprivate func finishAnotherWrite() async throws {
+        let otherVote = world.mark("a read's query and its promises report different votes", from: .sixth)
         let x = Instance(key: "found first", version: 1)
         let script = makeScript()
         try await script.accept(value("foo"), in: ballot(3, 10), x, at: [0])
@@ -287,6 +317,7 @@ extension PaxosCluster {
         let asked = messages.drop(.requests(Prepare.self, from: [1], to: [2]) { $0.ballot == .zero })
         let promised = messages.drop(.requests(Prepare.self, from: [1], to: [0]) { $0.ballot > .zero })
         try await expect(read(x, by: 1), "bar")
+        otherVote?.reach(if: asked.count > 0 && promised.count > 0)
         for rule in [asked, promised] { rule.end() }
     }
 
@@ -296,7 +327,7 @@ extension PaxosCluster {
         let accepts = messages.hold(.requests(Accept.self, from: [server]))
         let proposal = propose("v", at: x, by: server)
         try await until("S\(server) sends Accept for its value") { accepts.heldCount > 0 }
-        let larger = ballot(try number(5000, abovePromiseOf: server, x), 10)
+        let larger = ballot(try number(5000, abovePromiseOf: 0, x), 10)
         try await makeScript().prepare(larger, x, at: [0, 1, 2])
         let refusals = messages.count(.replies(to: Accept.self, to: [server]) { !$1.isGranted })
         accepts.end()

@@ -185,7 +185,7 @@ final class LeaseTests: LabTestCase {
             try await cluster.handOverWithLateReleases(from: cluster.settle(cluster.makeClient(), "2"))
             try await cluster.defyARival(of: cluster.servers.checkOneLeader())
 
-            // A successor whose transfer was overtaken by another must ignore its late message.
+            // A server must ignore the late message of a transfer that another has followed.
             try await cluster.handOverTwice(from: cluster.settle(cluster.makeClient(), "3"))
 
             // A former successor's later election is an ordinary one, so the voters' promises apply to it.
@@ -208,6 +208,15 @@ final class LeaseTests: LabTestCase {
 
             // A rival must still not be elected during the leader's lease.
             try await cluster.defyARival(of: cluster.servers.checkOneLeader())
+
+            // The same holds right after such calls, before a heartbeat can renew the promises.
+            guard cluster.world.revision.adaptsToDesigns else { return }
+            let next = try await cluster.settle(cluster.makeClient(), "2")
+            try await cluster.defyARival(of: next) { rival in
+                let voters = cluster.others(than: next).filter { $0 != rival }
+                for voter in voters { cluster.transferLeadership(from: voter, to: voters[0]) }
+                try await cluster.sleep(for: cluster.latency / 5)
+            }
         }
     }
 

@@ -122,7 +122,7 @@ extension MembershipTests {
     /// Gives a goal to a disconnected leader and to a follower. Neither may pursue that goal when it is elected later.
     ///
     /// The leader's first step reaches no other server. After its re-election, its log grows beyond the index of that
-    /// lost step.
+    /// lost step. Finally, one server loses the first steps of two leaders in a row.
     func testTheFirstStepIsLost() {
         members(MemberServer.self, servers: 6, points: 4) { cluster in
             // The leader is cut off, appends a hundred commands, and is given a goal. No other server receives any of
@@ -153,6 +153,9 @@ extension MembershipTests {
             try await cluster.expectKept(
                 newer, by: others[0], onceAskedFor: goal,
                 because: "It was not the leader then, so it had to ignore the request")
+
+            // A server must not return to a step that it has lost before.
+            if cluster.world.revision.adaptsToDesigns { try await cluster.overwriteTwoMembershipsInARow() }
         }
     }
 
@@ -201,6 +204,37 @@ extension MembershipTests {
 }
 
 extension MemberCluster {
+    /// A server's uncommitted membership is overwritten by entries that hold another, and these are overwritten too.
+    /// An invariant checks that it returns to the committed membership (`wrongMembership`).
+    fileprivate func overwriteTwoMembershipsInARow() async throws {
+        let replacement = world.mark("one uncommitted membership replaces another")
+        let voters = Voters.majority(Array(0..<5))
+        let step = Membership(voters: voters, learners: [5])
+        try await change(to: Membership(voters: voters))
+
+        // The first leader is cut off with its entry. Its clock is slow, so that it starts no election.
+        let first = try await settle()
+        let four = voters.servers.filter { $0 != first }
+        servers.partition([[first], four, [5]])
+        servers.setClockRate(0.05, of: first)
+        guard case .accepted = propose(step, at: first) else { return }
+        try await write(among: four)
+
+        // The second leader reaches only the first, which receives the write and a membership together.
+        let second = try await leader(among: four)
+        let three = four.filter { $0 != second }
+        guard case .accepted(let index) = propose(step, at: second) else { return }
+        servers.partition([[first, second], three, [5]])
+        replacement.reach(if: try await world.wait(within: .seconds(3)) { membership(of: first)?.index == index })
+        servers.setClockRate(1, of: first)
+
+        // The third leader has neither membership.
+        try await write(among: three)
+        servers.heal()
+        try await write()
+        try await expectAllApplied(on: first, after: "it was reconnected")
+    }
+
     /// Checks that a learner still receives the log after the leader crashed during a change, before any further
     /// request.
     fileprivate func expectLearning(_ learner: Int, after leader: Int, onTheWayTo goal: Membership) async throws {

@@ -54,12 +54,16 @@ extension MembershipTests {
                 .lagging(4), to: Membership(voters: .all([trio(0), .majority([3, 4])])), at: leader,
                 for: "S4 is still down, though S3 has the log")
 
-            // The leader crashes, and the next one must bring S4 up to date.
+            // The leader crashes. The next one must bring S4 up to date, although its first requests get no reply.
             cluster.servers.crash(leader)
+            if cluster.world.revision.adaptsToDesigns {
+                try await cluster.write()
+                try await cluster.sleep(for: .seconds(1))
+            }
             cluster.servers.start(4)
             try await cluster.write()
             let successor = try await cluster.leader()
-            try await cluster.expectAllApplied(on: 4, after: "S\(successor) was elected")
+            try await cluster.expectAllApplied(on: 4, after: "it was started and S\(successor) was elected")
 
             // One voter of three is left, and two learners that have the whole log.
             let voter = (0..<3).first { $0 != leader && $0 != successor }!
@@ -280,6 +284,8 @@ extension MembershipTests {
     /// instead of leaving. The cluster starts with S0 alone, so the old voters differ from the initial membership.
     func testOldVotersAreStillNeeded() {
         members(MemberServer.self, servers: 6, first: .majority([0]), points: 5) { cluster in
+            let removal = cluster.world.mark("only the old voters have the entry that removes them", from: .sixth)
+
             // The cluster reaches a joint configuration.
             let old = trio(0)
             let new = trio(1)
@@ -298,6 +304,7 @@ extension MembershipTests {
             let isKnown = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 old.servers.allSatisfy { cluster.membership(of: $0)?.index == index }
             }
+            removal?.reach(if: isKnown)
             if isKnown, let last = cluster.servers.submit("after the membership", to: leader)?.index {
                 try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                     old.servers.allSatisfy { cluster.servers.inspect($0)?.lastIndex == last }

@@ -47,6 +47,7 @@ final class FastPathTests: LabTestCase {
     /// for the reply to its previous request.
     func testAConflictWaitsForTheLog() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
+            let conflict = cluster.world.mark("a put conflicts with one that took the fast path", from: .sixth)
             let one = cluster.makeClient()
             let other = cluster.makeClient()
             _ = try await cluster.settle(one)
@@ -61,6 +62,7 @@ final class FastPathTests: LabTestCase {
 
                 // If the first put was slow, it may have reached the leader after the second.
                 if let end = first.end, end - first.start <= cluster.latency * 2.8 {
+                    conflict?.reach()
                     try await one.expect("second \(number)", at: "x")
                 } else {
                     try await one.get("x")
@@ -118,6 +120,8 @@ final class FastPathTests: LabTestCase {
     /// That write was not recorded because it conflicted with an earlier one.
     func testWhatIsOnNoRecord() {
         curp(CurpServer.self, Clerk.self, points: 6) { cluster in
+            let conflict = cluster.world.mark(
+                "a command reaches the leader before a conflicting one is executed", from: .sixth)
             let client = cluster.makeClient()
             let script = cluster.makeScript()
             let active = try await cluster.settle(client)
@@ -128,6 +132,7 @@ final class FastPathTests: LabTestCase {
                 """
             func expectConflict(_ command: CurpCommand, with earlier: CurpCommand, _ reason: String) async throws {
                 let reply = await script.propose(command, to: active.leader, in: active.view)
+                conflict?.reach(if: !cluster.hasExecuted(earlier.id, at: active.leader))
                 guard case .accepted = reply, !cluster.hasExecuted(earlier.id, at: active.leader) else { return }
                 try cluster.expectNotAccepted(
                     true, by: active.leader, command, though: reason, question: question)

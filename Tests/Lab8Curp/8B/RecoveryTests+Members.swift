@@ -65,10 +65,13 @@ extension RecoveryTests {
 
             // No other server can be elected now.
             let silence = cluster.messages.drop(.requests(from: Set(others), to: Set(0..<4)))
-            let successor = try await cluster.servers.waitForLeader(among: [leader], within: .seconds(5))
+            var isElected = try await cluster.servers.waitForLeader(among: [leader], within: .seconds(5)) != nil
+            if !isElected, cluster.world.revision.adaptsToDesigns {
+                isElected = try await cluster.servers.forceElection(of: leader)
+            }
             silence.end()
             // The election may fail if the previous leader refuses its vote.
-            guard successor != nil else { return }
+            guard isElected else { return }
             reelection.reach()
 
             // Its view opens this time, and it must not pursue the old goal.
@@ -210,6 +213,8 @@ extension RecoveryTests {
     /// executed.
     func testMembersAreChanging() {
         curp(CurpServer.self, Clerk.self, servers: 4, members: 3, points: 5) { cluster in
+            let oldView = cluster.world.mark(
+                "a command for the old members' view arrives as the new members are committed", from: .sixth)
             let client = cluster.makeClient()
             let script = cluster.makeScript()
             let active = try await cluster.settle(client)
@@ -243,6 +248,7 @@ extension RecoveryTests {
             answers.end()
             try await cluster.sleep(for: .microseconds(100))
             question.end()
+            oldView?.reach(if: cluster.voters(of: view) != .majority(goal))
 
             // Accepting is correct if the solution committed without the held replies and has already
             // opened the new view.
@@ -269,6 +275,7 @@ extension RecoveryTests {
     /// Restarts the leader in the middle of a membership change. Neither it nor the next leader may use the fast path.
     func testHalfwayToNewMembers() {
         curp(CurpServer.self, Clerk.self, servers: 6, members: 3, points: 5) { cluster in
+            let halfway = cluster.world.mark("a new leader opens its view in a joint configuration", from: .sixth)
             let client = cluster.makeClient()
             let active = try await cluster.settle(client)
 
@@ -290,6 +297,7 @@ extension RecoveryTests {
             // Check only in a joint configuration. The new leader may have finished the change, and some
             // solutions never use one.
             guard case .all = cluster.membership(of: leader)?.voters else { return }
+            halfway?.reach()
             try await cluster.expectNoFastPath(for: client, at: leader)
         }
     }

@@ -122,6 +122,7 @@ extension RecoveryTests {
     /// recover a command although the first reply comes from that server.
     func testALateMarker() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 7) { cluster in
+            let lateMarker = cluster.world.mark("a view opens while one witness lacks its marker", from: .sixth)
             let client = cluster.makeClient()
             let script = cluster.makeScript()
             let first = try await cluster.settle(client)
@@ -141,6 +142,7 @@ extension RecoveryTests {
             let view = cluster.inspect(leader)?.view ?? .none
             let command = script.command(.put("1"), at: "k")
             let reply = await script.record(command, at: [late], in: view)[0]
+            lateMarker?.reach(if: view.term == term)
             try cluster.expectNotAccepted(
                 reply == .accepted && view.term == term, by: late, command,
                 though: "it has not executed the marker of that view",
@@ -262,8 +264,11 @@ extension RecoveryTests {
             cluster.servers.crash(second.leader)
             log.lose()
             log.end()
-            let elected = try await cluster.servers.waitForLeader(among: [first.leader], within: .seconds(5))
-            reelection.reach(if: elected != nil)
+            var isElected = try await cluster.servers.waitForLeader(among: [first.leader], within: .seconds(5)) != nil
+            if !isElected, cluster.world.revision.adaptsToDesigns {
+                isElected = try await cluster.servers.forceElection(of: first.leader)
+            }
+            reelection.reach(if: isElected)
             silence.lose()
             silence.end()
 
@@ -285,7 +290,10 @@ extension RecoveryTests {
             var silence = cluster.messages.hold(.requests(from: others, to: Set(0..<5)))
             var reports = cluster.messages.hold(.replies(to: Collect.self, from: others.subtracting([witness])))
             let report = cluster.messages.count(.replies(to: Collect.self, from: [witness]))
-            _ = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5))
+            var isElected = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5)) != nil
+            if !isElected, cluster.world.revision.adaptsToDesigns {
+                isElected = try await cluster.servers.forceElection(of: server)
+            }
             let hasReported = try await cluster.world.wait(within: .seconds(1)) { report.count > 0 }
             try await cluster.sleep(for: cluster.latency * 2)
 
@@ -315,8 +323,11 @@ extension RecoveryTests {
             cluster.servers.crash(active.leader)
             log.lose()
             log.end()
-            let elected = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5))
-            reelection.reach(if: hasReported && elected != nil)
+            isElected = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5)) != nil
+            if !isElected, cluster.world.revision.adaptsToDesigns {
+                isElected = try await cluster.servers.forceElection(of: server)
+            }
+            reelection.reach(if: hasReported && isElected)
             silence.lose()
             silence.end()
 

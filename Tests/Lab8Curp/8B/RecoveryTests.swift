@@ -52,6 +52,7 @@ final class RecoveryTests: LabTestCase {
     /// commands for a newer view.
     func testADeposedLeaderOfFive() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 4) { cluster in
+            let newerView = cluster.world.mark("a command for a newer view reaches a deposed leader", from: .sixth)
             let writer = cluster.makeClient()
             let reader = cluster.makeClient()
             let script = cluster.makeScript()
@@ -73,6 +74,7 @@ final class RecoveryTests: LabTestCase {
             guard let new = cluster.newestLeader(among: majority) else { return }
             let view = cluster.leaderView(of: new).view
             let command = script.command(.put("1"), at: "k")
+            newerView?.reach(if: cluster.servers.status(of: old)?.isLeader == true)
             guard case .accepted = await script.propose(command, to: old, in: view),
                 view.term > cluster.leaderView(of: old).view.term
             else { return }

@@ -43,11 +43,13 @@ extension RaftCluster {
     public func expectCommits(
         ofRounds count: Int, by leader: Int, within limit: Duration, while fault: String? = nil
     ) async throws {
+        let isTimed: Mark? = world.mark("one leader accepts all rounds of timed commands", from: .sixth)
         world.enforces(limit, .tooSlow)
         let start = world.now
         for round in 0..<count {
             let submissions = (0...round % 3).map { submit("round \(round), number \($0)", to: leader) }
             guard let last = submissions.last ?? nil, last.isLeader else { return }
+            isTimed?.reach(if: round == count - 1)
             while inspect(leader)?.commitIndex ?? 0 < last.index {
                 guard world.now - start <= limit else {
                     return try reportNotSentAtOnce(leader, round, of: count, within: limit, while: fault)
@@ -61,9 +63,11 @@ extension RaftCluster {
     /// check ends if the leader steps down.
     /// - Throws: `tooSlow`.
     public func expectNoRests(inBurstOf count: Int, to leader: Int) async throws {
+        let burst: Mark? = world.mark("a leader accepts a burst of commands", from: .sixth)
         guard let last = (0..<count).map({ submit("burst, \($0)", to: leader) }).last ?? nil, last.isLeader else {
             return
         }
+        burst?.reach()
         // The limit accepts a leader that polls every 50 ms, but not one that waits 100 ms for its next heartbeat.
         let rest = Duration.milliseconds(80)
         world.enforces(rest, .tooSlow)

@@ -77,12 +77,14 @@ extension RaftCluster {
     /// committed. The check ends if the leader steps down. Versions 1 to 3 omit it.
     /// - Throws: `tooSlow`.
     package func expectCommits(ofSingleCommands count: Int, within limit: Duration) async throws {
+        let isTimed: Mark? = world.mark("one leader accepts a series of single commands", from: .sixth)
         guard world.revision.timesSingleCommands else { return }
         let leader: Int = try await checkOneLeader()
         let start: VirtualTime = world.now
         world.enforces(limit, .tooSlow)
         for number in 0..<count {
             guard let submission = submit("single, \(number)", to: leader), submission.isLeader else { return }
+            isTimed?.reach(if: number == count - 1)
             while let state = inspect(leader), state.role == .leader, state.commitIndex < submission.index {
                 guard world.now - start <= limit else {
                     return try reportSlowSingleCommands(by: leader, committed: number, of: count, within: limit)

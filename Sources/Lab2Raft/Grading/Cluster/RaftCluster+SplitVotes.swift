@@ -39,14 +39,31 @@ extension RaftCluster {
         return silence == nil && !areSplit.dropFirst().dropLast().contains(false) ? areSplit.count { $0 } : 0
     }
 
-    /// On a network that is slower than usual, waits for as long as votes keep being split, up to `grace` in a run.
+    /// Whether a server's timeouts have both grown and shrunk by 50 ms since a time, as those of a coarse timer do.
+    private func haveTimeoutsVaried(among servers: [Int], since start: VirtualTime) -> Bool {
+        servers.contains { server in
+            let times: [VirtualTime] = (rules.monitor?.cluster.candidacies ?? [])
+                .filter { $0.server == server && $0.time >= start }.map(\.time)
+            let timeouts: [Duration] = zip(times.dropFirst(), times).map { $0 - $1 }
+            let changes: [Duration] = zip(timeouts.dropFirst(), timeouts).map { $0 - $1 }
+            return changes.contains { $0 >= .milliseconds(50) } && changes.contains { $0 <= .milliseconds(-50) }
+        }
+    }
+
+    /// Waits for as long as votes keep being split, up to `grace` in a run, if the network is slower than usual or the
+    /// timeouts are visibly random. Servers start at one instant, so timers that tick can collide on any network.
     /// - Parameter start: when the wait for a leader began.
     /// - Returns: the leader, if one was elected meanwhile.
     func waitOutSplitVotes(among servers: [Int], since start: VirtualTime) async throws -> Int? {
-        guard let delay = longestRequestTime(among: servers), delay > world.faults.latency.upperBound,
-            timeForSplitVotes < Self.grace, splitVotes(among: servers, since: start) > 0
+        guard let delay = longestRequestTime(among: servers), timeForSplitVotes < Self.grace,
+            splitVotes(among: servers, since: start) > 0
         else { return nil }
-        world.note("votes were split on a slow network, so the test waits longer", by: MachineNames.tester)
+        let isSlow: Bool = delay > world.faults.latency.upperBound
+        guard isSlow || world.revision.adaptsToDesigns && haveTimeoutsVaried(among: servers, since: start) else {
+            return nil
+        }
+        let cause: String = isSlow ? "on a slow network" : "in spite of random timeouts"
+        world.note("votes were split \(cause), so the test waits longer", by: MachineNames.tester)
         let extended: VirtualTime = world.now
         defer { timeForSplitVotes += world.now - extended }
         try await world.wait(within: Self.grace - timeForSplitVotes, lookingEvery: .milliseconds(500)) {

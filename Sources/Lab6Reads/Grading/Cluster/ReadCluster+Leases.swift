@@ -44,7 +44,7 @@ extension ReadCluster {
     }
 
     /// Waits for a number of replies, but at most a second, because a leader without a majority may step down.
-    private func waitForAnswers(_ count: Int, of follower: Int, to leader: Int) async throws {
+    func waitForAnswers(_ count: Int, of follower: Int, to leader: Int) async throws {
         let answers = messages.count(.replies(from: [follower], to: [leader]))
         try await wait(within: .seconds(1)) { answers.count >= count }
         answers.end()

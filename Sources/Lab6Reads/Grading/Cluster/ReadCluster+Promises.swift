@@ -55,16 +55,16 @@ extension ReadCluster {
     }
 
     /// Starts a transfer to one server, and then completes a transfer to another. The first server receives its message
-    /// only after the election, and must ignore it.
+    /// after that election, and must ignore it.
     public func handOverTwice(from leader: Int) async throws {
         let secondTransfer = world.mark("a second transfer completes while the first is delayed")
-        guard let (hasty, successor, late) = try await overtakeATransfer(from: leader) else { return }
-        late.end()
+        guard let (hasty, successor, deliver) = try await overtakeATransfer(from: leader) else { return }
+        deliver()
         secondTransfer.reach()
         let term = servers.status(of: successor)?.term ?? 0
         try await expectToLeadOn(
             successor, for: .milliseconds(500), despite: hasty,
-            "received a late message from S\(leader), the leader of the previous term")
+            "received a late message from S\(leader), the leader of an earlier term")
         // Losing leadership is only a minor violation, but it is unsafe for a server to vote during a lease that it
         // confirmed.
         guard hasVotedForItself(hasty, after: term), servers.status(of: successor)?.term != term else { return }
@@ -74,11 +74,11 @@ extension ReadCluster {
 
     private func deliverATransferDuringALease() async throws {
         let first = try await settle(makeClient(), "1")
-        guard let (hasty, leader, late) = try await overtakeATransfer(from: first) else { return }
+        guard let (hasty, leader, deliver) = try await overtakeATransfer(from: first) else { return }
         let reader = try await makeLeaseReader(leader, "1")
         let followers = followers(of: leader).filter { $0 == hasty }
         servers.partition([[leader], others(than: leader)])
-        late.end()
+        deliver()
         try await expectNoCandidate(
             among: followers, duringLeaseOf: leader, reader,
             after: "it received a late transfer message from S\(first), the leader of an earlier term",
@@ -86,10 +86,14 @@ extension ReadCluster {
         heal([reader])
     }
 
-    /// Holds a transfer's messages to one server, and completes a transfer to another.
-    /// - Returns: the two servers and the rule that holds the messages, or nil if the second transfer did not complete.
-    private func overtakeATransfer(from leader: Int) async throws -> (hasty: Int, successor: Int, late: MessageRule)? {
+    /// Keeps a transfer's messages to one server, and completes a transfer to another.
+    /// - Returns: the two servers and a function that delivers the messages, or nil if the second transfer failed.
+    private func overtakeATransfer(from leader: Int) async throws -> (hasty: Int, successor: Int, deliver: () -> Void)?
+    {
         let (hasty, successor) = (others(than: leader)[0], others(than: leader)[1])
+        if world.revision.adaptsToDesigns {
+            return (hasty, successor, try await handOver(from: leader, through: hasty, to: successor))
+        }
         try await waitForQuiet()
         let late = messages.hold(.requests(from: [leader], to: [hasty]))
         transferLeadership(from: leader, to: hasty)
@@ -99,7 +103,7 @@ extension ReadCluster {
             self.servers.status(of: successor)?.isLeader == true
         }
         try await sleep(for: latency * 4)
-        if isHandedOver { return (hasty, successor, late) }
+        if isHandedOver { return (hasty, successor, late.end) }
         late.end()
         return nil
     }

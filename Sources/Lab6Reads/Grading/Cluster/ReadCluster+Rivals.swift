@@ -117,7 +117,7 @@ extension ReadCluster {
     /// Delivers one more request from the leader to a voter, and its reply. Drops all later requests.
     private func letOneRequestPass(from leader: Int, to voter: Int) async throws {
         let heartbeats = messages.count(.requests(from: [leader], to: [voter]))
-        try await wait(within: .milliseconds(200)) { heartbeats.count > 0 }
+        try await wait(within: heartbeatLimit) { heartbeats.count > 0 }
         messages.drop(.requests(from: [leader], to: [voter]))
         try await sleep(for: latency * 2.2)
     }
@@ -170,6 +170,8 @@ extension ReadCluster {
     /// others from electing a new leader when the current one crashes.
     /// - Throws: `noLeader`.
     public func electBesideADeposedLeader() async throws {
+        let staleHeartbeats: Mark? = world.mark(
+            "a deposed leader still sends heartbeats when its successor crashes", from: .sixth)
         let writer = makeClient()
         let deposed = try await settle(writer, "1")
         let others = others(than: deposed)
@@ -182,6 +184,7 @@ extension ReadCluster {
         guard let leader = try await servers.waitForLeader(among: others, within: .seconds(5)) else { return }
         for other in others { servers.setLink(from: deposed, to: other, isUp: true) }
         servers.crash(leader)
+        staleHeartbeats?.reach(if: servers.status(of: deposed)?.isLeader == true)
         let voters = others.filter { $0 != leader }
         world.enforces(.seconds(10), .noLeader)
         guard try await servers.waitForLeader(among: voters, within: .seconds(10)) != nil else {
@@ -292,17 +295,28 @@ extension ReadCluster {
     @available(*, deprecated, renamed: "heal(_:)")
     public func mend(_ clients: [ReadClient<Clerk>]) { heal(clients) }
 
-    /// Waits until a server has started a newer term than the leader's. A server with PreVote may never start one.
+    /// Waits until a server has started a newer term than the leader's or, with PreVote, has asked other followers.
     public func waitForCandidacy(of rival: Int, after leader: Int) async throws {
         let term = servers.inspect(leader)?.term ?? 0
-        try await wait(within: .milliseconds(1500)) { servers.inspect(rival)?.term ?? 0 > term }
+        let candidacy: Mark? = world.mark("a server that receives no heartbeats asks for votes", from: .sixth)
+        let adapts: Bool = world.revision.adaptsToDesigns
+        let requests: MessageRule? =
+            adapts ? messages.count(.requests(from: [rival], to: Set(others(than: leader)))) : nil
+        let hasAsked: Bool = try await wait(within: adapts ? .seconds(5) : .milliseconds(1500)) {
+            servers.inspect(rival)?.term ?? 0 > term || requests?.count ?? 0 > 0
+        }
+        requests?.end()
+        candidacy?.reach(if: hasAsked)
     }
+
+    /// How long to wait for a leader's next heartbeat.
+    var heartbeatLimit: Duration { world.revision.adaptsToDesigns ? .seconds(1) : .milliseconds(200) }
 
     /// Waits until a leader has sent heartbeats to all followers and received their replies.
     func waitForHeartbeats(of leader: Int) async throws {
         let others = others(than: leader)
         let heartbeats = messages.count(.requests(from: [leader], to: Set(others)))
-        try await wait(within: .milliseconds(200)) { heartbeats.count >= others.count }
+        try await wait(within: heartbeatLimit) { heartbeats.count >= others.count }
         heartbeats.end()
         try await sleep(for: latency * 2.2)
     }

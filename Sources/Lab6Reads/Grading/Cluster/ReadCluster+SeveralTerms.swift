@@ -27,7 +27,8 @@ extension ReadCluster {
         try await crash(successor, afterCommitting: "4", for: writer)
         // Drop the other servers' requests, so that only the old leader can be elected.
         let unheard = messages.drop(.requests(from: Set(others), to: Set(0..<size)))
-        let isElected = try await wait(within: .seconds(10)) { servers.status(of: leader)?.isLeader == true }
+        var isElected = try await wait(within: .seconds(10)) { servers.status(of: leader)?.isLeader == true }
+        if !isElected, world.revision.adaptsToDesigns { isElected = try await servers.forceElection(of: leader) }
         reelection.reach(if: isElected)
         unheard.end()
         try await expect(makeClient(mode, nearest: leader).begin("x"), "4")
@@ -88,13 +89,14 @@ extension ReadCluster {
         // In a shrunk run with fewer servers, one reply would be a majority, and give the leader a lease.
         guard world.serversLeftOut == 0 else { return }
         let roundTrip = world.mark("leadership is transferred away and straight back")
+        let unconfirmed: Mark? = world.mark("a get reaches a leader that no majority has answered", from: .sixth)
         defer { messages.endAll() }
         let writer = makeClient()
         let leader = try await settle(writer, "1")
         let others = others(than: leader)
         let (between, slow) = (others[0], others[1])
         let old = messages.hold(.replies(from: [slow], to: [leader]))
-        try await wait(within: .milliseconds(200)) { old.heldCount > 0 }
+        try await wait(within: heartbeatLimit) { old.heldCount > 0 }
         // Let the follower's later replies bypass the hold.
         messages.delay(.replies(from: [slow], to: [leader]), by: .zero)
         for (from, to) in [(leader, between), (between, leader)] {
@@ -108,6 +110,7 @@ extension ReadCluster {
         messages.drop(.replies(from: silent, to: [leader]))
         // A follower may answer with a request of its own.
         if world.revision.allowsRequestsAsReplies { messages.drop(.requests(from: silent, to: [leader])) }
+        if isAnswered, world.revision.adaptsToDesigns { try await waitForAnswers(1, of: between, to: leader) }
         // Make a wrongly held lease last until another leader is elected.
         servers.setClockRate(0.02, of: leader)
         try await sleep(for: latency * 2.2)
@@ -116,6 +119,7 @@ extension ReadCluster {
         if let state = servers.inspect(leader), state.lastTerm == state.term, state.commitIndex == state.lastIndex {
             return servers.setClockRate(1, of: leader)
         }
+        unconfirmed?.reach()
         if isAnswered { old.end() }
         let reading = try await beginGets(by: [.lease], atDeposed: leader, writer)[0]
         servers.setClockRate(1, of: leader)

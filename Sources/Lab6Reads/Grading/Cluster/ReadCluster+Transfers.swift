@@ -154,6 +154,7 @@ extension ReadCluster {
     /// the leader. The successor can still be elected at once, so the leader must not have resumed its lease.
     package func deliverAnAbandonedTransfer() async throws {
         guard world.revision.deliversAbandonedTransfers else { return }
+        if world.revision.adaptsToDesigns { return try await completeAnAbandonedTransfer() }
         let lateMessages = world.mark("a transfer's messages reach the successor seconds late, in the same term")
         let leader = try await settle(makeClient(), "before")
         let reader = try await makeLeaseReader(leader, "before")

@@ -48,6 +48,9 @@ extension MemberCluster {
     public func expectNoRead(
         at leader: Int, for duration: Duration = .milliseconds(500), because reason: String
     ) async throws {
+        let isAsked: Mark? = world.mark(
+            "a get reaches a leader that has no quorum and has not stepped down", from: .sixth)
+        isAsked?.reach(if: leaders.contains(leader))
         let answer = askForRead(at: leader)
         try await sleep(for: duration)
         guard let index = answer.index else { return }

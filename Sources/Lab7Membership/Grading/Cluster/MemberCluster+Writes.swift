@@ -264,8 +264,10 @@ extension MemberCluster {
     public func expectNoWrite(
         at leader: Int, for duration: Duration = .milliseconds(300), because reason: String
     ) async throws {
+        let isAccepted: Mark? = world.mark("a leader without a quorum accepts a command", from: .sixth)
         servers.group.check([leader])
         guard let (command, place) = submit(to: leader), place.isLeader else { return }
+        isAccepted?.reach()
         try await sleep(for: duration)
         guard servers.command(at: place.index) == command else { return }
         // `reason` no longer applies if the leader has moved past the proposed membership, so report that instead.

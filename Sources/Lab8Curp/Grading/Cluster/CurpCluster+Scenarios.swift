@@ -170,11 +170,12 @@ extension CurpCluster {
             rule.lose()
             rule.end()
         }
-        let elected = try await servers.waitForLeader(among: [late], within: .seconds(5))
+        var isElected = try await servers.waitForLeader(among: [late], within: .seconds(5)) != nil
+        if !isElected, world.revision.adaptsToDesigns { isElected = try await servers.forceElection(of: late) }
         silence.lose()
         silence.end()
         try await expectRecovered("1 ", at: "k", after: active.view)
-        return elected != nil
+        return isElected
     }
 
     /// Completes a command by recording it at a new leader that is still collecting records. That leader may accept the

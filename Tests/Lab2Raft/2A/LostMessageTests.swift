@@ -95,7 +95,7 @@ final class LostMessageTests: LabTestCase {
             let hasMovedOn = try await cluster.world.wait(within: .seconds(3)) {
                 cluster.status(of: candidate)?.term ?? 0 > term
             }
-            lateVote.reach(if: hasVoted && hasMovedOn && vote.heldCount + (requests?.heldCount ?? 0) > 0)
+            lateVote.reach(if: hasVoted && hasMovedOn && vote.heldCount > 0)
 
             // The old vote arrives. An invariant checks that it does not elect the candidate (`unelectedLeader`).
             vote.end()

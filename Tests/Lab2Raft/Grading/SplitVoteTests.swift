@@ -18,7 +18,7 @@ final class SplitVoteTests: XCTestCase {
         XCTAssertNil(failure(latency: 30, luckyTerm: 15))
     }
 
-    func testAFastNetworkDoesNot() throws {
+    func testAFastNetworkAllowsNoneToFixedTimeouts() throws {
         let message = try XCTUnwrap(failure(latency: 1, luckyTerm: 15)).message
         XCTAssert(message.contains("after 5 seconds") && message.contains("a request took up to 1 ms"), message)
     }

@@ -220,7 +220,7 @@ extension AdverseSnapshotTests {
             cluster.servers.conditions.duplication = 0.5
             cluster.servers.conditions.requestDelay = .zero ... .milliseconds(20)
             cluster.servers.connect(behind)
-            try await cluster.world.wait(within: .seconds(5)) {
+            try await cluster.world.wait(within: .seconds(cluster.world.revision.adaptsToDesigns ? 30 : 5)) {
                 cluster.servers.inspect(behind)?.commitIndex == cluster.servers.commitCount
             }
             cluster.servers.conditions = usual

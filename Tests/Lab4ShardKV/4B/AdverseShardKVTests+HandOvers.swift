@@ -179,9 +179,9 @@ extension ShardCluster {
     }
 
     /// A group leaves, and the new owner's leader crashes as it installs a shard. The next leader has that entry, but
-    /// cannot execute it before the old owner has sent more. Those messages arrive when clients have had time to write.
+    /// cannot execute it for a while. What the old owner sends meanwhile arrives when clients have had time to write.
     fileprivate func changeLeaderAfterInstallation(from oldOwner: Int, to newOwner: Int) async throws {
-        let secondCopy = world.mark("the old owner of a shard sends to a new leader that has not installed it yet")
+        let takeover = world.mark("a new leader takes over before it has executed a committed installation")
         let (old, new) = (machines(of: [oldOwner]), machines(of: [newOwner]))
         let group = self[newOwner]
         try await waitForShards()
@@ -202,17 +202,21 @@ extension ShardCluster {
         try await world.wait(within: .seconds(10), lookingEvery: .microseconds(500)) { group.leader != nil }
 
         // The new leader commits nothing until it has had time to pull the shard again.
-        let commits = world.messages.hold(.replies(from: Set(new), to: Set(new)))
+        guard let next = group.leader else { return world.messages.endAll() }
+        let commits = [
+            MessageMatch.replies(from: Set(new), to: [new[next]]), .requests(from: Set(new), to: [new[next]]),
+        ]
+        .map { world.messages.hold($0) }
         let pulled = world.messages.hold(.replies(from: Set(old), to: Set(new)))
         copies.append(pulled)
         setLinks(from: [new[crash.leader]], to: new, areUp: true)
         group.start(crash.leader)
-        try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(5)) { pulled.heldCount > 0 }
+        try await world.wait(within: .milliseconds(500), lookingEvery: .milliseconds(5)) { pulled.heldCount > 0 }
         func isServed() -> Bool {
-            group.leader.flatMap { group.look(at: $0) { $0.inspect() } }?.serves.contains(crash.shard) ?? false
+            group.look(at: next) { $0.inspect() }?.serves.contains(crash.shard) ?? false
         }
-        secondCopy.reach(if: !isServed() && copies.contains { $0.heldCount > 0 })
-        commits.end()
+        takeover.reach(if: !isServed())
+        for rule in commits { rule.end() }
 
         // The delay varies, because it must be shorter than the timeout of the solution's call.
         try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(5), until: isServed)

@@ -185,11 +185,14 @@ final class LeaseTests: LabTestCase {
             try await cluster.handOverWithLateReleases(from: cluster.settle(cluster.makeClient(), "2"))
             try await cluster.defyARival(of: cluster.servers.checkOneLeader())
 
-            // A server must ignore the late message of a transfer that another has followed.
+            // A successor whose transfer was overtaken by another must ignore its late message.
             try await cluster.handOverTwice(from: cluster.settle(cluster.makeClient(), "3"))
 
             // A former successor's later election is an ordinary one, so the voters' promises apply to it.
             try await cluster.defyAFormerSuccessor()
+
+            // It must also ignore copies of the messages that made it the leader.
+            if cluster.world.revision.adaptsToDesigns { try await cluster.deliverATransferDuringALease(asCopies: true) }
         }
     }
 

@@ -12,8 +12,8 @@ extension RaftCluster {
     /// Waits for about half a second, and then until a connected server reports that it leads.
     ///
     /// Like MIT's tester, it polls up to ten times, about every half second. Several connected servers may claim to
-    /// lead different terms, because an old leader may not yet know of the new one. On a slow or unreliable network,
-    /// it waits longer while votes keep being split.
+    /// lead different terms, because an old leader may not yet know of the new one. It waits longer while votes keep
+    /// being split, unless the network is fast and the election timeouts show no sign of being random.
     /// - Parameter servers: the servers to poll; nil for all connected servers.
     /// - Returns: the leader of the newest term that one of them leads.
     /// - Throws: `twoLeaders` if two connected servers lead one term; `noLeader` if there is no leader after about 5

@@ -39,9 +39,11 @@ extension RaftCluster {
         return silence == nil && !areSplit.dropFirst().dropLast().contains(false) ? areSplit.count { $0 } : 0
     }
 
-    /// Whether a server's timeouts have both grown and shrunk by 50 ms since a time, as those of a coarse timer do.
-    private func haveTimeoutsVaried(among servers: [Int], since start: VirtualTime) -> Bool {
-        servers.contains { server in
+    /// Whether the split votes since a time are too few to show that timeouts are fixed, or a server's timeouts have
+    /// both grown and shrunk by 50 ms, as those of a coarse timer do.
+    private func mayTimeoutsBeRandom(among servers: [Int], since start: VirtualTime) -> Bool {
+        if splitVotes(among: servers, since: start) < 7 { return true }
+        return servers.contains { server in
             let times: [VirtualTime] = (rules.monitor?.cluster.candidacies ?? [])
                 .filter { $0.server == server && $0.time >= start }.map(\.time)
             let timeouts: [Duration] = zip(times.dropFirst(), times).map { $0 - $1 }
@@ -51,7 +53,7 @@ extension RaftCluster {
     }
 
     /// Waits for as long as votes keep being split, up to `grace` in a run, if the network is slower than usual or the
-    /// timeouts are visibly random. Servers start at one instant, so timers that tick can collide on any network.
+    /// timeouts may be random. Servers start at one instant, so timers that tick can collide on any network.
     /// - Parameter start: when the wait for a leader began.
     /// - Returns: the leader, if one was elected meanwhile.
     func waitOutSplitVotes(among servers: [Int], since start: VirtualTime) async throws -> Int? {
@@ -59,10 +61,10 @@ extension RaftCluster {
             splitVotes(among: servers, since: start) > 0
         else { return nil }
         let isSlow: Bool = delay > world.faults.latency.upperBound
-        guard isSlow || world.revision.adaptsToDesigns && haveTimeoutsVaried(among: servers, since: start) else {
+        guard isSlow || world.revision.adaptsToDesigns && mayTimeoutsBeRandom(among: servers, since: start) else {
             return nil
         }
-        let cause: String = isSlow ? "on a slow network" : "in spite of random timeouts"
+        let cause: String = isSlow ? "on a slow network" : "by what may be bad luck"
         world.note("votes were split \(cause), so the test waits longer", by: MachineNames.tester)
         let extended: VirtualTime = world.now
         defer { timeForSplitVotes += world.now - extended }

@@ -41,9 +41,10 @@ extension ReadCluster {
         }
     }
 
-    /// Transfers leadership to one server, and from there to another.
-    /// - Returns: a function that delivers to the first server copies of the requests that made it the leader.
-    func handOver(from leader: Int, through first: Int, to second: Int) async throws -> () -> Void {
+    /// Transfers leadership to one server, and from there to another. The late messages are copies of the requests that
+    /// made the first server the leader.
+    func completeTwoTransfers(from leader: Int) async throws -> LateTransfer {
+        let (first, second): (Int, Int) = (others(than: leader)[0], others(than: leader)[1])
         let log: RequestLog = RequestLog(from: leader, to: first)
         messages.add(log)
         try await handOver(from: leader, to: first)
@@ -51,7 +52,7 @@ extension ReadCluster {
         try await makeClient(nearest: first).put("y", "between two transfers")
         try await handOver(from: first, to: second)
         try await makeClient(nearest: second).put("y", "after two transfers")
-        return { for request in requests { request.repeatRequest() } }
+        return (first, second, { for request in requests { request.repeatRequest() } })
     }
 }
 

@@ -55,7 +55,7 @@ extension ReadCluster {
     }
 
     /// Starts a transfer to one server, and then completes a transfer to another. The first server receives its message
-    /// after that election, and must ignore it.
+    /// only after the election, and must ignore it.
     public func handOverTwice(from leader: Int) async throws {
         let secondTransfer = world.mark("a second transfer completes while the first is delayed")
         guard let (hasty, successor, deliver) = try await overtakeATransfer(from: leader) else { return }
@@ -64,7 +64,7 @@ extension ReadCluster {
         let term = servers.status(of: successor)?.term ?? 0
         try await expectToLeadOn(
             successor, for: .milliseconds(500), despite: hasty,
-            "received a late message from S\(leader), the leader of an earlier term")
+            "received a late message from S\(leader), the leader of the previous term")
         // Losing leadership is only a minor violation, but it is unsafe for a server to vote during a lease that it
         // confirmed.
         guard hasVotedForItself(hasty, after: term), servers.status(of: successor)?.term != term else { return }
@@ -72,9 +72,14 @@ extension ReadCluster {
         try await deliverATransferDuringALease()
     }
 
-    private func deliverATransferDuringALease() async throws {
+    /// Delivers a transfer's messages while the leader of a later term is cut off, and still has its lease.
+    /// - Parameter asCopies: whether they are copies from a completed transfer. That also tests a leader that needs a
+    ///   reply before it lets its successor start.
+    package func deliverATransferDuringALease(asCopies: Bool = false) async throws {
         let first = try await settle(makeClient(), "1")
-        guard let (hasty, leader, deliver) = try await overtakeATransfer(from: first) else { return }
+        let transfer: LateTransfer? =
+            asCopies ? try await completeTwoTransfers(from: first) : try await overtakeATransfer(from: first)
+        guard let (hasty, leader, deliver) = transfer else { return }
         let reader = try await makeLeaseReader(leader, "1")
         let followers = followers(of: leader).filter { $0 == hasty }
         servers.partition([[leader], others(than: leader)])
@@ -86,22 +91,28 @@ extension ReadCluster {
         heal([reader])
     }
 
-    /// Keeps a transfer's messages to one server, and completes a transfer to another.
-    /// - Returns: the two servers and a function that delivers the messages, or nil if the second transfer failed.
-    private func overtakeATransfer(from leader: Int) async throws -> (hasty: Int, successor: Int, deliver: () -> Void)?
-    {
+    /// The first and the second successor, and a function that delivers the first transfer's messages.
+    typealias LateTransfer = (hasty: Int, successor: Int, deliver: () -> Void)
+
+    /// Holds a transfer's messages to one server, and completes a transfer to another.
+    /// - Returns: nil if the second transfer did not complete.
+    private func overtakeATransfer(from leader: Int) async throws -> LateTransfer? {
         let (hasty, successor) = (others(than: leader)[0], others(than: leader)[1])
-        if world.revision.adaptsToDesigns {
-            return (hasty, successor, try await handOver(from: leader, through: hasty, to: successor))
-        }
+        let adapts: Bool = world.revision.adaptsToDesigns
         try await waitForQuiet()
+        if adapts { servers.setClockRate(0.01, of: hasty) }
         let late = messages.hold(.requests(from: [leader], to: [hasty]))
         transferLeadership(from: leader, to: hasty)
         try await sleep(for: .milliseconds(120))
-        transferLeadership(from: leader, to: successor)
-        let isHandedOver = try await wait(within: .milliseconds(200)) {
-            self.servers.status(of: successor)?.isLeader == true
+        // A leader may ignore the call until it has abandoned the first transfer.
+        var isHandedOver: Bool = false
+        for _ in 0..<(adapts ? 8 : 1) where !isHandedOver {
+            transferLeadership(from: leader, to: successor)
+            isHandedOver = try await wait(within: .milliseconds(adapts ? 500 : 200)) {
+                self.servers.status(of: successor)?.isLeader == true
+            }
         }
+        if adapts { servers.setClockRate(1, of: hasty) }
         try await sleep(for: latency * 4)
         if isHandedOver { return (hasty, successor, late.end) }
         late.end()

@@ -116,7 +116,7 @@ final class CourseFileTests: XCTestCase {
     func testParseErrorReportsLineAndRemedy() throws {
         let mistakes = [
             "\nprofil = mit": "course.ini:2: 'profil' is not a setting. The nearest valid name is 'profile'.",
-            "profile = standard 9": "'standard 5'",
+            "profile = standard 9": "'standard 6'",
             "profile = strikt": "'strict'", "labs = Lab2, 3C": "The nearest valid name is 'Lab3'",
             "labs = Lab3, Lab3B": "'Lab3B' repeats 'Lab3'", "labs = ,": "names no lab", "seeds = 0": "from 1 to 10000",
             "seeds = 99999999999999999999": "from 1 to 10000", "safety-cap = 101": "from 0 to 100",

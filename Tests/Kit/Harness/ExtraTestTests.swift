@@ -22,7 +22,7 @@ final class ExtraTestTests: XCTestCase {
             let text = try XCTUnwrap(Summary(entries: entries, seeds: 10, isHandedIn: true).text)
             XCTAssert(text.contains("\(points) of 100 points, 1 of 2 tests"), text)
             XCTAssertFalse(text.contains("Before you hand in"), text)
-            XCTAssertEqual(text.contains("An extra test failed"), points == 100, text)
+            XCTAssert(text.contains("An extra test failed"), text)
         }
     }
 

@@ -99,6 +99,17 @@ final class ScoreTests: XCTestCase {
 
     // MARK: - Properties
 
+    func testStrictGradingRejectsAFailedExtraTest() {
+        let test = Exam.Test(name: "Lab2BTests.T/testCommandRatesAsExtra", points: 0)
+        let stall = Ledger.Failure(kind: "noLeader", message: "", question: nil, section: nil)
+        for failure in [nil, stall] {
+            var sheet = ScoreSheet("ann", exam: Exam(tests: [test]), seeds: 1, notes: [])
+            sheet.enter([test.name: TestResult(passes: failure == nil ? 1 : 0, seeds: 1, failure, seed: 1)])
+            XCTAssert(sheet.hasAllPoints)
+            XCTAssertEqual(sheet.passesStrictly, failure == nil)
+        }
+    }
+
     func testAllToolsBlameTheFindingThatCostThePoints() throws {
         // The stall follows a harmless precursor, in the same run or in another.
         for stalled in 0...1 {

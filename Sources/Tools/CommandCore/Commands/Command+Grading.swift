@@ -35,7 +35,7 @@ extension Command {
                 Give partial points. If p of n runs pass, a test worth w earns w * (2p - n) / n, rounded down and at \
                 least 0. The default is then 200 seeds.
                 """),
-            Option("--strict", "Exit with status 1 unless all points are earned."),
+            Option("--strict", "Exit with status 1 if a point is lost or an extra test fails."),
             Option("--exit-zero", "Exit with status 0 even if the submission is refused or does not build."),
             Option("--shard K/N", "Grade the Kth of N shards of the class. Give every machine the same seeds file."),
             Option("--jobs N", "Run this many processes (default: one for each core)."),
@@ -53,7 +53,7 @@ extension Command {
             Option("--allow-untested-compiler", "Accept a Swift version that Quorum was not tested with."),
         ],
         statuses: """
-            0 graded, 1 points were lost (with --strict), 2 wrong usage or a broken machine, 3 the submission does \
+            0 graded, 1 a test failed (with --strict), 2 wrong usage or a broken machine, 3 the submission does \
             not build, 5 it was refused.
             """)
 

@@ -47,7 +47,7 @@ struct ClassGrading {
             }
             try Interruption.check()
             if sheet.status == .graded { twins[intake.contents] = sheet }
-            if !sheet.hasAllPoints { haveAllPassed = false }
+            if !sheet.passesStrictly { haveAllPassed = false }
             guard wasRun else { continue }
             graded += 1
             let left =

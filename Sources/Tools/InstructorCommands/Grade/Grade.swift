@@ -127,6 +127,6 @@ private func status(of sheet: ScoreSheet, _ options: GradeOptions) -> Int32 {
     return switch sheet.obstacle {
     case .refused: 5
     case .doesNotBuild: 3
-    case nil: options.isStrict && !sheet.hasAllPoints ? 1 : 0
+    case nil: options.isStrict && !sheet.passesStrictly ? 1 : 0
     }
 }

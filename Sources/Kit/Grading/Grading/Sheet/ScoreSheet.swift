@@ -136,6 +136,10 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var score: String { status == .graded ? "\(points) of \(maximum)" : status.rawValue }
     /// Whether no test has lost points. Each test is checked, because rounding a scaled total may hide a small loss.
     package var hasAllPoints: Bool { points == maximum && lines.allSatisfy { $0.points == $0.test.points } }
+    /// Whether `--strict` accepts it. An extra test has no points to lose, so it must pass.
+    package var passesStrictly: Bool {
+        hasAllPoints && !failedLines.contains { $0.test.points == 0 && TestName.isExtra($0.test.name) }
+    }
 
     /// The tests that failed or lost points, in the order in which to fix them. Those without a failure come last.
     package var failedLines: [Line] {

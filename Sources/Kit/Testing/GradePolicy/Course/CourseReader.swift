@@ -157,7 +157,7 @@ package struct CourseReader {
             guard profile.flatMap({ Profile($0) }) != nil else {
                 let hasVersion = text.contains(where: \.isNumber)
                 // List the newest versions first, so that they win a tie for the suggested name.
-                let names = Profile.all.reversed().filter { !$0.isOpen }.map {
+                let names = Profile.all.reversed().filter { $0.revision <= .newest }.map {
                     hasVersion ? $0.label : $0.name.rawValue
                 }
                 throw unknown(text, "a profile", among: names)

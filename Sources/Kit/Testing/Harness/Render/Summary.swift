@@ -164,7 +164,7 @@ struct Summary {
         var lines: [(String?, Bool)] = totals.parts.map { ($0.line, totals.parts.count <= 3 || $0.name == part) }
         lines += [(totals.parts.count > 1 ? totals.total.line : nil, true), (totals.mit?.line, false)]
         lines += (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
-        if hasFailedExtraTest, totals.total.worth > 0, totals.total.earned == totals.total.worth {
+        if hasFailedExtraTest, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
             lines.append(("An extra test failed. It is worth no points, but it has found a bug.", true))
         }
         lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]

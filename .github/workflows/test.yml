@@ -19,22 +19,25 @@ jobs:
     if: ${{ !(github.event.repository.private || github.event.repository.fork) || github.event_name == 'workflow_dispatch' }}
     runs-on: ubuntu-latest
     container:
-      image: swift:6.3.1
-      # Some tests kill processes, which an init process must reap.
-      options: --init
-    timeout-minutes: 45
+      image: swift:6.3.1-bookworm
+      # The sandbox needs namespaces. Some tests kill processes, which an init process must reap.
+      options: --init --privileged
+    timeout-minutes: 90
     steps:
-      - name: Install make, the linters and the archivers
+      - name: Install what .ci/run expects of a machine
         env:
           DEBIAN_FRONTEND: noninteractive
-        run: apt-get update && apt-get install --yes make shellcheck eslint zip unzip bzip2 xz-utils
+        run: apt-get update && apt-get install --yes python3-pip python3-redis procps curl bzip2 xz-utils
       - uses: actions/checkout@v5
         with:
           # The tests of releases read git's history.
           fetch-depth: 0
       - name: Let git read the checkout, which another user owns
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make test
+      - run: .ci/run
+        env:
+          # Debian has no package with the headers of Darwin, and the container is thrown away.
+          PIP_BREAK_SYSTEM_PACKAGES: "1"
       - uses: actions/upload-artifact@v6
         if: failure()
         with:

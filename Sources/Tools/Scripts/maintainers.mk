@@ -53,7 +53,7 @@ help::
 	@echo "make shards             Test grading with Slurm and GNU parallel, if installed"
 	@echo "make cheats [CHEATS=DIR]"
 	@echo "                        Test the sandbox with hostile submissions"
-	@echo "make reports            Record the failure reports of twenty typical bugs"
+	@echo "make reports            Record the failure reports of typical bugs"
 	@echo "make poor               Test labs compare with correct but inefficient Rafts"
 	@echo "make bench [JSON=FILE] [HTML=FILE]"
 	@echo "                        Measure the simulator's speed and memory"

@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import GradePolicy
 
@@ -10,6 +11,10 @@ extension Command {
         guard let name = arguments.next(), let body = bodies.compactMap({ $0[name] }).first else {
             throw CommandError("this program is started by labs. Run labs help.", status: 2)
         }
+        CommandSetup.ofLabs = CommandSetup(
+            ProcessInfo.processInfo.environment,
+            layout: LaunchVariable.scratch.value.map(BuildLayout.init(continuing:)),
+            graders: arguments.words.drop { $0 != "--graders" }.dropFirst().first)
         // Commands that test the kit itself or real servers must ignore the course file.
         if all.contains(where: { $0.name == name && !$0.followsCourse }) { setenv(Course.variable, "none", 1) }
         // `labs init` creates the file that the variable names.
@@ -30,4 +35,9 @@ extension Command {
             return 0
         }
     }
+}
+
+extension CommandSetup {
+    /// The setup with which the user started `labs`. It is set before the command runs.
+    package fileprivate(set) nonisolated(unsafe) static var ofLabs: CommandSetup = CommandSetup()
 }

@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import GradePolicy
 
@@ -88,8 +89,8 @@ package struct RequirementsPage {
         }
         guard !shown.isEmpty else { return [] }
         let rows: [[String]] = shown.map { [code([String(TestName($0.test).method)]), description(of: $0)] }
-        let commands: [String] = byPart(shown).map { part, tests in
-            "\(TestName(tests[0].test).buildRequest)swift test --filter '\(TestName.extraFilter(of: part))'"
+        let commands: [String] = byPart(shown).map { part, _ in
+            SuggestedCommand(filter: TestName.extraFilter(of: part), in: CommandSetup()).line
         }
         return [
             ["### Extra tests"],

@@ -1,3 +1,4 @@
+import BuildLayout
 import LiveClients
 import LiveSupport
 
@@ -52,7 +53,7 @@ struct Trial {
 
     private func unfinished(_ problem: String, pass needed: CourseLab) -> CommandError {
         CommandError(
-            "\(lab.name) cannot be served yet: \(problem). Pass \(needed.number) first: swift test --filter "
-                + needed.number, status: 5)
+            "\(lab.name) cannot be served yet: \(problem). Pass \(needed.number) first: "
+                + SuggestedCommand(filter: needed.number, in: .ofLabs).line, status: 5)
     }
 }

@@ -44,15 +44,6 @@ final class CompareTests: XCTestCase {
         XCTAssert(page.contains("got &lt;b&gt;"), page)
     }
 
-    func testAReplayKeepsTheChosenGraders() throws {
-        var violation = try XCTUnwrap(ViolatedRequirement.all(in: [result("a", violating: "2B.5")]).first)
-        violation.graders = "old.xctest"
-        for text in [violation.lines.joined(), ComparePage.section(for: violation)] {
-            XCTAssert(text.contains(" --graders old.xctest"), text)
-        }
-        XCTAssertFalse(String(decoding: try JSONEncoder().encode(violation), as: UTF8.self).contains("old.xctest"))
-    }
-
     func testBugIsLinkedToTheOverloadThatItChanges() {
         let bugs = [("grant", "Servers vote twice."), ("store", "Entries vanish.")].map {
             "Bug: \($1)\nExpect: Lab2ATests.A/testOther\n@@ Lab A.answer\n-\($0)()"
@@ -153,7 +144,10 @@ final class CompareTests: XCTestCase {
 
     func testViolationShowsTheEvidenceOfItsReport() {
         var violation = ViolatedRequirement.all(in: [result("Lab3ATests.A/test", violating: "3A.2")])[0]
-        violation.addEvidence(from: "  Hint:     Twice.\n  Evidence: S0 applies\n            entry 2\n  Check:    Why?")
+        var report = FailureReport(test: violation.test, seed: 1, width: 100)
+        report.facts = [.init(.hint, "Twice."), .init(.check, "Why?")]
+        report.excerpt = .init(.evidence, "S0 applies\n  entry 2")
+        violation.addEvidence(from: report)
         XCTAssertEqual(violation.paragraphs.suffix(3).map(\.text), ["Twice.", "S0 applies entry 2", "Why?"])
     }
 

@@ -1,3 +1,4 @@
+import GraderProcesses
 import Foundation
 import Harness
 import RunRecord
@@ -66,6 +67,25 @@ final class FailureProcessTests: ProcessTestCase {
         try expectFailure(replaying: "smallest.json")
         try expect(command: ["replay", "smallest.json"], 1, "testFails, smallest.json, failed: planted")
         try expect(command: ["shrink", "smallest.json"], 0, "No smaller run was found")
+    }
+
+    func testSuggestedCommandsRepeatTheFailure() throws {
+        // Stands in for `swift run`, which would wait for the lock of the build that runs this test.
+        let swift = #"swift() { while [ "$1" != labs ]; do shift; done; shift; "$0" "$@"; }; "#
+        let run = [test, "--seed", "1", "--to", "it's small.json"]
+        for (words, status) in [(["shrink"] + run, 0), (["why"] + run, 0), (["soak", test, "--seeds", "1"], 1)] {
+            try expect(command: words, Int32(status), "swift run")
+            let line = try XCTUnwrap(contents(of: "output").split(separator: "\n").last { $0.contains("swift run") })
+            try expect(["bash", "-c", swift + line, labs], 1, "failed: planted", environment: enabled)
+        }
+    }
+
+    func testAToolReceivesTheReportThatIsPrinted() throws {
+        let environment = enabled.merging(["LAB_SEED": "1", "COLUMNS": "100"]) { $1 }
+        let report = try XCTUnwrap(Grader(bundle: graders).summary(of: test, environment: environment)?.report)
+        XCTAssertEqual(report.first(.problem)?.text, "This scenario always fails.")
+        try expect([graders, test], 1, report.evidence.joined(separator: "\n"), environment: environment)
+        XCTAssertNil(try Grader(bundle: "/usr/bin/true").summary(of: test, environment: [:]))
     }
 
     func testSoakSavesFailureAndRetriesItFirst() throws {

@@ -42,9 +42,4 @@ final class ElectiveTests: XCTestCase {
         }
         XCTAssertEqual(points, [nil, nil, 5])
     }
-
-    func testCommandsForLab9TestsSetLabOnly() {
-        let requests = ["Lab9ATests.T/t", "Exam.Lab9BHidden/t", "Lab90ATests.T/t"].map { TestName($0).buildRequest }
-        XCTAssertEqual(requests, ["LAB_ONLY=Lab9 ", "LAB_ONLY=Lab9 ", ""])
-    }
 }

@@ -35,7 +35,6 @@ final class TrackTests: XCTestCase {
             TestName.init)
         XCTAssertEqual(tests.map(\.coursePart), ["MIT1", "MIT4B", "MIT1", "MIT4B", "MITExam"])
         XCTAssertEqual(tests.map(\.part), ["MIT1", "MIT4B", nil, nil, nil])
-        XCTAssertEqual(tests.map(\.buildRequest).suffix(2), ["LAB_ONLY=MIT4 ", ""])
         XCTAssertEqual(["t", "MIT4B/t", "4B/t", "MIT4C/t"].map(tests[1].matches), [true, true, false, false])
     }
 

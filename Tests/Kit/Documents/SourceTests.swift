@@ -42,6 +42,16 @@ final class SourceTests: XCTestCase {
         assertNone(occurrences(of: labName, in: harness))
     }
 
+    func testRunAndJudgeNameNoTypeOfALaterStage() {
+        func files(_ stages: String...) -> [Document] {
+            stages.flatMap { stage in Document.all.filter { $0.isIn("Sources/Kit/Testing/Harness/\(stage)/") } }
+        }
+        let declaration = Pattern(#"^(?:\w+ )*(?:struct|enum|class|protocol|typealias|func) (\w+)"#)
+        let names = files("Explain", "Render").flatMap { declaration.matches(in: $0.text) }.map { $0[1] }
+        XCTAssert(names.contains("Explainer") && names.contains("Summary") && !files("Run", "Judge").isEmpty)
+        assertNone(occurrences(of: #"^(?! *//).*\b(?:\#(names.joined(separator: "|")))\b"#, in: files("Run", "Judge")))
+    }
+
     /// A launch that skips the lock of `Subprocess` can make another thread wait forever.
     func testOnlySubprocessStartsPrograms() {
         let files = Document.all.filter { $0.isSwift && $0.isIn("Sources/") && $0.text.contains("Process") }

@@ -1,3 +1,5 @@
+import RunRecord
+import BuildLayout
 import XCTest
 
 @testable import Harness
@@ -26,7 +28,9 @@ final class EarlyStepTests: XCTestCase {
     private func entry(_ test: String, _ verdicts: [RunVerdict]) -> Gradebook.Entry {
         var entry = Gradebook.Entry(test: test, points: 1)
         for verdict in verdicts { entry.add(verdict) }
-        entry.report = entry.worst.map { FailureReport(test: test, seed: $0.seed, evidence: ["events of \(test)"]) }
+        entry.report = entry.worst.map {
+            FailureReport(test: test, seed: $0.seed, width: 100, evidence: ["events of \(test)"])
+        }
         return entry
     }
 
@@ -45,7 +49,7 @@ final class EarlyStepTests: XCTestCase {
     func testAnExpectedFailureLeadsOnWithoutAReport() {
         let text = summary([expected], [expected], step: 1)
         XCTAssert(text.hasPrefix("Failed as expected: testA, testB The page expects this failure after step 1"), text)
-        let command = TestCommand(variables: ["LAB_STEP=2"], filter: "Lab2A").line
+        let command = SuggestedCommand(variables: ["LAB_STEP=2"], filter: "Lab2A").line
         XCTAssert(text.hasSuffix("Next is step 2, vote: \(Self.page.path)#step-2-vote \(command)"), text)
     }
 

@@ -1,3 +1,5 @@
+import RunRecord
+import BuildLayout
 import Foundation
 import XCTest
 
@@ -48,13 +50,13 @@ final class ReportTests: XCTestCase {
                 3.250000 s  S2 asks S0
 
               Show the whole run:
-            \(TestCommand.show(test, seed: 0x2a).line)
+            \(SuggestedCommand.show(test, seed: 0x2a).line)
 
               Take over in the browser, shortly before the failure:
-            \(TestCommand(filter: test, verb: ("play", "--seed 0x2a")).line)
+            \(SuggestedCommand(labs: "play", test, seed: 0x2a, in: .ofTests).line)
 
               Replay it with:
-            \(TestCommand.replay(test, seed: 0x2a).line)
+            \(SuggestedCommand.replay(test, seed: 0x2a).line)
             """
         XCTAssertEqual(FailureReport(of: first, among: results.map(\.verdict), test: test).text, lines)
     }
@@ -64,7 +66,7 @@ final class ReportTests: XCTestCase {
             var first = sampleResult(failure: LabFailure(kind, message: "oops"))
             first.verdict.finding?.failure.isOfRule = isOfRule
             first.verdict.statistics.rpcs = rpcs
-            let command = TestCommand(filter: test, verb: ("shrink", "--seed 0x2a")).line
+            let command = SuggestedCommand(labs: "shrink", test, seed: 0x2a, in: .ofTests).line
             return FailureReport(of: first, test: test).text.contains(command)
         }
         XCTAssert(isOffered(.votedTwice, isOfRule: true, rpcs: 500))
@@ -89,10 +91,10 @@ final class ReportTests: XCTestCase {
                 0.000000 s  S0 starts
 
               Show the whole run:
-            \(TestCommand.show("T.C/m", seed: 0x2a).line)
+            \(SuggestedCommand.show("T.C/m", seed: 0x2a).line)
 
               Replay it with:
-            \(TestCommand.replay("T.C/m", seed: 0x2a).line)
+            \(SuggestedCommand.replay("T.C/m", seed: 0x2a).line)
             """
         XCTAssertEqual(FailureReport(of: first, test: "T.C/m").text, lines)
     }
@@ -145,93 +147,5 @@ final class ReportTests: XCTestCase {
         let results = (1...3).map { sampleResult(seed: $0, failure: sampleFailure) }
         let text = FailureReport(of: results[0], among: results.map(\.verdict), skipped: 7, test: "T.C/m").text
         XCTAssert(text.contains("  Skipped:     7 more seeds were not run, because enough seeds had failed\n"), text)
-    }
-
-    // MARK: - The replay command
-
-    func testReplayCommandOmitsDefaultSolution() {
-        XCTAssertEqual(replay([:]), "LAB_SEED=0x2a swift test --filter '\(test)$'")
-        XCTAssertEqual(replay(["LAB_SOLUTION": ""]), replay([:]))
-    }
-
-    func testReplayCommandIncludesSelectedSolution() {
-        XCTAssertEqual(
-            replay(["LAB_SOLUTION": "reference"]),
-            "LAB_SOLUTION=reference LAB_SEED=0x2a swift test --filter '\(test)$'")
-    }
-
-    func testReplayCommandPreservesLabOnlyVariable() {
-        XCTAssert(replay(["LAB_ONLY": "Lab2"]).hasPrefix("LAB_ONLY=Lab2 LAB_SEED=0x2a swift test"))
-    }
-
-    func testCommandForMITTestSetsLabOnlyVariable() {
-        func line(_ filter: String, only: String) -> String {
-            TestCommand(filter: filter, environment: ["LAB_ONLY": only], executable: "T").line
-        }
-        XCTAssert(line("MIT1Tests.T/testA", only: "").hasPrefix("LAB_ONLY=MIT1 swift test"))
-        XCTAssert(line("Exam.MIT4BExam/testA", only: "").hasPrefix("LAB_ONLY=MIT4 swift test"))
-        XCTAssert(line("MIT3A", only: "MIT2").hasPrefix("LAB_ONLY=MIT3 swift test"))
-        XCTAssert(line("MIT2B", only: "Lab2,MIT2").hasPrefix("LAB_ONLY=Lab2,MIT2 swift test"))
-        XCTAssert(line("Lab2A", only: "").hasPrefix("swift test"))
-    }
-
-    func testCommandForAnotherLabReplacesLabOnlyVariable() {
-        let next = TestCommand(filter: "Lab3A", environment: ["LAB_ONLY": "Lab2"], executable: "T")
-        XCTAssertEqual(next.line, "LAB_ONLY=Lab3 swift test --filter Lab3A")
-        let same = TestCommand(filter: "Lab2C", environment: ["LAB_ONLY": "Lab2"], executable: "T")
-        XCTAssertEqual(same.line, "LAB_ONLY=Lab2 swift test --filter Lab2C")
-    }
-
-    func testReplayNamesTheScratchPath() {
-        let here = FileManager.default.currentDirectoryPath
-        let inside = replay([:], executable: "\(here)/.build/reference/x86_64-linux/debug/Tests.xctest")
-        XCTAssert(inside.contains(" --scratch-path .build/reference --filter"), inside)
-        let outside = replay([:], executable: "/tmp/a b/x86_64-linux/debug/Tests.xctest")
-        XCTAssert(outside.contains(" --scratch-path '/tmp/a b' --filter"), outside)
-    }
-
-    func testReplayCommandIncludesNonDefaultBuildSystem() {
-        let runner = replay([:], executable: "/tmp/b/out/Products/Debug-linux/Lab2ATests-test-runner")
-        let bundle = replay([:], executable: "/tmp/b/x86_64-linux/debug/Tests.xctest")
-        #if compiler(>=6.4)
-            let usual = runner
-            let other = bundle
-            let name = "native"
-        #else
-            let usual = bundle
-            let other = runner
-            let name = "swiftbuild"
-        #endif
-        XCTAssert(other.contains(" --build-system \(name) --scratch-path /tmp/b --filter"), other)
-        XCTAssertEqual(other.replacingOccurrences(of: " --build-system \(name)", with: ""), usual)
-    }
-
-    func testReplayCommandPreservesListOfSelectedLabs() {
-        XCTAssert(replay(["LAB_ONLY": "Lab5,Lab2"]).hasPrefix("LAB_ONLY=Lab5,Lab2 LAB_SEED=0x2a swift test"))
-        let hidden = TestCommand(filter: "Exam.Lab2AExamTests/testOne", environment: ["LAB_ONLY": "Lab2"])
-        XCTAssert(hidden.line.hasPrefix("LAB_ONLY=Lab2 swift test"), hidden.line)
-    }
-
-    func testReplayCommandQuotesValuesForShell() {
-        XCTAssert(replay(["LAB_SOLUTION": "it's mine"]).hasPrefix("LAB_SOLUTION='it'\\''s mine' LAB_SEED"))
-    }
-
-    func testReplayCommandResolvesSymlinkedBuildDirectory() throws {
-        let root = temporaryPath()
-        defer { try? FileManager.default.removeItem(atPath: root) }
-        let files = FileManager.default
-        try files.createDirectory(atPath: root + "/x86_64-linux/debug", withIntermediateDirectories: true)
-        try files.createSymbolicLink(atPath: root + "/debug", withDestinationPath: "x86_64-linux/debug")
-        try "".write(toFile: root + "/x86_64-linux/debug/Tests.xctest", atomically: false, encoding: .utf8)
-        XCTAssertEqual(
-            replay([:], executable: root + "/debug/Tests.xctest"),
-            replay([:], executable: root + "/x86_64-linux/debug/Tests.xctest"))
-        XCTAssert(replay([:], executable: root + "/debug/Tests.xctest").contains("--scratch-path \(root) "))
-    }
-
-    private func replay(_ environment: [String: String], executable: String = ".build/x86/debug/T.xctest") -> String {
-        TestCommand(
-            variables: ["LAB_SEED=0x2a"], filter: test, environment: environment, executable: executable
-        ).line
     }
 }

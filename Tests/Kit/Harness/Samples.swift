@@ -11,7 +11,7 @@ func sampleResult(seed: UInt64 = 0x2a, failure: LabFailure? = nil, hints: [Strin
         verdict: sampleVerdict(seed: seed, failure: failure),
         evidence: RunEvidence(
             seed: seed, options: "3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift",
-            names: ["S0", "S1", "S2"], hints: hints, paper: "the Raft paper", events: events))
+            omitsFaultsOfTest: true, names: ["S0", "S1", "S2"], hints: hints, paper: "the Raft paper", events: events))
 }
 
 func sampleVerdict(seed: UInt64 = 0x2a, failure: LabFailure? = nil) -> RunVerdict {
@@ -73,4 +73,8 @@ func lines(of path: String) throws -> [[String: Any]] {
         guard let object = object as? [String: Any] else { throw CocoaError(.fileReadCorruptFile) }
         return object
     }
+}
+
+extension Summary {
+    var text: String? { rendered?.lines.joined(separator: "\n") }
 }

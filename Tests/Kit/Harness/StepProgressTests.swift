@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import XCTest
 
@@ -41,7 +42,7 @@ final class StepProgressTests: XCTestCase {
             FirstFailure.lines(about: result, of: tests[test], on: Self.page).joined(separator: "\n")
         }
         XCTAssert(notice(0).contains("belongs to step 2, vote.\n"), notice(0))
-        XCTAssert(notice(0).hasSuffix(TestCommand.replay(tests[0], seed: 0x2a).line), notice(0))
+        XCTAssert(notice(0).hasSuffix(SuggestedCommand.replay(tests[0], seed: 0x2a).line), notice(0))
         XCTAssert(notice(1).contains("at an earlier step"), notice(1))
         for kind in [LabFailure.Kind.crashed, .votedTwice] {
             result = sampleVerdict(failure: LabFailure(kind, message: "oops"))
@@ -105,7 +106,7 @@ final class StepProgressTests: XCTestCase {
         let progress = progress("ABCD", ["B": .noLeader, "D": .votedTwice])
         XCTAssertEqual(progress.focus?.test, tests[1])
         XCTAssertEqual(words(progress), "Steps 1 and 2 pass. Next is step 3, send `it`, twice (1 of 2 tests done):")
-        let command = TestCommand(variables: ["LAB_STEP=3"], filter: "Lab2A").line
+        let command = SuggestedCommand(variables: ["LAB_STEP=3"], filter: "Lab2A").line
         XCTAssertEqual(progress.next?.lines, ["  \(Self.page.path)#step-3-send-it-twice", command])
         XCTAssertFalse(progress.needsLatestReport)
     }
@@ -158,10 +159,10 @@ final class StepProgressTests: XCTestCase {
     func testAPassWithFewSeedsNamesTheNextStep() {
         let ending = """
             Steps 1 to 4 pass. Next, run more seeds than 1:
-            \(TestCommand(variables: ["LAB_SEEDS=10"], filter: "Lab2A").line)
+            \(SuggestedCommand(variables: ["LAB_SEEDS=10"], filter: "Lab2A").line)
             Then go on with step 5, replicate:
               \(Self.page.path)#step-5-replicate
-            \(TestCommand(filter: "Lab2B").line)
+            \(SuggestedCommand(filter: "Lab2B").line)
             """
         XCTAssert(summary(tests.map { entry($0, nil) }, seeds: 1).hasSuffix(ending))
     }
@@ -217,13 +218,13 @@ final class StepProgressTests: XCTestCase {
             XCTAssertEqual(names.filter { page.step(of: $0) == nil }, [])
             XCTAssertEqual(names.compactMap(page.step).min { $0.number < $1.number }.flatMap(page.part), part)
             for name in names {
-                let filter = page.step(of: name).flatMap { page.command(for: $0, including: name) }?.filter
+                let filter = page.step(of: name).flatMap { page.command(for: $0, including: name) }?.subject
                 XCTAssertEqual(filter ?? part, part, name)
             }
             XCTAssertEqual(page.steps.map(\.number), Array(1...page.steps.count))
             let text = try String(contentsOfFile: "\(LabEnvironment.kit)/\(page.path)", encoding: .utf8)
             for step in page.steps where !step.names.isEmpty {
-                let filter = try XCTUnwrap(page.command(for: step)).filter
+                let filter = try XCTUnwrap(page.command(for: step)).subject
                 XCTAssert(
                     text.contains("\nLAB_STEP=\(step.number) swift test --filter \(filter)\n"), page.link(to: step))
             }

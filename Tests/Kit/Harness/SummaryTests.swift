@@ -1,3 +1,5 @@
+import RunRecord
+import BuildLayout
 import XCTest
 
 @testable import Harness
@@ -5,6 +7,7 @@ import XCTest
 
 /// The final score summary, and the suppression of repeated explanations.
 final class SummaryTests: XCTestCase {
+    private let setup = CommandSetup(layout: CommandSetup.ofTests.layout)
     private var book = Gradebook()
 
     func testACrashIsNamedEvenIfTheReportIsAboutAnotherTest() {
@@ -34,7 +37,7 @@ final class SummaryTests: XCTestCase {
                 seed: 2, failure: LabFailure(.votedTwice, message: joined[0], question: joined[1]), hints: [joined[2]],
                 events: (0..<80).map { "event\($0)." })
             book.entries[0].report = FailureReport(of: run, test: book.entries[0].test)
-            book.entries[1].report = FailureReport(test: "the lesser report", seed: 1)
+            book.entries[1].report = FailureReport(test: "the lesser report", seed: 1, width: 100)
             let text = try XCTUnwrap(summary().text)
             var rows = 0
             let screen = text.components(separatedBy: "\n").reversed().prefix {
@@ -54,22 +57,22 @@ final class SummaryTests: XCTestCase {
     }
 
     func testACrowdedScreenShortensTheDepartureAndTheExchangeLast() {
-        var report = FailureReport(test: "T.C/m", seed: 1)
-        report.facts = ["Problem", "Departure", "Stuck", "Exchange", "Hint"].map {
+        var report = FailureReport(test: "T.C/m", seed: 1, width: 100)
+        report.facts = [FailureReport.Fact.Kind.problem, .departure, .stuck, .exchange, .hint].map {
             .init($0, String(repeating: "word ", count: 60) + "end of \($0)")
         }
-        for (room, whole) in [(12, ["Departure", "Exchange"]), (8, [])] {
+        for (room, whole) in [(12, [FailureReport.Fact.Kind.departure, .exchange]), (8, [])] {
             let next = Array(repeating: "next", count: LastScreen.height - 1 - room)
-            let lines = LastScreen(report: report, scoreHeading: "", score: [], next: next, width: 100).lines
+            let lines = LastScreen(report: report, scoreHeading: "", score: [], next: next, width: 100).summary.lines
             let screen = Array(lines.suffix(LastScreen.height))
             XCTAssert(screen[1].contains("Problem:") && screen[3].contains("Departure:"), "\(screen)")
-            XCTAssertEqual(report.facts.map(\.label).filter { screen.joined().contains("end of \($0)") }, whole)
+            XCTAssertEqual(report.facts.map(\.kind).filter { screen.joined().contains("end of \($0)") }, whole)
         }
     }
 
     func testAStallIsNotSummedUpByItsLastEvent() {
         let run = sampleResult(failure: LabFailure(.noLeader, message: "oops"), events: ["S2 is connected"])
-        XCTAssertEqual(FailureReport(of: run, test: "T.C/m").mainFacts.map(\.label), ["Problem"])
+        XCTAssertEqual(FailureReport(of: run, test: "T.C/m").mainFacts.map(\.kind), [.problem])
     }
 
     func testTheAdviceOnBuildingIncludesTheLabOfTheNextCommand() {
@@ -87,7 +90,7 @@ final class SummaryTests: XCTestCase {
     func testFullPointsLeadToTheStaticCheck() {
         func mentionsCheck(isHandedIn: Bool = true, isPicked: Bool = false) -> Bool? {
             Summary(entries: book.entries, seeds: 10, isPicked: isPicked, isHandedIn: isHandedIn).text?
-                .contains("\n\(TestCommand(filter: "Lab2", verb: ("pack", ""), environment: [:]).line)\n")
+                .contains("\n\(SuggestedCommand(labs: ["pack", "Lab2"], in: setup).line)\n")
         }
         record("Lab2ATests.A/testOne", points: 1, failed: [])
         record("Lab2BTests.B/testTwo", points: 1, failed: [])
@@ -124,7 +127,7 @@ final class SummaryTests: XCTestCase {
               Lab9A loses 1 point in 1 test: 9A.10 (votedTwice).
               Lab9A loses 1 point in 1 test: 9A.2 (tooSoon).
             Next, fix it and replay testNew:
-            \(TestCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
+            \(SuggestedCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
             """)
     }
 
@@ -137,7 +140,7 @@ final class SummaryTests: XCTestCase {
         record("Lab9ATests.B/testNew", points: 1, failed: [2], kind: .votedTwice)
         let text = try XCTUnwrap(summary().text)
         XCTAssert(text.contains("(votedTwice): testNew (1 of 10)" + section), text)
-        XCTAssertEqual(next(seeds: 10), TestCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
+        XCTAssertEqual(next(seeds: 10), SuggestedCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
     }
 
     func testWarningsAreExplainedOnceAllTestsPass() throws {
@@ -146,7 +149,7 @@ final class SummaryTests: XCTestCase {
             Warnings, which cost no points
               convention, 9A.2 (tooSoon): Nobody is early.
                   in 2 runs of 1 test. Replay one with:
-            \(TestCommand.replay("Lab9ATests.B/testSpeed", seed: 4).line)
+            \(SuggestedCommand.replay("Lab9ATests.B/testSpeed", seed: 4).line)
             """
         XCTAssertEqual(summary().text?.contains(section), true)
     }
@@ -179,13 +182,14 @@ final class SummaryTests: XCTestCase {
     func testPassingRunSuggestsNextCommand() {
         record("Lab2BTests.ReplicationTests/testA", points: 5, failed: [])
         XCTAssertEqual(
-            next(seeds: 1), TestCommand(variables: ["LAB_SEEDS=10"], filter: "Lab2BTests.ReplicationTests/testA").line)
-        XCTAssertEqual(next(seeds: 10), TestCommand(filter: "Lab2B").line)
+            next(seeds: 1),
+            SuggestedCommand(variables: ["LAB_SEEDS=10"], filter: "Lab2BTests.ReplicationTests/testA").line)
+        XCTAssertEqual(next(seeds: 10), SuggestedCommand(filter: "Lab2B").line)
         record("Lab2BTests.ReplicationTests/testB", points: 5, failed: [])
-        XCTAssertEqual(next(seeds: 10), TestCommand(variables: ["LAB_SEEDS=100"], filter: "Lab2B").line)
-        XCTAssertEqual(next(seeds: 100), TestCommand(filter: "Lab2C").line)
+        XCTAssertEqual(next(seeds: 10), SuggestedCommand(variables: ["LAB_SEEDS=100"], filter: "Lab2B").line)
+        XCTAssertEqual(next(seeds: 100), SuggestedCommand(filter: "Lab2C").line)
         record("Lab2ATests.ElectionTests/testC", points: 5, failed: [])
-        XCTAssertEqual(next(seeds: 10), TestCommand(variables: ["LAB_SEEDS=100"], filter: "Lab2").line)
+        XCTAssertEqual(next(seeds: 10), SuggestedCommand(variables: ["LAB_SEEDS=100"], filter: "Lab2").line)
         record("Lab3ATests.KeyValueTests/testD", points: 5, failed: [])
         XCTAssertEqual(next(seeds: 10)?.hasSuffix("--filter 'Lab[0-9]'"), true)
     }
@@ -195,12 +199,12 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(summary(seeds: 100).text?.contains("Next"), false)
         record("MIT3ATests.T/testA", points: 5, failed: [])
         XCTAssertEqual(next(seeds: 10)?.hasSuffix("--filter '(Lab|MIT)[0-9]'"), true)
-        XCTAssertEqual(next(seeds: 100), TestCommand(filter: "MIT3B").line)
+        XCTAssertEqual(next(seeds: 100), SuggestedCommand(filter: "MIT3B").line)
     }
 
     func testLab9CIsSuggestedAfterLab9B() {
         for name in ["A", "B"] { record("Lab9BTests.T/test\(name)", points: 5, failed: []) }
-        XCTAssertEqual(next(seeds: 100), TestCommand(filter: "Lab9C").line)
+        XCTAssertEqual(next(seeds: 100), SuggestedCommand(filter: "Lab9C").line)
     }
 
     func testNothingIsSuggestedAfterLastPart() {

@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import LabKit
 import XCTest
@@ -38,7 +39,7 @@ final class ChildProcessTests: XCTestCase {
     func testOutputEndsWithScore() throws {
         let child = try Child("testPasses,GradingRaftTests.ChildFixtures/testFails", ["LAB_SEEDS": "2"])
         XCTAssertEqual(child.status, 1)
-        let replay = TestCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
+        let replay = SuggestedCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
         let score = """
 
             Score, with 2 seeds for each test (profile standard 6)
@@ -216,7 +217,7 @@ struct Child {
     func assertEndsWithReplay(of method: String, seed: UInt64, line: UInt = #line) throws {
         let lines = output.split(separator: "\n", omittingEmptySubsequences: false)
         let label = try XCTUnwrap(lines.lastIndex(of: "  Replay it with:"), output, line: line)
-        let command = TestCommand.replay("GradingRaftTests.ChildFixtures/\(method)", seed: seed).line
+        let command = SuggestedCommand.replay("GradingRaftTests.ChildFixtures/\(method)", seed: seed).line
         XCTAssertEqual(String(lines[label + 1]), command, line: line)
         // The command is the report's last line.
         let next = lines[label + 2]

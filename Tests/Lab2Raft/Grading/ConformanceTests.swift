@@ -83,7 +83,7 @@ final class ConformanceTests: XCTestCase {
 
     func testAStallShowsTheStuckServerAndItsExchangeInAShortReport() {
         let report = report(of: .neverGoesBack)
-        XCTAssertEqual(report.mainFacts.map(\.label), ["Problem", "Departure", "Stuck", "Exchange"])
+        XCTAssertEqual(report.mainFacts.map(\.kind), [.problem, .departure, .stuck, .exchange])
         let text = report.mainFacts.map(\.text).joined()
         for words in [
             "has lacked entry 2 of the present leader", "its entry 2 has term 1", "success: false, granted: false), ",
@@ -107,7 +107,7 @@ final class ConformanceTests: XCTestCase {
         var run = scenario.run(seed: 1)
         run.verdict.beginning = Beginning(part: "Lab 2A", fact: "nothing happens", place: "run()", advice: "Begin.")
         let report = FailureReport(of: run, test: "T.C/m", explanation: Explainer(of: scenario).explain(run))
-        XCTAssertEqual(report.mainFacts.map(\.label), ["Problem", "Check"])
+        XCTAssertEqual(report.mainFacts.map(\.kind), [.problem, .check])
     }
 
     func testAFollowerDoesNotLackAnEntryBeforeTheLeaderHasIt() throws {

@@ -1,3 +1,5 @@
+import RunRecord
+
 @testable import Diagnosis
 import Lab3KVRaft
 import LabKit

@@ -10,14 +10,18 @@ extension JSONText {
     ///
     /// A block that itself holds an encoded struct, such as a command in a log, is shown decoded. Long strings and
     /// lists are abbreviated. Malformed input becomes a string that says so.
-    package func append(wire encoded: [UInt8]) {
+    /// - Returns: whether the input was well formed.
+    @discardableResult
+    package func append(wire encoded: [UInt8]) -> Bool {
         encoded.withUnsafeBufferPointer { bytes in
             let start = count
             do throws(Malformed) {
                 _ = try append(valueAt: 0, of: WireScanner(bytes: bytes), depth: 0)
+                return true
             } catch {
                 cut(to: start)
                 append("\(encoded.count) bytes that can't be read")
+                return false
             }
         }
     }

@@ -23,8 +23,9 @@ static const char own[] = {QUORUM_OWN_TARGETS};
 // The piece of a filter that names labs or parts, such as Lab3, MIT2A, Lab7[AB], Lab(2A|3B) or Lab2ATests.
 static const char mention_pattern[] = "(Lab|MIT)([[:alnum:]]|\\[[[:alnum:]-]+]|\\([[:alnum:]|]+\\))+";
 
-// The command to suggest. It keeps the user's build system, because another would compile the kit again.
-static char command[64] = "swift test";
+// A suggested command keeps these options, because other values would compile the kit again.
+static char *build_system;
+static char *scratch_path;
 
 static bool starts_with(const char *text, const char *start) { return strncmp(text, start, strlen(start)) == 0; }
 
@@ -34,10 +35,27 @@ static bool means_built_labs(const char *mention) {
     return (starts_with(mention, "MIT[0-9]") || strcmp(mention, "MIT") == 0) && strstr(built, "MIT") != NULL;
 }
 
+// Prints a name and its value, if it has one, quoted for a shell.
+static void print_quoted(const char *name, char separator, const char *value) {
+    if (value == NULL || *value == '\0') return;
+    const char *quote = strpbrk(value, " \t\n'\"\\$`!&|;<>()[]{}*?#~") == NULL ? "" : "'";
+    fprintf(stderr, "%s%c%s", name, separator, quote);
+    for (; *value != '\0'; value++) fprintf(stderr, "%c%s", *value, *value == '\'' ? "\\''" : "");
+    fprintf(stderr, "%s ", quote);
+}
+
 // Keeps a variable of the user's command in the one that is suggested.
-static void print_setting(const char *name) {
-    const char *value = getenv(name);
-    if (value != NULL && *value != '\0') fprintf(stderr, "%s=%s ", name, value);
+static void print_setting(const char *name) { print_quoted(name, '=', getenv(name)); }
+
+// Completes the suggested command.
+static void exit_suggesting(const char *filter, int length) {
+    print_setting("LAB_PORTABLE");
+    print_setting("LAB_PROFILE");
+    fputs("swift test ", stderr);
+    print_quoted("--build-system", ' ', build_system);
+    print_quoted("--scratch-path", ' ', scratch_path);
+    fprintf(stderr, "--filter %.*s\n", length, filter);
+    _exit(1);
 }
 
 static void exit_if_unbuilt(const char *mention) {
@@ -55,9 +73,8 @@ static void exit_if_unbuilt(const char *mention) {
                 part_length, part, only, *only == '\0' ? "" : ",", lab_length, part);
         print_setting("LAB_STEP");
         print_setting("LAB_SOLUTION");
-        fprintf(stderr, "LAB_ONLY=%s%s%.*s %s --filter %.*s\n", only, *only == '\0' ? "" : ",", lab_length, part,
-                command, part_length, part);
-        _exit(1);
+        fprintf(stderr, "LAB_ONLY=%s%s%.*s ", only, *only == '\0' ? "" : ",", lab_length, part);
+        exit_suggesting(part, part_length);
     }
     regfree(&pattern);
 }
@@ -69,8 +86,8 @@ static void exit_if_own_and_unbuilt(const char *mention) {
     if (strstr(mention, "Tests") == NULL || strstr(own, target) == NULL || strstr(built, target) != NULL) return;
     int lab_length = 3 + (int)strspn(mention + 3, "0123456789");
     fprintf(stderr, "\nerror: Tests/%s was not built, because it needs that lab's code in Labs. Run:\n", mention);
-    fprintf(stderr, "LAB_SOLUTION= LAB_ONLY=%.*s %s --filter %s\n", lab_length, mention, command, mention);
-    _exit(1);
+    fprintf(stderr, "LAB_SOLUTION= LAB_ONLY=%.*s ", lab_length, mention);
+    exit_suggesting(mention, (int)strlen(mention));
 }
 
 // A word such as lab2a or Mit3 means a lab or part, unless a target of hidden tests is spelled that way.
@@ -87,8 +104,7 @@ static void exit_if_wrong_case(const char *word) {
     print_setting("LAB_STEP");
     print_setting("LAB_SOLUTION");
     print_setting("LAB_ONLY");
-    fprintf(stderr, "%s --filter %s\n", command, name);
-    _exit(1);
+    exit_suggesting(name, (int)strlen(name));
 }
 
 static void check_case(const char *filter) {
@@ -113,9 +129,8 @@ static void check_filter(const char *filter) {
     regfree(&pattern);
 }
 
-static void keep_build_system(const char *name) {
-    snprintf(command, sizeof command, "swift test --build-system %s", name);
-}
+static void keep_build_system(const char *name) { build_system = strdup(name); }
+static void keep_scratch_path(const char *path) { scratch_path = strdup(path); }
 
 // Passes on each value of an option in a command line, whether it follows "=" or is the next word.
 static void for_each_value(FILE *file, const char *option, void (*use)(const char *value)) {
@@ -139,6 +154,7 @@ __attribute__((constructor)) static void check_filters_of_swift_test(int argc, c
     FILE *file = fopen(path, "r");
     if (file == NULL) return;
     for_each_value(file, "--build-system", keep_build_system);
+    for_each_value(file, "--scratch-path", keep_scratch_path);
     for_each_value(file, "--filter", check_filter);
     fclose(file);
 }

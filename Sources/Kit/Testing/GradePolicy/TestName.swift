@@ -40,11 +40,6 @@ package struct TestName: Sendable {
         owners.compactMap(LabName.init(startOf:)).filter(\.isPart).map(\.description).first { $0 != coursePart }
     }
 
-    /// `LAB_ONLY=MIT2 ` for a test of a lab that `swift test` builds only on request. Otherwise empty.
-    package var buildRequest: String {
-        LabName(coursePart).flatMap { LabName.isOnRequest($0.lab) ? "LAB_ONLY=\($0.lab) " : nil } ?? ""
-    }
-
     /// Whether a name in a rubric, such as `testName`, `3B/testName` or `MIT4B/testName`, refers to this test.
     package func matches(_ name: String) -> Bool {
         guard let part, name.hasSuffix(method) else { return false }

@@ -1,3 +1,5 @@
+import RunRecord
+import XCTest
 import Experiments
 import Foundation
 
@@ -30,11 +32,14 @@ struct GradedTest {
         func runs() -> SeedRunner {
             let mistake: LabFailure? = judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") }
             let series: Series = mistake.map { Series(failingWith: $0, judge: judge) } ?? makeSeries(judge)
-            return SeedRunner(series: series, judge: judge, isShared: isShared, assertions: assertions)
+            return SeedRunner(
+                series: series, judge: judge, isShared: isShared, assertions: assertions,
+                record: Explainer(series: series).record)
         }
+        RunHooks.checkService = Explainer.falseHint
         switch environment.mode {
         case .survey(let path):
-            Scorekeeper.prepare()
+            Self.prepare()
             Survey.describe(name, in: source.file, declared: declaredPoints, rubric: rubric, to: path)
         case .play(let host): host.serve(rubric: rubric, series: makeSeries)
         case .experiments:
@@ -62,9 +67,11 @@ struct GradedTest {
 
     /// Whether to run a test that is left out. It runs only if it was picked by name.
     private func runsWithoutPoints() -> Bool {
-        Scorekeeper.prepare()
+        Self.prepare()
         if TestName.isExtra(name) { return !ExtraTests.isDropped(name) }
-        if environment.replay != nil || environment.order != nil || SelectedTests.isPickedByUser(name) { return true }
+        if environment.replay != nil || environment.isGradingSubmission || SelectedTests.isPickedByUser(name) {
+            return true
+        }
         if ParallelRun.current?.leavesOutEverything(from: name) ?? true { ScoreObserver.excluder = excluder }
         return false
     }
@@ -72,7 +79,9 @@ struct GradedTest {
     // MARK: - The stages
 
     private func grade(_ runner: SeedRunner) -> Ending {
-        var scorekeeper: Scorekeeper = Scorekeeper(judge: runner.judge, points: points ?? 0, source: source)
+        Self.prepare()
+        var scorekeeper: Scorekeeper = Scorekeeper(judge: runner.judge, points: points ?? 0)
+        FatalEnding.testWillBegin(scorekeeper, source: source)
         Progress.testWillBegin(name)
         defer {
             Progress.testDidEnd()
@@ -81,13 +90,14 @@ struct GradedTest {
         // A replay runs only its own test.
         if let replay = environment.replay, replay.run.test != name { return .done }
         let start: ContinuousClock.Instant = .now
-        let (verdicts, shown): ([RunVerdict], RunResult) = runner.runAll(noting: &scorekeeper)
+        let (verdicts, shown): ([RunVerdict], RunResult) = runner.runAll { run(at: $0, runner, &scorekeeper) }
+        FatalEnding.runsDidEnd()
         scorekeeper.testDidEnd()
         // A later XCTest assertion can still fail the test. The labs' own tests use none.
         if runner.judge.isAdded { assertions.didScore(verdicts, in: scorekeeper) }
         let explainer: Explainer = Explainer(series: runner.series)
         guard let finding = shown.finding else {
-            if scorekeeper.needsFigures { print(Report.passed(verdicts, test: name, elapsed: .now - start)) }
+            if Report.needsFigures { print(Report.passed(verdicts, test: name, elapsed: .now - start)) }
             if environment.events != nil { print(Report.events(of: shown, among: verdicts.count)) }
             if SelectedTests.filter == [name] { printWarnings(of: verdicts, explainer) }
             // A later test may crash the process, which would lose buffered output.
@@ -96,7 +106,7 @@ struct GradedTest {
         }
         if runner.judge.isAdded, finding.failure.kind == .testError, finding.citation.requirement == nil {
             let report: FailureReport = FailureReport(ofMistakeIn: name, shown.verdict, among: verdicts)
-            if scorekeeper.needsReport { scorekeeper.keep(report, isPrinted: true) }
+            if Report.isNeeded { scorekeeper.keep(report, isPrinted: true) }
             return .failed(text: "\n" + report.text, assertion: nil)
         }
         let report: FailureReport = report(shown, among: verdicts, explainer, scorekeeper)
@@ -104,11 +114,26 @@ struct GradedTest {
         return .failed(text: text, assertion: finding.failure.assertion)
     }
 
+    private func run(at index: Int, _ runner: SeedRunner, _ scorekeeper: inout Scorekeeper) -> RunResult {
+        Progress.willRunSeed(at: index)
+        FatalEnding.runWillBegin(environment.seeds[index], scorekeeper)
+        let result: RunResult = Progress.describing(to: Progress.update) { runner.obtain(at: index) }
+        FirstFailure.announceIfDue(result.verdict, after: scorekeeper.entry)
+        write(to: "LAB_TRACE=\(environment.traces ?? "")") { try RecordFiles.save(result, of: name) }
+        write(to: "LAB_RESULTS=\(environment.results ?? "")") { try scorekeeper.note(result.verdict) }
+        return RunResult(verdict: result.verdict, evidence: result.evidence)
+    }
+
+    /// Fails the test if a file that the user has asked for cannot be written.
+    private func write(to destination: String, _ body: () throws -> Void) {
+        do { try body() } catch { XCTFail("\(destination) can no longer be written: \(error)") }
+    }
+
     private func report(
         _ failed: RunResult, among verdicts: [RunVerdict], _ explainer: Explainer, _ scorekeeper: Scorekeeper
     ) -> FailureReport {
         let description: String? = TestCatalogue.summary(of: name, in: source.file)
-        let isNeeded: Bool = scorekeeper.needsReport
+        let isNeeded: Bool = Report.isNeeded
         func render(_ explanation: Explanation, isPrinted: Bool) -> FailureReport {
             let report: FailureReport = FailureReport(
                 of: failed, among: verdicts, skipped: environment.seeds.count - verdicts.count, test: name,
@@ -124,7 +149,7 @@ struct GradedTest {
             explanation = explainer.explain(failed)
         }
         if let folder = environment.pictures {
-            scorekeeper.write(to: "LAB_PICTURES=\(folder)") {
+            write(to: "LAB_PICTURES=\(folder)") {
                 explanation.timeline = try explainer.drawTimelines(of: verdicts, test: name, in: folder)[failed.seed]
             }
         }

@@ -82,7 +82,7 @@ open class LabTestCase: XCTestCase {
         open override func perform(_ run: XCTestRun) {
             guard ExtraTests.isDropped(testName) else { return super.perform(run) }
             // After a crash, this process may have no other test, but must still print the score.
-            if CrashNote.inherited != nil, !LabEnvironment.current.isWorker { Scorekeeper.prepare() }
+            if CrashNote.inherited != nil, !LabEnvironment.current.isWorker { GradedTest.prepare() }
         }
     #endif
 

@@ -55,7 +55,7 @@ struct Variable {
         Variable(
             "LAB_EVENTS=1",
             "Shows the last 30 events of each test's first seed, even if it passes. LAB_EVENTS=200 shows 200."),
-        Variable("LAB_PICTURES=DIR", "Writes the timeline of each failed run into this folder."),
+        Variable("LAB_PICTURES=DIR", "Writes the timelines of up to ten failed runs of each test into this folder."),
         Variable("LAB_TRACE=DIR", "Writes the record of each run into this folder."),
         Variable("LAB_RESULTS=FILE", "Appends one JSON object for each run to this file."),
         Variable(

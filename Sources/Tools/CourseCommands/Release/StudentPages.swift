@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import GradePolicy
 
@@ -109,6 +110,7 @@ struct StudentPages {
             return "| \(title) | \(code) | \(graded) |"
         }
         let name = (course.name ?? "Distributed systems labs").replacing(/[\\`*_\[\]<>#&]/) { "\\\($0.output)" }
+        let setup: CommandSetup = CommandSetup(["LAB_ONLY": LabName.lab(of: scope.parts[0]) ?? ""])
         return """
             # \(name)
 
@@ -121,7 +123,7 @@ struct StudentPages {
             Read [the hand-out](HANDOUT.md), then the page of your first lab. Run the first tests:
 
             ```sh
-            LAB_ONLY=\(LabName.lab(of: scope.parts[0]) ?? "") swift test --filter \(scope.parts[0])
+            \(SuggestedCommand(filter: scope.parts[0], in: setup).line)
             ```
 
             The first build takes a minute or two. Tests fail until you have written the code, and each failure says

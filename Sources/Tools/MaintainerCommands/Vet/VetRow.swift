@@ -1,3 +1,4 @@
+import BuildLayout
 import GradePolicy
 import RunRecord
 
@@ -101,11 +102,12 @@ struct VetRow {
     }
 
     private func evidence(of run: ResultLine, on solution: String) -> [String] {
-        let words: [String] = [
-            "LAB_SOLUTION=\(solution.shellQuoted)", "LAB_ONLY=\(test.prefix { $0 != "." })", "LAB_COURSE=none",
-            "LAB_PROFILE='\(Profile.chosen.label)'", "LAB_SEED=0x\(String(run.seed, radix: 16))",
-            "swift test --manifest-cache none --filter '\(test)$'",
-        ]
-        return ["  Problem: \(run.failure?.message ?? "")", "  Replay: \(words.joined(separator: " "))"]
+        var setup: CommandSetup = .ofLabs
+        setup.apply(["LAB_SOLUTION": solution, "LAB_ONLY": String(test.prefix { $0 != "." })])
+        setup.apply([Course.variable: "none", "LAB_PROFILE": Profile.chosen.label])
+        setup.options = ["--manifest-cache none"]
+        let replay: SuggestedCommand = SuggestedCommand(
+            variables: ["LAB_SEED=0x\(String(run.seed, radix: 16))"], filter: test, in: setup)
+        return ["  Problem: \(run.failure?.message ?? "")", "  Replay: \(replay.line)"]
     }
 }

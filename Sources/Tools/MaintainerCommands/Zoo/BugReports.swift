@@ -1,3 +1,4 @@
+import RunRecord
 import Foundation
 
 /// Writes the failure report that a student would read for each of some bugs.
@@ -30,14 +31,13 @@ struct BugReports {
 
     private static func report(of bug: Variant, in planted: Planter.Planted) throws -> String {
         let test = bug.expectedTest ?? ""
-        let variables = ["LAB_JOBS": "1", "LAB_SEED": "", "LAB_SEEDS": "", "LAB_ONLY": "", "LAB_SOLUTION": ""]
-        let output = try Shell.run(
-            [planted.program.path, test], environment: planted.environment.merging(variables) { $1 }
-        ).output
-        let lines = output.components(separatedBy: "\n").drop { !$0.hasSuffix(": failed - ") }.dropFirst()
-        let report = lines.prefix { !$0.hasPrefix("Test Case '") }
-        guard !report.isEmpty else { throw CommandError("\(test) prints no failure report for \(bug.name).") }
+        let variables: [String: String] = ["LAB_SEED": "", "LAB_SEEDS": "", "LAB_ONLY": "", "LAB_SOLUTION": ""]
+        let summary: TestSummary? = try Grader(bundle: planted.program.path)
+            .summary(of: test, environment: planted.environment.merging(variables) { $1 })
+        guard let report = summary?.report else {
+            throw CommandError("\(test) prints no failure report for \(bug.name).")
+        }
         // Remove the scratch path from the commands, because it differs between machines.
-        return report.map { $0.replacing(/\ --scratch-path ('[^']*'|\S+)/, with: "") + "\n" }.joined()
+        return report.lines.map { $0.replacing(/\ --scratch-path ('[^']*'|\S+)/, with: "") + "\n" }.joined()
     }
 }

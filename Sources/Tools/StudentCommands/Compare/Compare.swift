@@ -23,7 +23,7 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     }
 
     let grader: Grader = Grader(bundle: try buildOwn(options, note), lab: options.name)
-    var search: ViolationSearch = ViolationSearch(grader, chosenGraders: options.graders, note)
+    var search: ViolationSearch = ViolationSearch(grader, note)
     Interruption.watch()
     note.print(["\(options.name), \(counted(options.seeds, "seed")) for each test (profile \(Profile.chosen.label))"])
     try search.run(seeds: options.seeds)

@@ -1,3 +1,4 @@
+import BuildLayout
 import GradePolicy
 import Experiments
 import Foundation
@@ -53,7 +54,7 @@ struct CompareReport: Encodable {
                 + (tests == 0 ? "a warning" : "fails \(counted(tests, "test"))")
         }
         let commands: [String] = violations.filter { !$0.links.isEmpty }.prefix(3).map {
-            SuggestedCommand.labs("compare \(lab) --show \($0.citation.subject)")
+            SuggestedCommand(labs: ["compare", lab, "--show", $0.citation.subject], in: .ofLabs).line
         }
         return ["", "Violated requirements, the most serious first"] + lines
             + (commands.isEmpty ? [] : ["", "To see the reference's code:"] + commands)

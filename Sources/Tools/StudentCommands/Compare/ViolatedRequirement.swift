@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import GradePolicy
 import RunRecord
@@ -20,12 +21,6 @@ struct ViolatedRequirement: Encodable {
     var links: [ReferenceLinks.Link] = []
     /// How the reference is designed; set only for the first violation that links to it.
     var design: String?
-    /// The graders that the user chose, if any. Only the replay needs them.
-    var graders: String?
-
-    private enum CodingKeys: CodingKey {
-        case citation, test, seed, message, question, hint, evidence, failedTests, layers, links, design
-    }
 
     /// Failures come before warnings, and the most serious first.
     static func all(in results: [ResultLine]) -> [ViolatedRequirement] {
@@ -50,22 +45,21 @@ struct ViolatedRequirement: Encodable {
         }
     }
 
-    /// Takes the evidence from what the test printed for the example's seed.
-    mutating func addEvidence(from output: String) {
-        let lines: [String] = output.components(separatedBy: "\n")
-        func paragraph(_ label: String) -> String? {
-            guard let start = lines.firstIndex(where: { $0.hasPrefix("  \(label): ") }) else { return nil }
-            let rest: ArraySlice<String> = lines[(start + 1)...].prefix { $0.hasPrefix("     ") }
-            return ([String(lines[start].dropFirst(label.count + 3))] + rest).flatMap { $0.split(separator: " ") }
-                .joined(separator: " ")
+    mutating func addEvidence(from report: FailureReport) {
+        func text(of fact: FailureReport.Fact?) -> String? {
+            fact?.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         }
-        hint = paragraph("Hint")
-        // The full report is not above it here.
-        evidence = (paragraph("Evidence") ?? paragraph("Your code"))?.replacing(" (more above)", with: "")
-        question = paragraph("Check") ?? question
+        hint = text(of: report.first(.hint))
+        evidence = report.excerpt?.kind == .lastEvent ? nil : text(of: report.excerpt)
+        question = text(of: report.first(.check)) ?? question
     }
 
-    var replay: String { SuggestedCommand.replay(test, seed: seed, graders: graders) }
+    /// Continues the build of `labs compare`, which has only the test's lab.
+    var replay: String {
+        var setup: CommandSetup = .ofLabs
+        setup.apply(TestBundle.limit(to: TestBundle.labs(of: test)))
+        return SuggestedCommand(labs: "replay", test, seed: seed, in: setup).line
+    }
 
     /// The paragraphs below its heading.
     var paragraphs: [(label: String, text: String)] {

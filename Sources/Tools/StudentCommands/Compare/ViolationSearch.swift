@@ -5,17 +5,15 @@ import RunRecord
 /// Runs the learner's tests in the order of the lab's steps, and explains each requirement when it is first violated.
 struct ViolationSearch {
     private let grader: Grader
-    /// The graders that the user chose, if any.
-    private let chosenGraders: String?
     private let finder: LinkFinder
     private let progress: ProgressNote
+    private var hasAdvisedRebuild: Bool = false
     private(set) var results: [ResultLine] = []
     /// After `run`, failures come before warnings, and the most serious first.
     private(set) var violations: [ViolatedRequirement] = []
 
-    init(_ grader: Grader, chosenGraders: String?, _ progress: ProgressNote) {
+    init(_ grader: Grader, _ progress: ProgressNote) {
         self.grader = grader
-        self.chosenGraders = chosenGraders
         self.progress = progress
         finder = LinkFinder(grader)
     }
@@ -55,8 +53,9 @@ struct ViolationSearch {
     private mutating func explain(_ violation: ViolatedRequirement) throws {
         guard !violations.contains(where: { $0.citation.subject == violation.citation.subject }) else { return }
         var violation: ViolatedRequirement = violation
-        violation.graders = chosenGraders
-        if !violation.failedTests.isEmpty { violation.addEvidence(from: try report(of: violation)) }
+        if !violation.failedTests.isEmpty, let report = try report(of: violation) {
+            violation.addEvidence(from: report)
+        }
         if let number = violation.citation.requirement, try CourseLab.hasReference(),
             let found = try finder.find(number, in: record(of: violation))
         {
@@ -67,12 +66,13 @@ struct ViolationSearch {
         progress.print([""] + violation.lines)
     }
 
-    /// What `swift test` prints for the example.
-    private func report(of violation: ViolatedRequirement) throws -> String {
-        var environment: [String: String] = ["LAB_SEED": "\(violation.seed)", "LAB_JOBS": "1"]
-        for name in ["RESULTS", "PICTURES", "TRACE", "EVENTS", "REPLAY", "STEP"] { environment["LAB_\(name)"] = "" }
+    private mutating func report(of violation: ViolatedRequirement) throws -> FailureReport? {
         progress.say("explaining \(TestName(violation.test).method)")
-        return try Shell.run([grader.bundle, violation.test], environment: environment).output
+        let environment: [String: String] = ["LAB_SEED": "\(violation.seed)", "LAB_EVENTS": ""]
+        if let summary = try grader.summary(of: violation.test, environment: environment) { return summary.report }
+        if !hasAdvisedRebuild { progress.print([Terminal.folded(grader.rebuildAdvice)]) }
+        hasAdvisedRebuild = true
+        return nil
     }
 
     /// Only a safety violation has a violating step to look at.

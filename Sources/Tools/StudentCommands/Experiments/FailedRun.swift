@@ -31,8 +31,6 @@ package final class FailedRun {
     private let seed: UInt64
     private let profile: Profile
     let bundle: String
-    /// The graders that the user chose, if any.
-    private(set) var chosenGraders: String?
     private let environment: [String: String]
     private let pool: ExperimentPool
     private let note: ProgressNote
@@ -60,7 +58,6 @@ package final class FailedRun {
             of: TestBundle.find(file?.test ?? words[0], in: bundle), file?.experiment ?? Experiment(seed: seed ?? 1),
             named: file.map { _ in words[0] }, profile: file?.profile(insteadOf: .chosen) ?? .chosen,
             seconds: seconds, in: bundle, note)
-        chosenGraders = graders
     }
 
     /// Executes the run to reproduce its failure.

@@ -1,3 +1,4 @@
+import BuildLayout
 import Experiments
 import Foundation
 import GradePolicy
@@ -25,15 +26,19 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     print(failed.summary(of: shrunk).joined(separator: "\n"))
     // Search the whole record, because the cause can lie long before the last events.
     for line in Causes.evidence(inWhole: Array(record)) { print(Terminal.folded(line)) }
+    var setup: CommandSetup = .ofLabs
+    setup.apply(TestBundle.environment(for: failed.test))
+    setup.layout = BuildLayout(of: failed.bundle).flatMap { $0.isReusable ? $0 : nil }
     // `swift test` cannot run chosen graders, and might build other code.
-    let command: String =
-        failed.chosenGraders.map { SuggestedCommand.replay(file: path, graders: $0) }
-        ?? SuggestedCommand.test(failed.test, replaying: path, in: failed.bundle)
+    let command: SuggestedCommand =
+        setup.graders == nil
+        ? SuggestedCommand(variables: ["LAB_REPLAY=\(path.shellQuoted)"], filter: failed.test, in: setup)
+        : SuggestedCommand(labs: ["replay", path], in: .ofLabs)
     print(
         """
 
           The run is saved in \(path). Give that file to labs replay, or run it with:
-        \(command)
+        \(command.line)
         """)
     return 0
 }

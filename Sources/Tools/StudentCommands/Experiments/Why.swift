@@ -1,3 +1,4 @@
+import BuildLayout
 import Experiments
 import Foundation
 import RunRecord
@@ -17,7 +18,8 @@ func why(_ arguments: inout Arguments) throws -> Int32 {
     let departure: [String] =
         evidence.run?.departures.first.map { $0.paragraphs.flatMap(Terminal.paragraph) + [""] } ?? []
     print((departure + failed.summary(of: shrunk) + [""] + report.lines).joined(separator: "\n"))
-    print("\n  The run is saved in \(path). Give that file to labs replay to see all of it.")
+    print("\n  The run is saved in \(path). To see all of it, run:")
+    print(SuggestedCommand(labs: ["replay", path], in: .ofLabs).line)
     guard let html, let record = report.recordWithCurve else { return 0 }
     do {
         try Data(RunPage(of: record).html).write(to: URL(fileURLWithPath: html))

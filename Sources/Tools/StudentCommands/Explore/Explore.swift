@@ -41,7 +41,7 @@ func explore(_ arguments: inout Arguments) throws -> Int32 {
     for (test, corpus) in progress.corpora { try store.save(corpus, of: test) }
     let wasInterrupted = Interruption.takeRequest()
     let new = progress.violations.filter { new in !earlier.contains { $0.failure.rule == new.failure.rule } }
-    let report = ViolationReport(bundle: bundle, isChosen: graders != nil, store: store, note: note)
+    let report = ViolationReport(bundle: bundle, store: store, note: note)
     let violations = earlier + new
     for (index, violation) in violations.enumerated() {
         let share = secondsLeft() / Double(violations.count - index)

@@ -1,3 +1,5 @@
+import RunRecord
+import BuildLayout
 import Experiments
 import Foundation
 import Simulation
@@ -5,8 +7,6 @@ import Simulation
 /// Shrinks a run that a search found, saves it, and prints the graders' own report of it.
 struct ViolationReport {
     let bundle: String
-    /// Whether the user passed `--graders`, in which case the suggested commands must include it too.
-    let isChosen: Bool
     let store: ExploreFolder
     let note: ProgressNote
 
@@ -15,20 +15,19 @@ struct ViolationReport {
         let (run, remark) = try smallestRun(of: violation, seconds: seconds)
         note.end()
         let file = try store.save(run)
-        let variables = [
-            "LAB_REPLAY": file, "LAB_RESULTS": "", "LAB_TRACE": "", "LAB_PICTURES": "", "SWIFT_BACKTRACE": "enable=no",
-        ]
-        let lines = try Shell.run([bundle, run.test], environment: variables).output.components(separatedBy: "\n")
-        let report = lines.drop { !$0.hasPrefix("\(run.test) failed") }
-            .prefix { !["  Show the whole run:", "  Replay it with:"].contains($0) && !$0.hasPrefix("Test Case '") }
-        let usual = ["\(run.test) failed: \(run.rule)", Terminal.folded("  \(violation.failure.message)"), ""]
-        let replay = lines.drop { $0 != "  Show the whole run:" }.dropFirst().first
-        let command: String =
-            (isChosen ? nil : replay) ?? SuggestedCommand.replay(file: file, graders: isChosen ? bundle : nil)
+        let grader: Grader = Grader(bundle: bundle)
+        let summary: TestSummary? = try grader.summary(
+            of: run.test, environment: ["LAB_REPLAY": file, "SWIFT_BACKTRACE": "enable=no"])
+        if summary == nil { Swift.print(Terminal.folded(grader.rebuildAdvice)) }
+        var report: FailureReport? = summary?.report
+        report?.commands = []
+        let brief: String = "\(run.test) failed: \(run.rule)\n" + Terminal.folded("  \(violation.failure.message)")
+        let command: String = SuggestedCommand(labs: ["replay", file], about: run.test, in: .ofLabs).line
         Swift.print(
             """
 
-            \((report.isEmpty ? usual : Array(report)).joined(separator: "\n"))
+            \(report?.text ?? brief)
+
               The run\(remark) is saved in \(file). Open its timeline with:
             \(command) --html timeline.html
 

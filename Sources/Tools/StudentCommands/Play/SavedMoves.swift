@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import GradePolicy
 import PlayProtocol
@@ -66,7 +67,8 @@ struct SavedMoves {
         print("\(path): \(kind) needs only \(moves.count) of its \(counted(engine.game.moves.count, "move")).")
         if length > 0 { print("The search gave up at its time limit. Raise the limit with --seconds \(seconds * 4).") }
         print("", moves.map { "    \($0.plain)\n" }.joined(), separator: "\n")
-        print("  They are saved in \(destination). Give that file to labs play or labs replay.")
+        print("  They are saved in \(destination). Give that file to labs play, or run:")
+        print(SuggestedCommand(labs: ["replay", destination], in: .ofLabs).line)
         return 0
     }
 

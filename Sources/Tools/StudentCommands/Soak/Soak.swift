@@ -38,7 +38,7 @@ func soak(_ arguments: inout Arguments) throws -> Int32 {
         if done < options.seeds { print(sweep.summary(seeds: done)) }
         fflush(nil)
     }
-    let report = SoakReport(tallies: sweep.tallies, failures: sweep.failures, graders: options.graders)
+    let report = SoakReport(tallies: sweep.tallies, failures: sweep.failures)
     print(report.text)
     if let sentence = fast?.disagreement { print("note: \(sentence)") }
     print(sweep.summary(seeds: done, of: options.seeds))

@@ -1,3 +1,4 @@
+import BuildLayout
 import Experiments
 import Foundation
 import RunRecord
@@ -9,8 +10,6 @@ struct SoakReport {
 
     let tallies: [Tally]
     let failures: [KeptFailures.Name: KeptFailures.Known]
-    /// The graders that the user chose.
-    let graders: String?
 
     var runs: Int { tallies.reduce(0) { $0 + $1.share.runs } }
     var tests: Int { tallies.filter { $0.share.runs > 0 }.count }
@@ -61,7 +60,7 @@ struct SoakReport {
         if rules.count > Self.most {
             lines.append("  and \(rules.count - Self.most) more kinds of failure: see .labs/failures")
         }
-        let command: String = SuggestedCommand.replay(file: sorted[0].value.path, graders: graders)
+        let command: String = SuggestedCommand(labs: ["replay", sorted[0].value.path], in: .ofLabs).line
         return lines + ["To replay the first failure, run:", command]
     }
 }

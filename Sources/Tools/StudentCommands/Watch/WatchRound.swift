@@ -4,7 +4,7 @@ import RunRecord
 
 /// What `labs watch` runs after a save: the last failure, then one seed of every test, and then all seeds.
 struct WatchRound {
-    private typealias Ending = (output: WatchOutput, hasPassed: Bool)
+    private typealias Ending = (summary: TestSummary, hasPassed: Bool)
 
     let grader: Grader
     /// False once a file has been saved again, or the user has quit.
@@ -16,7 +16,7 @@ struct WatchRound {
         if let last = screen.lastFailure, tests.contains(last.test) { try replay(last, on: &screen) }
         var ending: Ending = try run(tests, seeds: 1, on: &screen)
         if screen.seeds > 1 { ending = try run(tests, seeds: screen.seeds, on: &screen) }
-        screen.end(summary: ending.output.summary(isAlone: tests.count == 1), hasPassed: ending.hasPassed)
+        screen.end(summary: ending.summary.lines, hasPassed: ending.hasPassed)
     }
 
     private func run(_ tests: [String], seeds: Int, on screen: inout WatchScreen) throws -> Ending {
@@ -29,13 +29,15 @@ struct WatchRound {
         }
     }
 
-    /// Repeats one run, and shows its report if it fails. A test that runs alone prints that at once.
+    /// Repeats one run, and shows its report if it fails.
     private func replay(_ failed: ResultLine, on screen: inout WatchScreen) throws {
         screen.willReplay(failed)
         let ending: Ending = try run([failed.test], ["LAB_SEED": "\(failed.seed)"]) { _, progress in
             screen.showDelay(progress)
         }
-        screen.didReplay(report: ending.hasPassed ? nil : ending.output.report(of: failed.test))
+        // The score of that one run would mislead.
+        let report: [String]? = ending.summary.report.map { $0.lines + [""] + ending.summary.advice }
+        screen.didReplay(report: ending.hasPassed ? nil : report ?? ending.summary.lines)
     }
 
     private func run(
@@ -48,51 +50,38 @@ struct WatchRound {
         for name in ["LAB_JOBS", "LAB_STEP"] { environment[name] = ProcessInfo.processInfo.environment[name] ?? "" }
         let folder: TemporaryFolder = try TemporaryFolder()
         defer { folder.remove() }
+        try folder.createFile("messages").close()
+        environment[GraderMessage.variable] = folder.url(of: "messages").path
         let run: Grader.Run = try grader.start(tests, environment: environment, output: folder.createFile("log"))
         defer { run.giveUp() }
         var offset: Int = 0
         var isOver: Bool = false
-        let reader: LineReader = LineReader(try FileHandle(forReadingFrom: folder.url(of: "log")))
+        let reader: LineReader = LineReader(try FileHandle(forReadingFrom: folder.url(of: "messages")))
+        var summary: TestSummary?
         while !isOver {
             guard isCurrent() else { throw Interruption.Notice() }
             usleep(100_000)
             isOver = run.isOver
-            let printed: [String] = sequence(state: reader) { $0.readOnce() }.joined().map {
-                String(decoding: $0, as: UTF8.self)
+            var progress: [String] = []
+            for line in sequence(state: reader, next: { $0.readOnce() }).joined() {
+                switch try? JSONDecoder().decode(GraderMessage.self, from: line) {
+                case .progress(let text): progress += text.components(separatedBy: "\n")
+                case .summary(let latest): summary = latest
+                case nil: break
+                }
             }
-            try receive(
-                run.results(from: &offset),
-                printed.filter {
-                    [ReportText.progressPrefix, ReportText.situationPrefix].contains(where: $0.hasPrefix)
-                })
+            try receive(run.results(from: &offset), progress)
         }
-        let log: Data = try Data(contentsOf: folder.url(of: "log"))
-        return (WatchOutput(String(decoding: log, as: UTF8.self)), run.status == 0)
-    }
-}
-
-/// What the graders have printed.
-private struct WatchOutput {
-    private let lines: [String]
-
-    init(_ text: String) { lines = text.trimmingCharacters(in: .newlines).components(separatedBy: "\n") }
-
-    /// - Parameter isAlone: whether there was only one test, which prints its report before the summary.
-    func summary(isAlone: Bool) -> [String] {
-        isAlone ? lines.filter { !isOfXCTest($0) } : lines.reversed().prefix { !isOfXCTest($0) }.reversed()
+        if let report = summary?.report, report.isPrinted { summary?.lines.insert(contentsOf: report.lines, at: 0) }
+        return (try summary ?? TestSummary(lines: lines(about: run, log: folder.url(of: "log"))), run.status == 0)
     }
 
-    /// The report of a test that ran alone, and its step. The score of that one run would mislead.
-    func report(of test: String) -> [String] {
-        let report: ArraySlice<String> = lines.drop { !$0.contains("\(test) failed: ") }.prefix { !isOfXCTest($0) }
-        guard !report.isEmpty else { return summary(isAlone: true) }
-        let ending: ArraySlice<String> = lines.drop { !$0.hasPrefix(ReportText.problemHeading) }
-        let problem: ArraySlice<String> = ending.prefix { !$0.hasPrefix("Score, ") }
-        let next: ArraySlice<String> = ending.dropFirst(problem.count + 1).drop { $0.hasPrefix(" ") }
-        return Array(report) + [""] + problem + next
-    }
-
-    private func isOfXCTest(_ line: String) -> Bool {
-        ["Test Case '", "Test Suite '", "\t Executed "].contains(where: line.hasPrefix)
+    /// Stands in for a summary that did not come. If no test has run, the program's output says why.
+    private func lines(about run: Grader.Run, log: URL) throws -> [String] {
+        let results: [ResultLine] = run.resultsSoFar
+        guard !results.isEmpty else { return [String(decoding: try Data(contentsOf: log), as: UTF8.self)] }
+        let count: String = "\(results.count(where: \.passed)) of \(counted(results.count, "run")) passed."
+        return ViolatedRequirement.all(in: results).flatMap { $0.lines + [""] }
+            + [count, Terminal.folded(grader.rebuildAdvice)]
     }
 }

@@ -74,7 +74,7 @@ extension ClassGrades {
     private var staleLines: [String] {
         var others: [String] = folder.retiredExports
         if changes.values.contains(where: { !$0.isEmpty }), let page = folder.ownFile("class.html") {
-            others.append("stale: \(page) lacks these changes; run labs report \(folder.path)")
+            others.append("stale: \(page) lacks these changes; run labs report \(folder.path.shellQuoted)")
         }
         return others
             + all.map(\.assignment).flatMap { assignment in

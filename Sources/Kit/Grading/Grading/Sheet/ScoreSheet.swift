@@ -156,6 +156,15 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         TestResult.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] })
     }
 
+    /// How the lines of a reason begin that explain its failure.
+    enum Label: String, CaseIterable {
+        case requirement = "Requirement "
+        case paper = "Paper: "
+        case see = "See: "
+        case check = "Check: "
+        case afterwards = "Afterwards: "
+    }
+
     /// Why a test failed or lost its points; nil if it did neither.
     package func reason(for line: Line) -> String? {
         if line.isPassed { return line.explanation }
@@ -167,10 +176,11 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         guard let verdict = line.verdict, let failure = verdict.failure else { return "The test has not run yet." }
         var text = "\(failure.kind)\(failure.severity.map { " (\($0.rawValue))" } ?? ""): \(failure.message)"
         if let description = descriptions?[line.test.name] { text += "\nTest: \(description)" }
-        if let number = failure.requirement { text += "\nRequirement \(number): \(failure.requirementText ?? "")" }
-        if let section = failure.section { text += "\n\(section.hasPrefix("step") ? "See" : "Paper"): \(section)" }
-        if let question = failure.question { text += "\nCheck: \(question)" }
-        if let afterwards = failure.afterwards { text += "\nAfterwards: \(afterwards)" }
+        func add(_ label: Label, _ value: String?) { if let value { text += "\n" + label.rawValue + value } }
+        add(.requirement, failure.requirement.map { "\($0): \(failure.requirementText ?? "")" })
+        add(failure.section?.hasPrefix("step") == true ? .see : .paper, failure.section)
+        add(.check, failure.question)
+        add(.afterwards, failure.afterwards)
         if let explanation = line.explanation { text += "\n\(explanation)" }
         guard showsReplay == true, !line.test.isHidden, let seed = verdict.seed else { return text.capped }
         // Leave room for the command, so that a later truncation cannot cut it.

@@ -1,3 +1,4 @@
+import BuildLayout
 import GradePolicy
 import Foundation
 
@@ -72,20 +73,22 @@ extension ScoreSheet {
         guard let test = failedLines.first(where: { $0.test.isHidden && $0.verdict?.failure != nil })?.test
         else { return [] }
         let hasPublicTests: Bool = lines.contains { !$0.test.isHidden && $0.test.part == test.part }
+        let command: SuggestedCommand = SuggestedCommand(
+            variables: ["LAB_SEEDS=100"], filter: hasPublicTests ? test.part : nil, about: test.name, in: studentSetup)
         return [
             "You cannot run a hidden test. To look for its failure, check your code against the requirements on the "
                 + "lab's page, write a test of your own (see Sources/Docs/own-tests.md), and run the public tests "
-                + "with more seeds: \(TestName(test.name).buildRequest)"
-                + "LAB_PROFILE='\(profileLabel)' LAB_SEEDS=100 swift test"
-                + (hasPublicTests ? " --filter \(test.part)" : "")
+                + "with more seeds: \(command.line)"
         ]
     }
 
     /// The command that runs one test in a student's clone.
     func command(running test: Exam.Test, with variable: String) -> String {
-        TestName(test.name).buildRequest
-            + "LAB_PROFILE='\(profileLabel)' \(variable) swift test --filter '\(test.name)$'"
+        SuggestedCommand(variables: [variable], filter: test.name, in: studentSetup).line
     }
+
+    /// The student's machine has none of the grader's paths.
+    private var studentSetup: CommandSetup { CommandSetup(["LAB_PROFILE": profileLabel]) }
 }
 
 extension ScoreSheet.Obstacle {

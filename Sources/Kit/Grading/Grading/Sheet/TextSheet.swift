@@ -31,7 +31,7 @@ package enum TextSheet {
 
     /// Each failed test with its reason, without what an earlier test with the same failure has already said.
     private static func failures(of sheet: ScoreSheet) -> [String] {
-        let explanations: [String] = ["Requirement ", "Paper: ", "See: ", "Check: ", "Afterwards: "]
+        let explanations: [String] = ScoreSheet.Label.allCases.map(\.rawValue)
         // For each failure, the test that first showed each line of text.
         var stated: [Citation: [Substring: String]] = [:]
         return sheet.failedLines.map { line in
@@ -41,7 +41,7 @@ package enum TextSheet {
                 let earlier: [Substring: String] = stated[citation] ?? [:]
                 stated[citation] = earlier.merging(reason.map { ($0, name) }) { first, _ in first }
                 // Equal advice means an equal cause, even if the messages name other servers.
-                let cause: Substring = reason.first { $0.hasPrefix("Check: ") } ?? message
+                let cause: Substring = reason.first { $0.hasPrefix(ScoreSheet.Label.check.rawValue) } ?? message
                 reason.removeAll { earlier[$0] != nil && explanations.contains(where: $0.hasPrefix) }
                 // Hidden tests share one message, whatever their failures were.
                 if let first = earlier[cause] ?? earlier[message], !line.test.isHidden {

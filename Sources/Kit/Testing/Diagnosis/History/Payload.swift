@@ -16,9 +16,7 @@ final class Payload {
     private(set) lazy var value: RecordValue? = {
         if bytes.first == UInt8(ascii: "{"), let json = RecordParser.value(of: bytes[...]) { return json }
         let json: JSONText = JSONText()
-        json.append(wire: bytes)
-        let value: RecordValue? = RecordParser.value(of: json.bytes[...])
-        return value?.text?.hasSuffix("can't be read") == true ? nil : value
+        return json.append(wire: bytes) ? RecordParser.value(of: json.bytes[...]) : nil
     }()
 
     /// Its numbers and texts, written as in a `Value`, each with the path of its field.

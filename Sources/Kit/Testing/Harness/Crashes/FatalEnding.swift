@@ -1,3 +1,5 @@
+import RunRecord
+import BuildLayout
 import CPlatform
 import Foundation
 import Simulation
@@ -10,13 +12,14 @@ import Synchronization
 /// forked copy tries to write the full report first.
 enum FatalEnding {
     private struct Running {
-        /// The results of the test's earlier runs.
-        var entry: Gradebook.Entry
-        let judge: Judge
+        /// Has the results of the test's earlier runs.
+        var scorekeeper: Scorekeeper
         let source: SourceLine
         var seed: UInt64 = 0
         /// Whether the test's result is final, and its runs are only repeated for the report.
         var isScored: Bool = false
+
+        var judge: Judge { scorekeeper.judge }
     }
 
     /// Written between runs, and read by the watchdog and by forked child processes.
@@ -58,10 +61,11 @@ enum FatalEnding {
     }
 
     /// Prepares the fallback report before a test's first run.
-    static func testWillBegin(_ entry: Gradebook.Entry, judge: Judge, source: SourceLine) {
+    static func testWillBegin(_ scorekeeper: Scorekeeper, source: SourceLine) {
+        let entry: Gradebook.Entry = scorekeeper.entry
         successor?.prepare(toFollow: entry.test)
         limitMemory()
-        let result = result(seed: SeedText.placeholder, of: nil, crash(by: nil))
+        let result = result(seed: SeedText.placeholder, of: nil, crash(by: nil), scorekeeper.judge)
         let path = LabEnvironment.current.results
         let line =
             path == nil ? nil : try? ResultsFile.line(for: result.verdict, test: entry.test, points: entry.points)
@@ -73,21 +77,20 @@ enum FatalEnding {
             resultsLine: SeedText(String(decoding: line ?? Data(), as: UTF8.self), writing: \.description),
             noteLine: SeedText(CrashNote.line(crashed), writing: \.description))
         isArmed.store(false, ordering: .sequentiallyConsistent)
-        running.withLock { $0 = Running(entry: entry, judge: judge, source: source) }
+        running.withLock { $0 = Running(scorekeeper: scorekeeper, source: source) }
         resultsPath.replace(with: path.map { Array($0.utf8) + [0] } ?? [])
     }
 
     /// Without a limit, the system would kill the process without a report, or freeze. Grading has its own limit.
     private static func limitMemory() {
-        guard LabEnvironment.current.order == nil else { return }
+        guard !LabEnvironment.current.isGradingSubmission else { return }
         quorum_limit_memory(max(4 << 30, ProcessInfo.processInfo.physicalMemory / 2))
     }
 
     /// Puts the seed into the fallback report.
-    /// - Parameter entry: the runs of the test so far.
-    static func runWillBegin(_ seed: UInt64, after entry: Gradebook.Entry) {
+    static func runWillBegin(_ seed: UInt64, _ scorekeeper: Scorekeeper) {
         running.withLock {
-            $0?.entry = entry
+            $0?.scorekeeper = scorekeeper
             $0?.seed = seed
         }
         isArmed.store(false, ordering: .sequentiallyConsistent)
@@ -100,10 +103,11 @@ enum FatalEnding {
     /// Tells `labs grade` about a safety violation at once. The solution runs on until the run's result is written, and
     /// could avoid the safety cap by ending or stalling the process in the meantime.
     static func runDidFail(with error: any Error) {
-        guard let failure = error as? LabFailure, failure.severity == .safety, LabEnvironment.current.order != nil,
+        guard let failure = error as? LabFailure, failure.severity == .safety,
+            LabEnvironment.current.isGradingSubmission,
             let path = LabEnvironment.current.results, let running = running.withLock({ $0 })
         else { return }
-        try? ResultsFile.announce(running.judge.cite(failure), test: running.entry.test, seed: running.seed, to: path)
+        try? ResultsFile.announce(running.judge.cite(failure), test: running.judge.name, seed: running.seed, to: path)
     }
 
     /// From now on, a crash is still reported, but leaves the test's result as it is.
@@ -157,7 +161,9 @@ enum FatalEnding {
 
     /// Only the first crash of a `swift test` prints Swift's backtrace, and a replay is always a first crash.
     private static let backtraceAdvice: String = {
-        guard LabEnvironment.current.order == nil else { return "To see the file and the line, replay this run." }
+        guard !LabEnvironment.current.isGradingSubmission else {
+            return "To see the file and the line, replay this run."
+        }
         guard hasBacktracer else { return "To see the file and the line, replay this run in the Linux container." }
         let isDisabled = ProcessInfo.processInfo.environment["SWIFT_BACKTRACE"]?.contains("enable=no") == true
         return printsSwiftBacktrace && !isDisabled && ForkedCopy.forkInHandler != nil
@@ -170,7 +176,7 @@ enum FatalEnding {
         guard hasBacktracer, LabEnvironment.current.traces != nil, let running = running.withLock({ $0 }) else {
             return nil
         }
-        let replay: TestCommand = TestCommand.replay(running.entry.test, seed: running.seed)
+        let replay: SuggestedCommand = SuggestedCommand.replay(running.judge.name, seed: running.seed)
         return "To see the file and the line, run: SWIFT_BACKTRACE=enable=yes \(replay.line)"
     }
 
@@ -190,14 +196,17 @@ enum FatalEnding {
     }
 
     /// - Parameter world: the run, if it is safe to inspect.
-    private static func result(seed: UInt64, of world: World?, _ failure: LabFailure) -> RunResult {
+    private static func result(seed: UInt64, of world: World?, _ failure: LabFailure, _ judge: Judge) -> RunResult {
         var failure = failure
         if let world { failure.virtualTime = world.now.seconds }
         let statistics: RunStatistics = RunStatistics(
             virtualSeconds: failure.virtualTime, rpcs: world?.network.traffic.calls ?? 0,
             bytes: world?.network.traffic.bytes ?? 0)
+        let finding: Finding = judge.cite(crash: failure, after: precursor ?? earlierFailure(in: world))
+        var verdict: RunVerdict = RunVerdict(seed: seed, finding: finding, statistics: statistics)
+        verdict.warnings = world?.findings.tolerated.map(judge.cite) ?? []
         return RunResult(
-            verdict: RunVerdict(seed: seed, finding: Judge.strict.cite(failure), statistics: statistics),
+            verdict: verdict,
             evidence: world.map { RunEvidence(of: failure, in: $0, seed: seed) }
                 ?? RunEvidence(seed: seed, options: "the process ended"),
             recording: world?.recorder.map { Recording(record: $0.finish(), requestedVariables: requestedVariables) })
@@ -228,8 +237,8 @@ enum FatalEnding {
 
     private static func report(_ failure: LabFailure, of world: World?, _ backtrace: Backtrace? = nil) {
         guard var running = running.withLock({ $0 }) else { return }
-        let test = running.entry.test
-        var result = result(seed: running.seed, of: world, failure)
+        let test = running.judge.name
+        var result = result(seed: running.seed, of: world, failure, running.judge)
         let name: String = RecordFiles.name(of: result, test)
         var explanation: Explanation = Explanation(backtrace: backtrace)
         explanation.backtrace?.save(as: name)
@@ -242,36 +251,24 @@ enum FatalEnding {
             result.verdict.finding?.failure.message +=
                 " This happened while the test's report was being made, so it costs no points."
         }
-        result.verdict.warnings = world?.findings.tolerated.map(running.judge.cite) ?? []
-        if failure.kind == .testError { result.verdict.finding?.citation = running.judge.cite(failure).citation }
-        // An earlier safety violation must still cap the score after a crash.
-        let earlier: LabFailure? = precursor ?? earlierFailure(in: world)
-        if let cause = earlier.map(running.judge.cite)?.citation, cause.severity == .safety {
-            result.verdict.finding?.citation = Citation(
-                kind: failure.kind.rawValue, severity: .safety, requirement: cause.requirement, sentence: cause.sentence
-            )
-        }
         var bytes = SignalSafeBytes()
         let isDeferred: Bool = Report.isDeferred && !running.isScored
         let report: FailureReport = FailureReport(
             of: result, test: test, source: running.source, explanation: explanation)
-        running.entry.report = report
-        running.entry.report?.isPrinted = !isDeferred
+        running.scorekeeper.entry.report = report
+        running.scorekeeper.entry.report?.isPrinted = !isDeferred
         bytes.replace(with: text(of: report, result.verdict, at: running.source, isShort: isDeferred).utf8)
         bytes.write(to: STDOUT_FILENO)
         if !running.isScored {
             _ = try? RecordFiles.save(result, of: test)
-            if let path = LabEnvironment.current.results {
-                try? ResultsFile.append(result.verdict, test: test, points: running.entry.points, to: path)
-            }
-            if FirstFailure.isDue(in: running.entry) { FirstFailure.announce(result.verdict, of: test) }
-            running.entry.add(result.verdict)
-            running.entry.wasStoppedEarly = isHurried && failure.kind == .blocked
-            CrashNote.current?.append(running.entry)
+            let earlier: Gradebook.Entry = running.scorekeeper.entry
+            try? running.scorekeeper.note(result.verdict)
+            FirstFailure.announceIfDue(result.verdict, after: earlier)
+            running.scorekeeper.entry.wasStoppedEarly = isHurried && failure.kind == .blocked
+            running.scorekeeper.testDidEnd()
         }
         Workers.current.kill()
         guard let successor, !successor.hasTests else { return }
-        if !running.isScored { Gradebook.current.withLock { $0.entries.append(running.entry) } }
         if ScoreRelay.current == nil { ScoreObserver.printScore(isOver: true) } else { testRunnerWillExit() }
     }
 
@@ -356,7 +353,7 @@ enum FatalEnding {
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }
         let backtrace: Backtrace = Symbolizer.program == nil ? Backtrace([]) : .ofInterruptedCode()
         // A solution writes its own fatal errors, and could use them to copy a hidden test into its grade report.
-        let message: String? = LabEnvironment.current.order == nil ? CrashCause.runtimeMessage : nil
+        let message: String? = !LabEnvironment.current.isGradingSubmission ? CrashCause.runtimeMessage : nil
         let cause: CrashCause =
             hasCalledExit
             ? .exit : CrashCause(signal: signal, message: message, isOutOfMemory: isOutOfMemory, backtrace: backtrace)

@@ -8,7 +8,8 @@ enum Patience {
 
     /// Whether the limit may be reduced in this process.
     static let isFlexible: Bool =
-        LabEnvironment.current.order == nil && ProcessInfo.processInfo.environment["LAB_WATCHDOG", default: ""].isEmpty
+        !LabEnvironment.current.isGradingSubmission
+        && ProcessInfo.processInfo.environment["LAB_WATCHDOG", default: ""].isEmpty
 
     /// Whether the limit is reduced after these tests.
     static func isReduced(after entries: [Gradebook.Entry]) -> Bool {

@@ -27,7 +27,7 @@ enum Symbolizer {
     /// Nil if there is no symbolizer, and under `labs grade`, which discards the reports.
     static let program: String? = {
         #if os(Linux)
-            guard LabEnvironment.current.order == nil else { return nil }
+            guard !LabEnvironment.current.isGradingSubmission else { return nil }
             // The runtime is in usr/lib/swift/linux, and the program in usr/bin.
             let runtime: String? = dlsym(dlopen(nil, RTLD_NOW), "swift_retain").flatMap {
                 image(containing: UInt(bitPattern: $0))?.path

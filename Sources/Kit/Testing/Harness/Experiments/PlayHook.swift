@@ -1,3 +1,5 @@
+import RunRecord
+
 /// Runs instead of a test when `labs play` has started the graders.
 package protocol PlayHook: Sendable {
     /// Answers requests until standard input is closed.

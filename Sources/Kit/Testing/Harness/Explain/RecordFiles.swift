@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import KitSupport
 import RunRecord
@@ -59,7 +60,7 @@ extension RunResult {
             line.append("options", .text(evidence.options))
             line.append("profile", .text(LabEnvironment.current.profile.label))
             line.append("kit", .text(RecordFiles.kit.description))
-            line.append("replay", .text(TestCommand.replay(test, seed: verdict.seed).line))
+            line.append("replay", .text(SuggestedCommand.replay(test, seed: verdict.seed).line))
         }
         lines.append(recording.record)
         lines.line(.verdict, at: nanoseconds(self.virtualSeconds), on: nil) { line in
@@ -82,28 +83,6 @@ extension RunResult {
             }
         }
         return lines.bytes
-    }
-
-    /// The events by which `whole` outlasts this run, as one line that only the timeline reads. It is empty if they
-    /// would make the page too large.
-    func sequelLine(from whole: RunResult) -> [UInt8] {
-        let lines: [[ArraySlice<UInt8>]] = [self, whole].map { ($0.recording?.record ?? []).split(separator: 0x0a) }
-        let common: Int = zip(lines[0], lines[1]).prefix { $0 == $1 }.count
-        // A run that stops within a step can write that step's lines in another order.
-        let last: Set<ArraySlice<UInt8>> = Set(lines[0][common...])
-        let events: [UInt8] = Array(lines[1][common...].filter { !last.contains($0) }.joined(separator: ",".utf8))
-        return events.count > RunPage.longest / 2 ? [] : sequelStart + events + Array("]}\n".utf8)
-    }
-
-    private var sequelStart: [UInt8] {
-        Array(#"{"t":\#(nanoseconds(self.virtualSeconds)),"kind":"sequel","events":["#.utf8)
-    }
-
-    /// The record without its `sequelLine`.
-    private var recordUntilFailure: [UInt8]? {
-        guard let record = recording?.record else { return nil }
-        guard let end = record.dropLast().lastIndex(of: 0x0a) else { return record }
-        return record[(end + 1)...].starts(with: sequelStart) ? Array(record[...end]) : record
     }
 
     /// The events that led to the failure; nil if the run passed, was not recorded or ended the process.
@@ -129,8 +108,6 @@ extension RunResult {
         }
         return VirtualTime(nanoseconds: stall.since)
     }
-
-    func nanoseconds(_ seconds: Double) -> UInt64 { UInt64((max(0, seconds) * 1e9).rounded()) }
 
     private func fields(of failure: LabFailure, _ citation: Citation?) -> [(String, RecordValue)] {
         // A failure can be detected long after it happened.

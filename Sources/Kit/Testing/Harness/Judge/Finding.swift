@@ -1,3 +1,4 @@
+import Foundation
 import RunRecord
 
 /// A failure with the requirement that it breaks.
@@ -16,6 +17,13 @@ package struct Finding: Sendable {
             Citation(
                 kind: failure.kind.rawValue, severity: failure.severity, requirement: requirement?.number,
                 sentence: requirement?.sentence))
+    }
+
+    /// Describes a secondary finding, such as a warning.
+    var summary: String {
+        let number: String = citation.requirement.map { ", \($0)" } ?? ""
+        let time: String = String(format: "%.3f", failure.virtualTime)
+        return "\(failure.kind.rawValue) (\(failure.severity.rawValue)\(number)) at \(time) s: \(failure.message)"
     }
 }
 

@@ -1,3 +1,4 @@
+import RunRecord
 import Synchronization
 
 /// The results of this process's tests.

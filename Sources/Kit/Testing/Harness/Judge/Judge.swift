@@ -101,6 +101,15 @@ package struct Judge: Sendable {
         return all.contains { $0.number == citation.requirement && $0.isGeneral } && all.contains { !$0.isGeneral }
     }
 
+    /// Judges a failure that ends the process. An earlier safety violation of its run must still cap the score.
+    func cite(crash: LabFailure, after earlier: LabFailure?) -> Finding {
+        guard let cause = earlier.map(cite)?.citation, cause.severity == .safety else { return cite(crash) }
+        return Finding(
+            crash,
+            Citation(
+                kind: crash.kind.rawValue, severity: .safety, requirement: cause.requirement, sentence: cause.sentence))
+    }
+
     /// Finds the requirement that a failure breaks.
     func cite(_ failure: LabFailure) -> Finding {
         if isAdded, failure.kind == .testError, failure.requirement == nil { return Finding(failure, breaking: nil) }

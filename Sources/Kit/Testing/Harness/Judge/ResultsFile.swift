@@ -86,3 +86,10 @@ extension ResultLine.Failure {
         requirementText = finding.citation.sentence
     }
 }
+
+extension GraderMessage {
+    func send() {
+        guard let path = LabEnvironment.current.messages else { return }
+        try? ResultsFile.append(JSONEncoder().encode(self) + Data("\n".utf8), to: path)
+    }
+}

@@ -1,3 +1,4 @@
+import BuildLayout
 import Diagnosis
 import RunRecord
 
@@ -14,27 +15,23 @@ extension FailureReport {
         of run: RunResult, among verdicts: [RunVerdict] = [], skipped: Int = 0, test: String, isWarning: Bool = false,
         description: String? = nil, source: SourceLine? = nil, explanation: Explanation = Explanation()
     ) {
-        self.init(test: test, seed: run.seed)
+        self.init(test: test, seed: run.seed, width: LineWidth.ofText)
         guard let finding = run.finding else { return }
         var explanation: Explanation = explanation
         // A student who has written nothing yet needs to know where to begin.
         if run.beginning != nil { explanation.conformance = nil }
         let isStory: Bool = explanation.isStory
-        outcome =
-            (isWarning ? "has a warning" : "failed")
-            + ": \(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
-        add("Test", description)
-        add("Scenario", source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" })
+        self.isWarning = isWarning
+        title = "\(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
+        add(.test, description)
+        add(.scenario, source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" })
         addProblem(finding, of: run, explanation)
         // A story names the machines and the times itself.
         if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }
-        // The options are only the seed's choices.
-        let options: String = run.evidence.options
-        let caveat: String =
-            options.contains("messages take") && !options.contains("the test's own") ? "; the test may add faults" : ""
-        add("Run", "seed \(LabEnvironment.name(ofSeed: seed)), \(options)\(caveat)")
+        let caveat: String = run.evidence.omitsFaultsOfTest ? "; the test may add faults" : ""
+        add(.run, "seed \(LabEnvironment.name(ofSeed: seed)), \(run.evidence.options)\(caveat)")
         if !isStory, let gaps = explanation.conformance?.gaps, !gaps.isEmpty {
-            add("Not checked", gaps.joined(separator: " "))
+            add(.notChecked, gaps.joined(separator: " "))
         }
         addSeeds(of: verdicts, skipped: isStory ? 0 : skipped)
         commands = explanation.timeline.map { ["", "  The timeline of this run:", $0] } ?? []
@@ -50,65 +47,66 @@ extension FailureReport {
 
     /// The report of a test that is itself at fault. The run's events would only distract from that.
     init(ofMistakeIn test: String, _ verdict: RunVerdict, among verdicts: [RunVerdict]) {
-        self.init(test: test, seed: verdict.seed, outcome: "failed: testError (a mistake in the test)")
-        add("Problem", verdict.failure?.message)
-        add("Check", verdict.failure?.question)
+        self.init(test: test, seed: verdict.seed, width: LineWidth.ofText)
+        title = "testError (a mistake in the test)"
+        add(.problem, verdict.failure?.message)
+        add(.check, verdict.failure?.question)
         addSeeds(of: verdicts, skipped: 0)
-        commands = ["", "  Replay it with:", TestCommand.replay(test, seed: seed).line]
+        commands = ["", "  Replay it with:", SuggestedCommand.replay(test, seed: seed).line]
     }
 
     // MARK: - Facts
 
-    private mutating func add(_ label: String, _ text: String?) { if let text { facts.append(Fact(label, text)) } }
+    private mutating func add(_ kind: Fact.Kind, _ text: String?) { if let text { facts.append(Fact(kind, text)) } }
 
     private mutating func addProblem(_ finding: Finding, of run: RunResult, _ explanation: Explanation) {
         let failure: LabFailure = finding.failure
         let isStory: Bool = explanation.isStory
-        add("Problem", failure.message)
-        add("Note", explanation.note)
+        add(.problem, failure.message)
+        add(.note, explanation.note)
         facts += Self.facts(of: explanation.conformance)
-        add("Requirement", finding.citation.requirement.map { "\($0): \(finding.citation.sentence ?? "")" })
+        add(.requirement, finding.citation.requirement.map { "\($0): \(finding.citation.sentence ?? "")" })
         let clues: [Clue] = explanation.diagnosis?.clues ?? []
-        for clue in clues { add("Hint", clue.fact) }
+        for clue in clues { add(.hint, clue.fact) }
         let questions: [String] = clues.map(\.question) + [failure.question].compactMap(\.self)
         // A student who has written nothing yet has no code to check.
         let check: String = run.beginning?.sentence ?? questions.joined(separator: " ")
         // A stall's question is a guess, which an observed departure replaces.
         let hasDeparture: Bool = explanation.conformance?.departures.isEmpty == false
-        if !check.isEmpty, !hasDeparture || explanation.conformance?.stall == nil { add("Check", check) }
+        if !check.isEmpty, !hasDeparture || explanation.conformance?.stall == nil { add(.check, check) }
         if let section = failure.section, section.hasPrefix("step") || !isStory {
             let part: String = section.first?.isNumber == true ? "section \(section)" : section
-            add(section.hasPrefix("step") ? "See" : "Paper", "\(part) of \(run.evidence.paper)")
+            add(section.hasPrefix("step") ? .see : .paper, "\(part) of \(run.evidence.paper)")
         }
-        add("Afterwards", run.restOfTest?.sentence)
+        add(.afterwards, run.restOfTest?.sentence)
         // An earlier warning often reveals the cause.
         for warning in run.warnings.prefix(isStory ? 1 : explanation.isBrief ? 2 : 3) {
-            add("Warning", "\(Report.words(for: warning)) \(hasDeparture ? "" : warning.failure.question ?? "")")
+            add(.warning, "\(warning.summary) \(hasDeparture ? "" : warning.failure.question ?? "")")
         }
-        for hint in run.evidence.hints + (explanation.causes?.hints ?? []) { add("Hint", hint) }
+        for hint in run.evidence.hints + (explanation.causes?.hints ?? []) { add(.hint, hint) }
     }
 
     private mutating func addPlace(of failure: LabFailure, in run: RunResult, isBrief: Bool) {
         if !isBrief {
-            if !failure.nodes.isEmpty { add("Machines", failure.nodes.map(run.evidence.name).joined(separator: ", ")) }
-            add("Term", failure.term?.description)
-            add("Index", failure.index?.description)
+            if !failure.nodes.isEmpty { add(.machines, failure.nodes.map(run.evidence.name).joined(separator: ", ")) }
+            add(.term, failure.term?.description)
+            add(.index, failure.index?.description)
         }
         // A crash or block that was seen only from outside the run has no virtual time.
         guard ![.blocked, .crashed].contains(failure.kind) || failure.virtualTime > 0 else { return }
         let beginning: String = failure.since.map { "; the check covers the time since \($0)" } ?? ""
-        add("Time", "\(VirtualTime(nanoseconds: run.nanoseconds(failure.virtualTime))) of virtual time" + beginning)
+        add(.time, "\(VirtualTime(nanoseconds: run.nanoseconds(failure.virtualTime))) of virtual time" + beginning)
     }
 
     private mutating func addSeeds(of verdicts: [RunVerdict], skipped: Int) {
         let failed: [RunVerdict] = verdicts.filter { $0.finding != nil }
         let seeds: String = failed.prefix(8).map { LabEnvironment.name(ofSeed: $0.seed) }.joined(separator: " ")
         if verdicts.count > 1 {
-            add("Seeds", "\(failed.count) of \(verdicts.count) failed: \(seeds)\(failed.count > 8 ? " …" : "")")
+            add(.seeds, "\(failed.count) of \(verdicts.count) failed: \(seeds)\(failed.count > 8 ? " …" : "")")
         }
         guard skipped > 0 else { return }
         add(
-            "Skipped",
+            .skipped,
             "\(skipped) more \(skipped == 1 ? "seed was" : "seeds were") not run, because enough seeds had failed")
     }
 
@@ -117,10 +115,10 @@ extension FailureReport {
     private static func excerpt(of run: RunResult, _ explanation: Explanation) -> Fact? {
         if let backtrace = explanation.backtrace, let line = backtrace.mainLine {
             // In a stall, the line is only where some task waits, which the heading says.
-            return Fact("Your code", run.failure?.isMisbehaviour != false ? line : "\(backtrace.heading) \(line)")
+            return Fact(.code, run.failure?.isMisbehaviour != false ? line : "\(backtrace.heading) \(line)")
         }
         if let failure = run.failure, failure.kind == .nondeterminism, !failure.picture.isEmpty {
-            return Fact("Evidence", failure.picture.suffix(2).joined(separator: "; "))
+            return Fact(.evidence, failure.picture.suffix(2).joined(separator: "; "))
         }
         if !explanation.isStory, let found = explanation.conformance, found.stall != nil || !found.departures.isEmpty {
             return nil
@@ -128,7 +126,7 @@ extension FailureReport {
         let text: String? = explanation.isStory ? explanation.diagnosis?.excerpt : explanation.causes?.excerpt
         // The last event before a stall can be anything, such as the test's setup.
         let last: String? = run.failure?.severity == .liveness ? nil : run.evidence.events.last
-        return text.map { Fact("Evidence", $0) } ?? last.map { Fact("Last event", $0) }
+        return text.map { Fact(.evidence, $0) } ?? last.map { Fact(.lastEvent, $0) }
     }
 
     /// A narrow terminal gets more lines instead of less evidence.
@@ -166,30 +164,29 @@ extension FailureReport {
         var lines: [String] = []
         // If the part has not been started, the run has nothing to show.
         if run.beginning == nil, run.evidence.isCourseTest {
-            lines += ["", "  Show the whole run:", TestCommand.show(test, seed: run.seed).line]
+            lines += ["", "  Show the whole run:", SuggestedCommand.show(test, seed: run.seed).line]
             if let failure = run.failure, !failure.isMisbehaviour, !isWarning,
                 LabEnvironment.current.replay == nil
             {
-                let options = "--seed \(LabEnvironment.name(ofSeed: run.seed))"
                 // Only an invariant's violation can do without parts of its test, and a short run has little to cut.
                 if failure.severity == .safety, failure.isOfRule, run.rpcs >= 50 {
                     lines += [
                         "", "  Cut the run down to what the failure needs:",
-                        TestCommand(filter: test, verb: ("shrink", options)).line,
+                        SuggestedCommand(labs: "shrink", test, seed: run.seed, in: .ofTests).line,
                     ]
                 }
                 if !isBrief, TestCatalogue(kit: LabEnvironment.kit).canPlay(TestName(test).coursePart) {
                     lines += [
                         "", "  Take over in the browser, shortly before the failure:",
-                        TestCommand(filter: test, verb: ("play", options)).line,
+                        SuggestedCommand(labs: "play", test, seed: run.seed, in: .ofTests).line,
                     ]
                 }
             }
         }
-        if TestCommand.replaysInAnotherBuild {
+        if SuggestedCommand.replaysInAnotherBuild {
             lines += ["", "  This was an optimised build. The replay uses the ordinary one, which decides."]
         }
-        return lines + ["", "  Replay it with:", TestCommand.replay(test, seed: run.seed).line]
+        return lines + ["", "  Replay it with:", SuggestedCommand.replay(test, seed: run.seed).line]
     }
 
 }

@@ -7,11 +7,11 @@ extension FailureReport {
 
     static func facts(of conformance: Conformance?) -> [Fact] {
         guard let conformance else { return [] }
-        let texts: [(String, String?)] = [
-            ("Departure", conformance.departures.first?.fact), ("Rule", conformance.departures.first?.rule),
-            ("Stuck", conformance.stall?.fact), ("Exchange", conformance.stall?.exchange),
+        let texts: [(Fact.Kind, String?)] = [
+            (.departure, conformance.departures.first?.fact), (.rule, conformance.departures.first?.rule),
+            (.stuck, conformance.stall?.fact), (.exchange, conformance.stall?.exchange),
         ]
-        return texts.compactMap { label, text in text.map { Fact(label, $0) } }
+        return texts.compactMap { kind, text in text.map { Fact(kind, $0) } }
     }
 
     /// The first departure's sentence and rule are among the facts.

@@ -1,16 +1,19 @@
+import BuildLayout
 import Foundation
 import RunRecord
 
 /// A few lines about the first failed run, which let a student stop without waiting for the other tests.
 enum FirstFailure {
     /// Whether a failure of this test would be the first. A test that runs alone gets its report soon enough.
-    static func isDue(in entry: Gradebook.Entry) -> Bool {
+    private static func isDue(in entry: Gradebook.Entry) -> Bool {
         Report.isDeferred && !SelectedTests.isAlone && entry.failures.isEmpty
             && Gradebook.current.withLock { $0.entries.allSatisfy(\.failures.isEmpty) }
     }
 
-    static func announce(_ verdict: RunVerdict, of test: String) {
-        guard !isExpected(verdict, of: test) else { return }
+    /// - Parameter entry: the test's earlier runs.
+    static func announceIfDue(_ verdict: RunVerdict, after entry: Gradebook.Entry) {
+        let test: String = entry.test
+        guard verdict.failure != nil, isDue(in: entry), !isExpected(verdict, of: test) else { return }
         let remaining: [String] = SelectedTests.following(test)
         let notice: [String] = lines(about: verdict, of: test, on: LabPage.of(test), before: remaining)
         PromptOutput.write(([""] + notice + ["", ""]).joined(separator: "\n"))
@@ -28,16 +31,16 @@ enum FirstFailure {
         -> [String]
     {
         guard let finding = verdict.finding else { return [] }
-        var facts: [(String, String)] = [("Problem", verdict.beginning?.sentence ?? finding.failure.message)]
-        if verdict.beginning == nil, let question = finding.failure.question { facts.append(("Check", question)) }
+        var facts: [FailureReport.Fact] = [.init(.problem, verdict.beginning?.sentence ?? finding.failure.message)]
+        if verdict.beginning == nil, let question = finding.failure.question { facts.append(.init(.check, question)) }
         if let step = page.flatMap({ step(of: test, on: $0, after: verdict, before: remaining) }) {
-            facts.append(("Step", step))
+            facts.append(.init(.step, step))
         }
         return ["First failure: \(TestName(test).method), with seed \(LabEnvironment.name(ofSeed: verdict.seed))"]
-            + facts.flatMap { Report.paragraph($0.0, $0.1.plain) }
+            + facts.flatMap { $0.lines(width: LineWidth.ofText) }
             + [
                 "  A report follows the last test. To get it sooner, press Ctrl-C and repeat only this run:",
-                TestCommand.replay(test, seed: verdict.seed).line,
+                SuggestedCommand.replay(test, seed: verdict.seed).line,
             ]
     }
 

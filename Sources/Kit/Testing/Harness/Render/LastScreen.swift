@@ -13,8 +13,10 @@ struct LastScreen {
 
     /// In 24 rows, this leaves one for the cursor, and one for the last line of `labs watch` or of make.
     static let height: Int = 22
+    /// The rows that a fact keeps on a crowded screen, as long as other facts can be shortened.
+    private static let reservedRows: [FailureReport.Fact.Kind: Int] = [.departure: .max, .exchange: .max, .problem: 2]
 
-    var lines: [String] {
+    var summary: TestSummary {
         let facts: [FailureReport.Fact] = report.mainFacts
         let isRoomy: Bool = rows(of: ending(facts, score.map(\.line))) <= Self.height
         let kept: [String] = score.filter { isRoomy || $0.isEssential }.map(\.line)
@@ -22,15 +24,20 @@ struct LastScreen {
         let shown: [FailureReport.Fact] = fitting(facts, into: Self.height - rows(of: ending([], kept)))
         var details: FailureReport = report
         details.facts.removeAll(where: shown.contains)
-        return (moved.isEmpty ? [] : ["Details of the score"] + moved) + (report.isPrinted ? [] : [""] + details.lines)
-            + [""] + ending(shown, kept)
+        let above: [String] =
+            (moved.isEmpty ? [] : ["Details of the score"] + moved) + (report.isPrinted ? [] : [""] + details.lines)
+        return TestSummary(
+            lines: above + [""] + ending(shown, kept), report: report, advice: problem(shown) + [""] + next)
+    }
+
+    private func problem(_ facts: [FailureReport.Fact]) -> [String] {
+        let seed: String = LabEnvironment.name(ofSeed: report.seed)
+        return ["What is wrong in \(TestName(report.test).method), with seed \(seed): \(report.title)"]
+            + facts.flatMap { $0.lines(width: width) }
     }
 
     private func ending(_ facts: [FailureReport.Fact], _ score: [String]) -> [String] {
-        let kind: Substring = report.outcome.drop { $0 != ":" }
-        let seed: String = LabEnvironment.name(ofSeed: report.seed)
-        return ["\(ReportText.problemHeading) \(TestName(report.test).method), with seed \(seed)\(kind)"]
-            + facts.flatMap { $0.lines(width: width) } + (score.isEmpty ? [] : ["", scoreHeading] + score) + next
+        problem(facts) + (score.isEmpty ? [] : ["", scoreHeading] + score) + next
     }
 
     private func rows(of lines: [String]) -> Int { lines.reduce(0) { $0 + max(1, ($1.count + width - 1) / width) } }
@@ -38,7 +45,7 @@ struct LastScreen {
     /// Shortens the longest paragraphs until all fit, at first without touching the rows that they reserve.
     private func fitting(_ facts: [FailureReport.Fact], into room: Int) -> [FailureReport.Fact] {
         var heights: [Int] = facts.map { min(rows(of: $0.lines(width: width)), Self.height) }
-        for least in [facts.map(\.reservedRows), facts.map { _ in 1 }] {
+        for least in [facts.map { Self.reservedRows[$0.kind] ?? 1 }, facts.map { _ in 1 }] {
             while heights.reduce(0, +) > room {
                 let spare: [Int] = heights.indices.reversed().filter { heights[$0] > least[$0] }
                 guard let index = spare.max(by: { heights[$0] < heights[$1] }) else { break }
@@ -52,7 +59,7 @@ struct LastScreen {
         var words: [Substring] = fact.text.prefix(height * width).split(whereSeparator: \.isWhitespace)
         var short: FailureReport.Fact = fact
         while rows(of: short.lines(width: width)) > height, words.popLast() != nil {
-            short = FailureReport.Fact(fact.label, words.joined(separator: " ") + " ... (more above)")
+            short = FailureReport.Fact(fact.kind, words.joined(separator: " ") + " ... (more above)")
         }
         return short
     }

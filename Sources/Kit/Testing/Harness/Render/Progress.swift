@@ -16,8 +16,6 @@ enum Progress {
     /// Nil between tests. A forked copy must not take this lock, which the thread may have held.
     private static let state: Mutex<State?> = Mutex(nil)
     private static let interval: Duration = .seconds(10)
-    /// Receives a sentence about the current run now and then. Nil unless somebody is waiting for that run.
-    nonisolated(unsafe) private static var listener: ((String) -> Void)?
 
     private static let thread: Void = Thread.detachNewThread {
         while true {
@@ -29,7 +27,7 @@ enum Progress {
     static func testWillBegin(_ test: String) {
         let due: ContinuousClock.Instant = .now + (Terminal.exists ? .seconds(5) : interval)
         state.withLock { $0 = State(test: TestName(test).method, due: due) }
-        if Terminal.exists, LabEnvironment.current.order == nil { thread }
+        if Terminal.exists, !LabEnvironment.current.isGradingSubmission { thread }
     }
 
     static func testDidEnd() { state.withLock { $0 = nil } }
@@ -60,10 +58,11 @@ enum Progress {
             guard let current = state, current.due <= .now else { return }
             let seconds: Int64 = current.start.duration(to: .now).components.seconds
             state?.due = .now + interval
-            let line: String =
-                "\(ReportText.progressPrefix)\(current.test) after \(seconds) s, \(current.activity)."
-                + (current.situation.map { "\n" + ReportText.situationPrefix + $0 } ?? "") + "\n"
-            _ = write(RunOutput.standardError, line, line.utf8.count)
+            let text: String =
+                "Still in \(current.test) after \(seconds) s, \(current.activity)."
+                + (current.situation.map { "\n  In that run, \($0)" } ?? "")
+            _ = write(RunOutput.standardError, text + "\n", text.utf8.count + 1)
+            GraderMessage.progress(text).send()
         }
     }
 
@@ -71,13 +70,14 @@ enum Progress {
 
     /// Passes sentences about the runs of `body` to a listener, if the user is at a terminal.
     static func describing(to listener: @escaping (String) -> Void, _ body: () -> RunResult) -> RunResult {
-        self.listener = Terminal.exists && LabEnvironment.current.order == nil ? listener : nil
-        defer { self.listener = nil }
+        guard Terminal.exists, !LabEnvironment.current.isGradingSubmission else { return body() }
+        RunHooks.willStart = { observe($0, in: $1, for: listener) }
+        defer { RunHooks.willStart = nil }
         return body()
     }
 
-    static func observe(_ cluster: any Cluster, in world: World) {
-        guard let listener, !ForkedCopy.isCurrent else { return }
+    private static func observe(_ cluster: any Cluster, in world: World, for listener: @escaping (String) -> Void) {
+        guard !ForkedCopy.isCurrent else { return }
         var due: ContinuousClock.Instant = .now + .seconds(2)
         world.simulator.didProgress = { [weak cluster, unowned world] in
             guard due <= .now else { return }

@@ -1,3 +1,4 @@
+import Foundation
 import RunRecord
 
 extension Report {
@@ -5,7 +6,27 @@ extension Report {
     /// prints its own, where an editor finds it.
     static var isDeferred: Bool {
         let isAlone: Bool = SelectedTests.isAlone && (StepSelection.number == nil || ParallelRun.current != nil)
-        return !isAlone && LabEnvironment.current.order == nil && TestProcess.current.program != nil
+        return !isAlone && !LabEnvironment.current.isGradingSubmission && TestProcess.current.program != nil
+    }
+
+    /// Whether the report of the latest test, which has failed, is printed now or may be shown by the summary.
+    static var isNeeded: Bool {
+        // `labs grade` discards the reports.
+        if isOutputDiscarded || LabEnvironment.current.isGradingSubmission { return false }
+        return !isDeferred || StepProgress(entries: Gradebook.current.withLock { $0.entries }).needsLatestReport
+    }
+
+    /// Tools such as `labs zoo` read only the results, and a report takes several times as long as its run.
+    private static let isOutputDiscarded: Bool = {
+        var output: stat = stat()
+        var null: stat = stat()
+        return fstat(STDOUT_FILENO, &output) == 0 && stat("/dev/null", &null) == 0
+            && (output.st_dev, output.st_ino) == (null.st_dev, null.st_ino)
+    }()
+
+    /// Whether to print the figures of the latest test, which has passed. After another's failure they would only distract.
+    static var needsFigures: Bool {
+        !isDeferred || Gradebook.current.withLock { $0.entries.allSatisfy(\.failures.isEmpty) }
     }
 
     /// A failure in one line.

@@ -42,14 +42,6 @@ enum Report {
             .joined(separator: "\n")
     }
 
-    /// Describes a secondary finding, such as a warning.
-    static func words(for finding: Finding) -> String {
-        let failure = finding.failure
-        let number = finding.citation.requirement.map { ", \($0)" } ?? ""
-        let time = decimal(failure.virtualTime, 3)
-        return "\(failure.kind.rawValue) (\(failure.severity.rawValue)\(number)) at \(time) s: \(failure.message)"
-    }
-
     // MARK: - Layout
 
     /// Wraps a text to the width of a report, with a hanging indent.
@@ -67,16 +59,6 @@ enum Report {
         let indent = String(event.prefix { $0 == " " })
         let lines = ColumnText.wrapped(String(event.dropFirst(indent.count)), to: width - indent.count - 6)
         return lines.enumerated().map { ($0.offset == 0 ? indent : indent + "      ") + $0.element }
-    }
-
-    /// A labelled paragraph, wrapped to a readable width.
-    static func paragraph(_ label: String, _ text: String, width: Int? = nil) -> [String] {
-        let indent = "  " + "\(label):".fitted(to: "Requirement:".count)
-        let width = (width ?? LineWidth.ofText) - indent.count - 1
-        let words: [String] = TextLayout.wrap(text.split(whereSeparator: \.isWhitespace), to: width)
-        let lines: [String] = words.isEmpty ? [""] : words
-        let blank = String(repeating: " ", count: indent.count)
-        return lines.enumerated().map { ($0.offset == 0 ? indent : blank) + " " + $0.element }
     }
 
     private static func decimal(_ value: Double, _ places: Int) -> String {

@@ -1,3 +1,4 @@
+import RunRecord
 import BuildLayout
 import Foundation
 import XCTest
@@ -28,14 +29,14 @@ final class ScoreObserver: NSObject, XCTestObservation {
             isOver && entries.first { $0.part == part }.map { SelectedTests.isPicked($0.test) } == false
         }
         let isPicked =
-            isOver && environment.order == nil && entries.first.map { SelectedTests.isPicked($0.test) } == true
+            isOver && !environment.isGradingSubmission && entries.first.map { SelectedTests.isPicked($0.test) } == true
         var summary = Summary(
             entries: entries, seeds: environment.seeds.count, profile: environment.profile,
             safetyCap: environment.safetyCap, course: course, isPicked: isPicked, isOver: isOver,
             isHandedIn: ProcessInfo.processInfo.environment["LAB_SOLUTION", default: ""].isEmpty,
-            stopsEarly: environment.failures != nil && environment.order == nil)
+            stopsEarly: environment.failures != nil && !environment.isGradingSubmission)
         summary.ownEntries = all.filter { TestName.isOwn($0.test) }
-        if environment.order == nil, !entries.isEmpty {
+        if !environment.isGradingSubmission, !entries.isEmpty {
             summary.unselected = SelectedTests.unselected
             summary.step = StepSelection.number
             summary.linksAllParts =
@@ -44,8 +45,9 @@ final class ScoreObserver: NSObject, XCTestObservation {
             summary.page = LabPage.of
             summary.extraTests = { TestCatalogue(kit: LabEnvironment.kit).extraTests(of: $0) }
         }
-        if let text = summary.text {
-            print(text)
+        if let rendered = summary.rendered {
+            print(rendered.lines.joined(separator: "\n"))
+            GraderMessage.summary(rendered).send()
         } else if let replay = environment.replay, all.isEmpty {
             print("error: \(replay.file) is a run of \(replay.run.test), which was not among these tests.")
         } else if let excluder {

@@ -1,3 +1,5 @@
+import BuildLayout
+
 /// How far a solution has come on its lab's page, and the one failure to work on next.
 struct StepProgress {
     /// The tests that have run.
@@ -172,7 +174,7 @@ struct StepProgress {
         guard let own = current else { return nil }
         let focus: Gradebook.Entry? = focus
         func advice(_ sentence: String, read first: LabPage.Step, run step: LabPage.Step) -> (String, [String]) {
-            var command: TestCommand? = own.command(for: step, including: focus?.test)
+            var command: SuggestedCommand? = own.command(for: step, including: focus?.test)
             if let focus, step.position(of: focus.test) != nil, let seed = focus.report?.seed ?? focus.worst?.seed {
                 command?.include(seed, of: focus.test)
             }

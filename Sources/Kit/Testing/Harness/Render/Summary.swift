@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import RunRecord
 
@@ -36,17 +37,19 @@ struct Summary {
     }
 
     /// Nil if there is nothing to say.
-    var text: String? {
+    var rendered: TestSummary? {
         let focus: Gradebook.Entry? = progress.focus
         guard !entries.isEmpty else {
             return focus?.report.map { report in
-                let next: [String] = ["Next, fix it and run:", TestCommand.replay(report.test, seed: report.seed).line]
-                return LastScreen(report: report, scoreHeading: "", score: [], next: next).lines.joined(separator: "\n")
+                let next: [String] = [
+                    "Next, fix it and run:", SuggestedCommand.replay(report.test, seed: report.seed).line,
+                ]
+                return LastScreen(report: report, scoreHeading: "", score: [], next: next).summary
             }
         }
         // A page expects a safety violation only in order to show its report.
         if isOver, progress.failsAsExpected, focus?.worst?.citation.canBeExpected == true {
-            return ([""] + expectedFailures + nextStep).joined(separator: "\n")
+            return TestSummary(lines: [""] + expectedFailures + nextStep)
         }
         let failures = groups { $0.beginning == nil ? [$0.worst].compactMap(\.self) : [] }
         let warnings = groups { $0.beginning == nil ? $0.warnings : [] }
@@ -55,10 +58,11 @@ struct Summary {
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
         let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
         let next: [String] = otherAccident + buildAdvice + (isOver ? extraAdvice + staticCheck + nextStep : [])
-        let ending: [String]? = focus?.report.map {
-            LastScreen(report: $0, scoreHeading: heading, score: score, next: next).lines
-        }
-        return (overview + (ending ?? [heading] + score.map(\.line) + next)).joined(separator: "\n")
+        var summary: TestSummary =
+            focus?.report.map { LastScreen(report: $0, scoreHeading: heading, score: score, next: next).summary }
+            ?? TestSummary(lines: [heading] + score.map(\.line) + next)
+        summary.lines = overview + summary.lines
+        return summary
     }
 
     /// Stands in for the report and the score, which would be about code that is not due yet.
@@ -131,7 +135,7 @@ struct Summary {
         let runs: String = counted(warning.tests.reduce(0) { $0 + $1.runs.runs }, "run")
         return Report.wrapped(warning.citation.line, indent: 2) + [
             "      in \(runs) of \(counted(warning.tests.count, "test")). Replay one with:",
-            TestCommand.replay(warning.tests[0].entry.test, seed: warning.tests[0].runs.seed).line,
+            SuggestedCommand.replay(warning.tests[0].entry.test, seed: warning.tests[0].runs.seed).line,
         ]
     }
 
@@ -174,7 +178,7 @@ struct Summary {
     private var buildAdvice: [String] {
         guard linksAllParts else { return [] }
         // The next command can be for another lab, which must be built too.
-        let names: [String?] = [(progress.focus ?? entries.last)?.part, nextCommand?.command.filter]
+        let names: [String?] = [(progress.focus ?? entries.last)?.part, nextCommand?.command.subject]
         let labs: [String] = names.compactMap { $0.flatMap(LabName.lab) }.uniqued()
         guard !labs.isEmpty else { return [] }
         return ["To make the next build quicker, run: export LAB_ONLY=\(labs.joined(separator: ","))"]
@@ -191,7 +195,7 @@ struct Summary {
         }
         guard !parts.isEmpty else { return [] }
         return ["Extra tests, which give no points, look for further bugs. Run them with:"]
-            + parts.map { TestCommand(filter: TestName.extraFilter(of: $0)).line }
+            + parts.map { SuggestedCommand(filter: TestName.extraFilter(of: $0)).line }
     }
 
     /// Full points here do not yet mean full points in grading.
@@ -201,7 +205,8 @@ struct Summary {
         else { return [] }
         return [
             "Grading also runs a static check of your code. Before you hand in, try it with:",
-            TestCommand(filter: labs.joined(separator: " "), verb: ("pack", ""), environment: [:]).line,
+            SuggestedCommand(labs: ["pack"] + labs, about: labs[0], in: .init(layout: CommandSetup.ofTests.layout))
+                .line,
         ]
     }
 
@@ -225,14 +230,14 @@ struct Summary {
     private var hasFewSeeds: Bool { seeds < usualSeeds }
 
     /// What to run if no step of a page comes next.
-    private var nextCommand: (why: String, command: TestCommand)? {
+    private var nextCommand: (why: String, command: SuggestedCommand)? {
         if let focus = progress.focus, let runs = focus.worst {
             return focus.beginning == nil
                 ? (
                     "fix it and replay \(TestName(focus.test).method)",
                     .replay(focus.test, seed: focus.report?.seed ?? runs.seed)
                 )
-                : ("follow the steps on the lab's page, and then run", TestCommand(filter: focus.test))
+                : ("follow the steps on the lab's page, and then run", SuggestedCommand(filter: focus.test))
         }
         let ran = Set(entries.map(\.part)).sorted()
         if hasFewSeeds {
@@ -240,20 +245,22 @@ struct Summary {
             var variables: [String] = ["LAB_SEEDS=\(usualSeeds)"]
             if let step { variables.append("\(StepSelection.variable)=\(step)") }
             let filter = entries.count == 1 && step == nil ? entries[0].test : common(ran)
-            return ("run more seeds than \(seeds)", TestCommand(variables: variables, filter: filter))
+            return ("run more seeds than \(seeds)", SuggestedCommand(variables: variables, filter: filter))
         }
         if entries.count == 1 || isPicked {
-            return ("continue with the lab's page, or run all tests of this part", TestCommand(filter: ran[0]))
+            return ("continue with the lab's page, or run all tests of this part", SuggestedCommand(filter: ran[0]))
         }
         if seeds < 100 {
-            return ("run many seeds to find rare bugs", TestCommand(variables: ["LAB_SEEDS=100"], filter: common(ran)))
+            return (
+                "run many seeds to find rare bugs", SuggestedCommand(variables: ["LAB_SEEDS=100"], filter: common(ran))
+            )
         }
         let track = ran.last.flatMap(LabName.init(startOf:))?.track ?? .standard
         let all = TestCatalogue(kit: LabEnvironment.kit).parts
         let isElective = course.labs == nil && ran.last.map(LabName.isElective) == true
         let parts = isElective ? all.filter(LabName.isElective) : course.parts(of: all, on: track)
         guard let last = ran.last.flatMap(parts.firstIndex), last + 1 < parts.count else { return nil }
-        return ("run the next part", TestCommand(filter: parts[last + 1]))
+        return ("run the next part", SuggestedCommand(filter: parts[last + 1]))
     }
 
     /// A filter for all of these parts: `Lab2` for `Lab2A` and `Lab2B`.

@@ -16,8 +16,8 @@ struct FailureBudget: BitwiseCopyable {
 
     init(in environment: LabEnvironment = .current) {
         mostFailures = environment.failures
-        isScoring = environment.order != nil || environment.failures == nil
-        looksForHarm = environment.order != nil && environment.profile.revision.looksForHarmAfterStalls
+        isScoring = environment.isGradingSubmission || environment.failures == nil
+        looksForHarm = environment.isGradingSubmission && environment.profile.revision.looksForHarmAfterStalls
     }
 
     /// Counts a run.

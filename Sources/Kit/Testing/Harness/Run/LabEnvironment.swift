@@ -1,3 +1,4 @@
+import RunRecord
 import CDeterministicHashing
 import CPlatform
 import Experiments
@@ -11,6 +12,10 @@ struct LabEnvironment: Sendable {
     package let seeds: [UInt64]
     /// The seeds that `labs grade` has requested; nil in any other process.
     package let order: RunOrder?
+    /// Whether `labs grade` started this process. Its solution is then untrusted, and nobody reads its output.
+    var isGradingSubmission: Bool { order != nil }
+    /// The file for each `GraderMessage`.
+    let messages: String?
     /// The run file to replay instead of running seeds, with its name.
     package let replay: (file: String, run: RunFile)?
     /// The results file; nil for none.
@@ -95,6 +100,7 @@ struct LabEnvironment: Sendable {
         self.reruns = Int(reruns ?? 1)
         self.events = events.map { $0 == 1 ? TraceReport.usualLength : Int($0) }
         self.order = order
+        messages = variables[GraderMessage.variable]
         do {
             replay = try variables["LAB_REPLAY"].flatMap { $0.isEmpty ? nil : ($0, try RunFile(contentsOf: $0)) }
         } catch {

@@ -31,7 +31,7 @@ struct RestOfTest: Codable, Sendable {
                 ? "The run went on without harm, so it does not cost this test's points. The lab is still capped."
                 : "The run went on without harm, but this test is about that requirement, so it loses its points."
         }
-        return "The test went on, and lost its points for \(Report.words(for: finding))"
+        return "The test went on, and lost its points for \(finding.summary)"
     }
 }
 

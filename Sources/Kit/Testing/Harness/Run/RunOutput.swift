@@ -43,7 +43,7 @@ enum RunOutput {
     }
 
     private static func redirecting<Value>(label: String?, _ run: () -> Value) -> Value {
-        guard !isRedirected, case .grading = LabEnvironment.current.mode, LabEnvironment.current.order == nil,
+        guard !isRedirected, case .grading = LabEnvironment.current.mode, !LabEnvironment.current.isGradingSubmission,
             let output, let errors
         else { return run() }
         fflush(nil)

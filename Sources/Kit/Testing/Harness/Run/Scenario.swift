@@ -61,7 +61,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             result.hasShownWork = cluster.hasShown(work)
             if !result.hasShownWork, cluster.hasNeeded(work) { result.verdict.missingWork = work.absence }
         }
-        if Subject.hasOwnService { result.verdict.finding = Explainer.falseHint(about: result, of: self) }
+        if Subject.hasOwnService { result.verdict.finding = RunHooks.checkService?(result, self) }
         return result
     }
 
@@ -110,7 +110,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             hasRunOut.isSet = true
             if let failure = cluster?.timeLimitFailure { world.simulator.stop(with: failure) }
         }
-        Progress.observe(cluster, in: world)
+        RunHooks.willStart?(cluster, world)
         willStart?(cluster, world)
         // The empty baseline for `labs vet`. Its length varies, so that merely waiting does not beat the baseline.
         let idle: @Sendable (Subject) async throws -> Void = { _ in try await world.sleep(for: .seconds(world.seed % 3))

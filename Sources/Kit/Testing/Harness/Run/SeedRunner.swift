@@ -5,6 +5,8 @@ struct SeedRunner {
     /// Whether workers may help.
     let isShared: Bool
     let assertions: Assertions
+    /// Makes the runs of a seed for `LAB_TRACE`.
+    let record: (_ seed: UInt64) -> RunResult
 
     /// The first seed runs twice to check determinism, unless it took more steps than this. Nondeterminism also shows
     /// in the short tests, and repeating the long ones would be slow.
@@ -17,32 +19,27 @@ struct SeedRunner {
     private var firstShared: Int { environment.events != nil || judge.isAdded ? 1 : 0 }
 
     /// Runs the seeds in order, until the `FailureBudget` is spent.
+    /// - Parameter result: the result of the seed at an index, from `obtain(at:)`.
     /// - Returns: their verdicts, and the run to show: the one with the worst failure, or else the first.
-    func runAll(noting scorekeeper: inout Scorekeeper) -> (verdicts: [RunVerdict], shown: RunResult) {
-        func result(at index: Int) -> RunResult {
-            Progress.willRunSeed(at: index)
-            scorekeeper.runWillBegin(environment.seeds[index])
-            let result: RunResult = obtain(at: index)
-            scorekeeper.note(result)
-            return RunResult(verdict: result.verdict, evidence: result.evidence)
-        }
-        var shown: RunResult = result(at: 0)
+    func runAll(result: (Int) -> RunResult) -> (verdicts: [RunVerdict], shown: RunResult) {
+        var shown: RunResult = result(0)
         if isShared { Workers.current.start(after: judge.name, first: shown.verdict) }
         var verdicts: [RunVerdict] = [shown.verdict]
         var budget: FailureBudget = FailureBudget()
         while verdicts.count < environment.seeds.count, !budget.isSpent(after: verdicts[verdicts.count - 1]) {
-            let next: RunResult = result(at: verdicts.count)
+            let next: RunResult = result(verdicts.count)
             verdicts.append(next.verdict)
             if next.verdict.isWorse(than: shown.verdict) { shown = next }
         }
         return (verdicts, shown)
     }
 
-    private func obtain(at index: Int) -> RunResult {
+    /// Takes the result of a seed from a worker, or else runs it.
+    func obtain(at index: Int) -> RunResult {
         let answer: Workers.Answer =
             isShared && index >= firstShared ? Workers.current.answer(for: judge.name, at: index) : .none
         if case .result(let result) = answer { return result }
-        let result: RunResult = Progress.describing(to: Progress.update) { run(at: index) }
+        let result: RunResult = run(at: index)
         if case .crash = answer {
             TestProcess.noteOnce(
                 "seed \(LabEnvironment.name(ofSeed: result.seed)) of \(TestName(judge.name).method) "
@@ -59,7 +56,7 @@ struct SeedRunner {
         EventHistory.isKept = index < environment.reruns
         defer { EventHistory.isKept = false }
         var result: RunResult =
-            environment.traces == nil ? series.run(seed: seed) : Explainer(series: series).record(seed: seed)
+            environment.traces == nil ? series.run(seed: seed) : record(seed)
         result.verdict = assertions.applied(to: result.verdict)
         guard index < environment.reruns, result.steps <= Self.maxStepsForRerun else { return result }
         return result.compared(with: RunOutput.discarding { series.run(seed: seed) })

@@ -19,7 +19,8 @@ struct CrashNote {
     /// This process's journal. Nil under `labs grade` and in Xcode, where tests cannot resume after a crash.
     static let current: CrashNote? = {
         if let inherited { return CrashNote(descriptor: inherited.descriptor) }
-        guard TestProcess.current.program != nil, LabEnvironment.current.order == nil, let file = tmpfile() else {
+        guard TestProcess.current.program != nil, !LabEnvironment.current.isGradingSubmission, let file = tmpfile()
+        else {
             return nil
         }
         let note = CrashNote(descriptor: fileno(file))

@@ -20,7 +20,7 @@ enum ExtraTests {
         guard isUngraded(test) else { return false }
         let environment: LabEnvironment = .current
         if case .survey = environment.mode { return false }
-        if environment.order != nil || environment.replay?.run.test == test {
+        if environment.isGradingSubmission || environment.replay?.run.test == test {
             return false
         }
         // A worker gets only the tests that its parent runs.

@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 
 /// The steps on a lab's page, with the tests of each. Sources/Docs/maintaining.md describes their format.
@@ -143,16 +144,16 @@ struct LabPage {
 
     /// Nil if the step runs no tests.
     /// - Parameter test: one of its tests. If the step runs several parts, the command runs only that of this test.
-    func command(for step: Step, including test: String? = nil) -> TestCommand? {
+    func command(for step: Step, including test: String? = nil) -> SuggestedCommand? {
         let patterns: [String] = step.filters.map(\.pattern)
         // A step may also repeat the tests of an earlier lab, and may end by running the whole lab.
         guard let pattern = patterns.first(where: { LabName.lab(of: $0) == LabName.lab(of: lab) }) ?? patterns.last
         else { return nil }
         guard !step.names.isEmpty || pattern.contains("/") else {
-            return TestCommand(filter: test.map { TestName($0).coursePart } ?? pattern)
+            return SuggestedCommand(filter: test.map { TestName($0).coursePart } ?? pattern)
         }
         let variables: [String] = ["\(StepSelection.variable)=\(step.number)"]
-        return TestCommand(variables: variables, filter: LabName(startOf: pattern)?.description ?? lab)
+        return SuggestedCommand(variables: variables, filter: LabName(startOf: pattern)?.description ?? lab)
     }
 
     // MARK: - The kit's pages

@@ -12,7 +12,7 @@ enum StepOrder {
         #if canImport(ObjectiveC)
             false
         #else
-            LabEnvironment.current.order == nil
+            !LabEnvironment.current.isGradingSubmission
         #endif
     }
 

@@ -6,6 +6,8 @@ package struct RunEvidence: Codable, Sendable {
     let seed: UInt64
     /// A description of the cluster size and the faults that the seed chose.
     package var options: String = ""
+    /// Whether `options` describes the seed's faults without mentioning those of the test.
+    var omitsFaultsOfTest: Bool = false
     /// The machines' names, by their numbers.
     var names: [String] = []
     /// The numbers of the machines that are not servers.
@@ -27,6 +29,7 @@ extension RunEvidence {
         let environment: LabEnvironment = .current
         self.init(seed: seed, options: world.faults.description, names: world.names.numbers.map { world.names[$0] })
         clients = world.names.numbers.filter { !world.names.isServer($0) }
+        omitsFaultsOfTest = world.faults.profile != .fair
         if failure != nil { hints = world.hints }
         guard failure != nil || environment.events != nil && seed == environment.seeds[0] else { return }
         events = TraceReport.lastEvents(

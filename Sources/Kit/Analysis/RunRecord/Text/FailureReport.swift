@@ -1,0 +1,75 @@
+import KitSupport
+
+/// The report of one seed of one test: facts, the evidence, and the commands that repeat the run.
+package struct FailureReport: Codable, Sendable {
+    package struct Fact: Codable, Equatable, Sendable {
+        package enum Kind: String, Codable, Sendable {
+            case test, scenario, problem, note, departure, rule, stuck, exchange, requirement, hint, check, see, paper
+            case afterwards, warning, machines, term, index, time, run, notChecked, seeds, skipped, step
+            case evidence, code, lastEvent
+        }
+
+        package let kind: Kind
+        package let text: String
+
+        package init(_ kind: Kind, _ text: String) {
+            self.kind = kind
+            self.text = text.plain
+        }
+
+        private var label: String {
+            switch kind {
+            case .notChecked: "Not checked"
+            case .code: "Your code"
+            case .lastEvent: "Last event"
+            default: kind.rawValue.prefix(1).uppercased() + kind.rawValue.dropFirst()
+            }
+        }
+
+        /// A labelled paragraph.
+        package func lines(width: Int) -> [String] {
+            let head: String = "  \(label): ".leftAligned(in: 15)
+            let rows: [String] = TextLayout.wrap(text.split(whereSeparator: \.isWhitespace), to: width - head.count)
+            return [head + (rows.first ?? "")] + rows.dropFirst().map { "".leftAligned(in: head.count) + $0 }
+        }
+    }
+
+    /// `Target.Class/method`.
+    package let test: String
+    package let seed: UInt64
+    package var width: Int
+    /// Such as `noLeader (liveness)`.
+    package var title: String = ""
+    package var isWarning: Bool = false
+    package var facts: [Fact] = []
+    package var evidence: [String]
+    package var commands: [String] = []
+    /// The most telling part of the evidence, for the last screen.
+    package var excerpt: Fact?
+    /// Whether the test has printed all of it, as a test that runs alone does for editors.
+    package var isPrinted: Bool = false
+
+    package init(test: String, seed: UInt64, width: Int, evidence: [String] = []) {
+        self.test = test
+        self.seed = seed
+        self.width = width
+        self.evidence = evidence
+    }
+
+    package func first(_ kind: Fact.Kind) -> Fact? { facts.first { $0.kind == kind } }
+
+    /// What the last screen shows.
+    package var mainFacts: [Fact] {
+        // An excerpt beside a departure is about something else, such as the service, and so is its question.
+        let advice: Fact? = excerpt == nil && first(.stuck) == nil ? first(.rule) ?? first(.check) : first(.check)
+        return [.problem, .note, .departure, .stuck, .exchange, .hint].compactMap(first)
+            + [excerpt, advice].compactMap(\.self)
+    }
+
+    package var lines: [String] {
+        let heading: String = "\(test) \(isWarning ? "has a warning" : "failed"): \(title)"
+        return [heading, ""] + facts.flatMap { $0.lines(width: width) } + evidence + commands
+    }
+
+    package var text: String { lines.joined(separator: "\n") }
+}

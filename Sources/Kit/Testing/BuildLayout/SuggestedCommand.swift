@@ -1,0 +1,79 @@
+import GradePolicy
+import KitSupport
+
+/// What a suggested command must keep, so that it runs the same code by the same rules, in the same build.
+package struct CommandSetup: Sendable {
+    fileprivate static let names: [String] = [
+        "LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE", Course.variable,
+    ]
+
+    /// The variables that choose the solution, the labs, the profile and the course.
+    package private(set) var variables: [String: String] = [:]
+    /// Nil for SwiftPM's defaults.
+    package var layout: BuildLayout?
+    /// Further options of SwiftPM.
+    package var options: [String] = []
+    /// The value of `--graders`, which only `labs` accepts.
+    package let graders: String?
+
+    package init(_ environment: [String: String] = [:], layout: BuildLayout? = nil, graders: String? = nil) {
+        self.layout = layout
+        self.graders = graders
+        apply(environment)
+    }
+
+    /// Takes over the variables that matter. An empty value removes one.
+    package mutating func apply(_ environment: [String: String]) {
+        variables = variables.merging(environment) { $1 }.filter { Self.names.contains($0) && !$1.isEmpty }
+    }
+}
+
+/// A `swift test` or `labs` command for the user to copy.
+package struct SuggestedCommand {
+    /// Assignments besides those of the setup, such as `LAB_SEED=0x2a`.
+    package var variables: [String] = []
+    /// The test, part or lab that must be built.
+    package let subject: String
+    private let setup: CommandSetup
+    private let program: String
+    private let arguments: [String]
+
+    /// - Parameter filter: exactly one `Target.Class/method`, or a pattern such as `Lab2A`; nil for all tests.
+    package init(variables: [String] = [], filter: String?, about subject: String? = nil, in setup: CommandSetup) {
+        self.variables = variables
+        self.subject = subject ?? filter ?? ""
+        self.setup = setup
+        program = "swift test"
+        // A filter is a regular expression: without the `$` anchor, testFigure8 would run testFigure8Unreliable too.
+        arguments = filter.map { ["--filter", $0.contains("/") ? $0 + "$" : $0] } ?? []
+    }
+
+    package init(labs words: [String], about subject: String = "", in setup: CommandSetup) {
+        self.subject = subject
+        self.setup = setup
+        program = "swift run"
+        arguments = ["labs"] + words + (setup.graders.map { ["--graders", $0] } ?? [])
+    }
+
+    package init(labs command: String, _ test: String, seed: UInt64, in setup: CommandSetup) {
+        self.init(labs: [command, test, "--seed", "0x" + String(seed, radix: 16)], about: test, in: setup)
+    }
+
+    /// The line for a shell.
+    package var line: String {
+        let kept: [String] = CommandSetup.names.compactMap { name in
+            (name == "LAB_ONLY" ? builtLabs : setup.variables[name]).map { "\(name)=\($0.shellQuoted)" }
+        }
+        let options: [String] = setup.options + (setup.layout?.shellOptions ?? [])
+        return [kept, variables, [program], options, arguments.map(\.shellQuoted)].joined().joined(separator: " ")
+    }
+
+    /// The setup's value of `LAB_ONLY`, unless that leaves out the subject.
+    private var builtLabs: String? {
+        guard let only = setup.variables["LAB_ONLY"] else {
+            // The 6.5840 track and elective labs are built only on request.
+            return LabName.lab(of: TestName(subject).coursePart).flatMap { LabName.isOnRequest($0) ? $0 : nil }
+        }
+        return only.split(separator: ",").contains { subject.hasPrefix($0) } ? only : LabName.lab(of: subject) ?? only
+    }
+}

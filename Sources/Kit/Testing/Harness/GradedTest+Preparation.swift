@@ -1,0 +1,28 @@
+import KitSupport
+
+extension GradedTest {
+    /// Sets up the process before its first test. Later calls do nothing.
+    static func prepare() { preparation }
+
+    private static let preparation: Void = {
+        let environment = LabEnvironment.current
+        LabEnvironment.demand {
+            try checkStaticVariables()
+            try ResultsFile.prepare(environment.results)
+            try RecordFiles.prepare(environment.traces, as: "LAB_TRACE")
+            try RecordFiles.prepare(environment.pictures, as: "LAB_PICTURES")
+        }
+        ScoreObserver.install()
+        FatalEnding.install()
+    }()
+
+    /// Refuses to run tests if servers would share static variables, which lets them bypass the network and the disk.
+    private static func checkStaticVariables() throws {
+        guard !Simulator.separatesStaticVariables else { return }
+        throw Problem(
+            """
+            the test program has no readable symbol table, so the servers would share their static variables. \
+            Build it again without stripping it.
+            """)
+    }
+}

@@ -1,0 +1,68 @@
+import BuildLayout
+import Foundation
+import KitSupport
+
+extension CommandSetup {
+    /// The setup of this test program.
+    static var ofTests: CommandSetup {
+        let program: String = TestProcess.current.bundle ?? CommandLine.arguments[0]
+        var setup: CommandSetup = CommandSetup(ProcessInfo.processInfo.environment)
+        if [".xctest", ScoreRelay.runnerSuffix].contains(where: program.hasSuffix) {
+            setup.layout = BuildLayout(of: program)
+        }
+        #if !DEBUG
+            if !SuggestedCommand.replaysInAnotherBuild { setup.options = ["-c release -Xswiftc -enable-testing"] }
+        #endif
+        if setup.variables[Course.variable] == "none", access("\(LabEnvironment.kit)/\(Course.fileName)", F_OK) != 0 {
+            setup.apply([Course.variable: ""])
+        }
+        // A run file keeps the profile that it was made with.
+        if setup.variables["LAB_PROFILE"] != nil, LabEnvironment.current.replay != nil {
+            setup.apply(["LAB_PROFILE": LabEnvironment.current.profile.label])
+        }
+        return setup
+    }
+}
+
+extension SuggestedCommand {
+    init(variables: [String] = [], filter: String) { self.init(variables: variables, filter: filter, in: .ofTests) }
+
+    /// The command that runs exactly one seed of one test, or the run of the file that is being replayed.
+    static func replay(_ test: String, seed: UInt64) -> SuggestedCommand {
+        SuggestedCommand(variables: replayedFile ?? ["LAB_SEED=\(LabEnvironment.name(ofSeed: seed))"], filter: test)
+    }
+
+    /// Makes the command repeat a failure whose seed is not among the usual ones.
+    mutating func include(_ seed: UInt64, of test: String) {
+        let current: LabEnvironment = .current
+        let usual: UInt64 = current.course.seeds.map { UInt64($0) } ?? LabEnvironment.defaultSeedCount
+        // The user's shell may have exported a lower number.
+        let certain: UInt64 = min(
+            usual, ProcessInfo.processInfo.environment["LAB_SEEDS"].flatMap { UInt64($0) } ?? usual)
+        guard current.replay != nil || seed == 0 || seed > certain else { return }
+        if current.seeds.count > usual {
+            variables.append("LAB_SEEDS=\(current.seeds.count)")
+        } else {
+            self = .replay(test, seed: seed)
+        }
+    }
+
+    private static var replayedFile: [String]? {
+        LabEnvironment.current.replay.map { ["LAB_REPLAY=\($0.file.shellQuoted)"] }
+    }
+
+    /// The command that shows the whole run of one seed, or of the run file that is being replayed.
+    static func show(_ test: String, seed: UInt64) -> SuggestedCommand {
+        LabEnvironment.current.replay.map { SuggestedCommand(labs: ["replay", $0.file], in: .ofTests) }
+            ?? SuggestedCommand(labs: "replay", test, seed: seed, in: .ofTests)
+    }
+
+    /// Whether this is an optimised build whose replay commands should use the debug build.
+    static var replaysInAnotherBuild: Bool {
+        #if DEBUG
+            false
+        #else
+            !LabEnvironment.current.profile.revision.dependsOnOptimiser
+        #endif
+    }
+}

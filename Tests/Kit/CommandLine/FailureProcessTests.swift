@@ -84,7 +84,8 @@ final class FailureProcessTests: ProcessTestCase {
         let environment = enabled.merging(["LAB_SEED": "1", "COLUMNS": "100"]) { $1 }
         let report = try XCTUnwrap(Grader(bundle: graders).summary(of: test, environment: environment)?.report)
         XCTAssertEqual(report.first(.problem)?.text, "This scenario always fails.")
-        try expect([graders, test], 1, report.evidence.joined(separator: "\n"), environment: environment)
+        try expect([graders, test], 1, report.lines[0], environment: environment)
+        XCTAssert(try contents(of: "output").contains(report.evidence.joined(separator: "\n")))
         XCTAssertNil(try Grader(bundle: "/usr/bin/true").summary(of: test, environment: [:]))
     }
 

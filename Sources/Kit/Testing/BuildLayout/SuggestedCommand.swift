@@ -3,6 +3,8 @@ import KitSupport
 
 /// What a suggested command must keep, so that it runs the same code by the same rules, in the same build.
 package struct CommandSetup: Sendable {
+    /// Passes the value of `--graders` on to the test program.
+    package static let gradersVariable: String = "QUORUM_CHOSEN_GRADERS"
     fileprivate static let names: [String] = [
         "LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE", Course.variable,
     ]
@@ -18,7 +20,7 @@ package struct CommandSetup: Sendable {
 
     package init(_ environment: [String: String] = [:], layout: BuildLayout? = nil, graders: String? = nil) {
         self.layout = layout
-        self.graders = graders
+        self.graders = graders ?? environment[Self.gradersVariable]
         apply(environment)
     }
 

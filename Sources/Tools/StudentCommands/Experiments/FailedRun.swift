@@ -96,7 +96,7 @@ package final class FailedRun {
         guard original.script != nil else {
             throw CommandError(
                 "\(name) stops its whole process (\(failure.rule)), so this command cannot analyze it. "
-                    + "Run it with 'swift test': the lines above the report show where it happened.")
+                    + "Use labs replay instead, which shows where it happened.")
         }
     }
 

@@ -21,15 +21,18 @@ struct ViolationReport {
         if summary == nil { Swift.print(Terminal.folded(grader.rebuildAdvice)) }
         var report: FailureReport? = summary?.report
         report?.commands = []
-        let brief: String = "\(run.test) failed: \(run.rule)\n" + Terminal.folded("  \(violation.failure.message)")
-        let command: String = SuggestedCommand(labs: ["replay", file], about: run.test, in: .ofLabs).line
+        let problem: [String] = violation.failure.message.components(separatedBy: "\n").flatMap(Terminal.paragraph)
+        let brief: String = (["\(run.test) failed: \(run.rule)"] + problem).joined(separator: "\n")
+        let command: String = SuggestedCommand(
+            labs: ["replay", file, "--html", "timeline.html"], about: run.test, in: .ofLabs
+        ).line
         Swift.print(
             """
 
             \(report?.text ?? brief)
 
               The run\(remark) is saved in \(file). Open its timeline with:
-            \(command) --html timeline.html
+            \(command)
 
             """)
     }

@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import GradePolicy
 import RunRecord
@@ -52,6 +53,7 @@ struct WatchRound {
         defer { folder.remove() }
         try folder.createFile("messages").close()
         environment[GraderMessage.variable] = folder.url(of: "messages").path
+        environment[CommandSetup.gradersVariable] = CommandSetup.ofLabs.graders
         let run: Grader.Run = try grader.start(tests, environment: environment, output: folder.createFile("log"))
         defer { run.giveUp() }
         var offset: Int = 0
@@ -72,14 +74,21 @@ struct WatchRound {
             }
             try receive(run.results(from: &offset), progress)
         }
+        // After some crashes, the program can only print its report.
+        if summary?.report == nil, tests.count == 1, run.resultsSoFar.contains(where: \.endedProcess) { summary = nil }
         if let report = summary?.report, report.isPrinted { summary?.lines.insert(contentsOf: report.lines, at: 0) }
         return (try summary ?? TestSummary(lines: lines(about: run, log: folder.url(of: "log"))), run.status == 0)
     }
 
-    /// Stands in for a summary that did not come. If no test has run, the program's output says why.
+    /// Stands in for a summary that did not come. Unless the program is merely old, its output says why.
     private func lines(about run: Grader.Run, log: URL) throws -> [String] {
         let results: [ResultLine] = run.resultsSoFar
-        guard !results.isEmpty else { return [String(decoding: try Data(contentsOf: log), as: UTF8.self)] }
+        let hasFinished: Bool = !results.isEmpty && run.status == (results.allSatisfy(\.passed) ? 0 : 1)
+        guard hasFinished, CommandSetup.ofLabs.graders != nil else {
+            let output: String = String(decoding: try Data(contentsOf: log), as: UTF8.self)
+            return [output.trimmingCharacters(in: .newlines)]
+                + (results.isEmpty ? [] : ["The tests ended early, with status \(run.status)."])
+        }
         let count: String = "\(results.count(where: \.passed)) of \(counted(results.count, "run")) passed."
         return ViolatedRequirement.all(in: results).flatMap { $0.lines + [""] }
             + [count, Terminal.folded(grader.rebuildAdvice)]

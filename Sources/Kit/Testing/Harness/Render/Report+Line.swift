@@ -24,7 +24,7 @@ extension Report {
             && (output.st_dev, output.st_ino) == (null.st_dev, null.st_ino)
     }()
 
-    /// Whether to print the figures of the latest test, which has passed. After another's failure they would only distract.
+    /// Whether to print the figures of a test that has passed. After another's failure they would only distract.
     static var needsFigures: Bool {
         !isDeferred || Gradebook.current.withLock { $0.entries.allSatisfy(\.failures.isEmpty) }
     }

@@ -40,7 +40,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
             summary.unselected = SelectedTests.unselected
             summary.step = StepSelection.number
             summary.linksAllParts =
-                BuildLayout(of: TestProcess.current.bundle ?? CommandLine.arguments[0])?.system == .swiftbuild
+                CommandSetup.ofTests.layout?.system == .swiftbuild
                 && ProcessInfo.processInfo.environment["LAB_ONLY", default: ""].isEmpty
             summary.page = LabPage.of
             summary.extraTests = { TestCatalogue(kit: LabEnvironment.kit).extraTests(of: $0) }

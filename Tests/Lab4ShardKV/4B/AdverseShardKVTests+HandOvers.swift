@@ -200,6 +200,8 @@ extension ShardCluster {
         guard let crash else { return }
         var copies = [world.messages.hold(.requests(from: Set(old), to: Set(new)))]
         try await world.wait(within: .seconds(10), lookingEvery: .microseconds(500)) { group.leader != nil }
+        setLinks(from: [new[crash.leader]], to: new, areUp: true)
+        group.start(crash.leader)
 
         // The new leader commits nothing until it has had time to pull the shard again.
         guard let next = group.leader else { return world.messages.endAll() }
@@ -209,8 +211,6 @@ extension ShardCluster {
         .map { world.messages.hold($0) }
         let pulled = world.messages.hold(.replies(from: Set(old), to: Set(new)))
         copies.append(pulled)
-        setLinks(from: [new[crash.leader]], to: new, areUp: true)
-        group.start(crash.leader)
         try await world.wait(within: .milliseconds(500), lookingEvery: .milliseconds(5)) { pulled.heldCount > 0 }
         func isServed() -> Bool {
             group.look(at: next) { $0.inspect() }?.serves.contains(crash.shard) ?? false

@@ -70,6 +70,7 @@ extension RaftCluster {
         defer { timeForSplitVotes += world.now - extended }
         try await world.wait(within: Self.grace - timeForSplitVotes, lookingEvery: .milliseconds(500)) {
             try newestLeader(among: servers) != nil || splitVotes(among: servers, since: start) == 0
+                || !isSlow && !mayTimeoutsBeRandom(among: servers, since: start)
         }
         return try newestLeader(among: servers)
     }

@@ -76,6 +76,8 @@ extension ReadCluster {
     /// - Parameter asCopies: whether they are copies from a completed transfer. That also tests a leader that needs a
     ///   reply before it lets its successor start.
     package func deliverATransferDuringALease(asCopies: Bool = false) async throws {
+        let delivery: Mark? =
+            asCopies ? world.mark("copies of an old transfer arrive during a lease", from: .sixth) : nil
         let first = try await settle(makeClient(), "1")
         let transfer: LateTransfer? =
             asCopies ? try await completeTwoTransfers(from: first) : try await overtakeATransfer(from: first)
@@ -84,10 +86,11 @@ extension ReadCluster {
         let followers = followers(of: leader).filter { $0 == hasty }
         servers.partition([[leader], others(than: leader)])
         deliver()
-        try await expectNoCandidate(
+        let hadLease: Bool = try await expectNoCandidate(
             among: followers, duringLeaseOf: leader, reader,
             after: "it received a late transfer message from S\(first), the leader of an earlier term",
             question: "Does a server ignore a transfer message whose term is not its current term?")
+        delivery?.reach(if: hadLease && !followers.isEmpty)
         heal([reader])
     }
 
@@ -123,17 +126,21 @@ extension ReadCluster {
     /// meanwhile.
     /// - Parameter event: what happened to the followers, as a clause that follows "after".
     /// - Throws: `leasePromiseBroken`.
+    /// - Returns: whether the leader had a lease at first.
+    @discardableResult
     private func expectNoCandidate(
         among followers: [Int], duringLeaseOf leader: Int, _ reader: ReadClient<Clerk>, after event: String,
         question: String
-    ) async throws {
+    ) async throws -> Bool {
         let term = servers.inspect(leader)?.term ?? 0
         let start = world.now
         setReach(of: reader, to: [leader])
         while world.now - start < .seconds(2) {
             let candidate = followers.first { hasVotedForItself($0, after: term) }
             let reading = reader.begin("x")
-            guard try await wait(within: .milliseconds(50), until: { reading.value != nil }) else { return }
+            guard try await wait(within: .milliseconds(50), until: { reading.value != nil }) else {
+                return reading.start > start
+            }
             guard let candidate else { continue }
             throw LabFailure(
                 .leasePromiseBroken, nodes: [candidate, leader], term: term, section: "5.2",
@@ -144,6 +151,7 @@ extension ReadCluster {
                     """,
                 question: question)
         }
+        return true
     }
 
     /// The servers that are followers in the term of a leader. There are none if it is no longer the leader.

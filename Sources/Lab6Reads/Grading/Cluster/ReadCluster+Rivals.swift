@@ -41,25 +41,28 @@ extension ReadCluster {
         // An election, a write and a get must fit into a few milliseconds.
         setLatency(.milliseconds(1))
         var lease: Duration?
-        // The first round measures the lease. The third is for a rival that gives up on requests that are held so long:
-        // it is paused until the last moment, when its next election is overdue.
-        for round in 0..<(world.revision.adaptsToDesigns ? 3 : 2) {
+        // The first round measures the lease.
+        for _ in 0..<2 {
             let leader = try await settle(makeClient(), "before")
             let reader = try await makeLeaseReader(leader, "before")
             let others = others(than: leader)
             messages.drop(.requests(from: [leader], to: [others[0]]))
             let candidacy = messages.hold(.requests(from: [others[0]], to: Set(0..<size)))
-            try await waitForCandidacy(of: others[0], after: leader)
-            if round == 2 {
-                servers.pause(others[0], for: .seconds(10))
-                try await sleep(for: .seconds(2))
+            // The rival's clock almost stops as it sends its first request, so that no call of its own times out.
+            let adapts: Bool = world.revision.adaptsToDesigns && lease != nil
+            let first: FirstRequest = FirstRequest(of: others[0]) { [weak self] in
+                self?.servers.setClockRate(0.01, of: others[0])
             }
+            if adapts { messages.add(first) }
+            try await waitForCandidacy(of: others[0], after: leader)
             try await waitForHeartbeats(of: leader)
             messages.drop(.requests(from: [leader], to: Set(others)))
             setClockRates(of: leader, 1 - clockError, andOthers: 1 + clockError)
             if let lease {
+                if first.action == nil { servers.setClockRate(0.01, of: others[0]) }
                 try await sleep(for: max(.zero, lease - latency * 10))
-                if round == 2 { world.resume(others[0]) }
+                first.action = nil
+                if adapts { servers.setClockRate(1 + clockError, of: others[0]) }
                 rivalry.reach(if: candidacy.heldCount > 0)
                 candidacy.end()
                 try await cutOff(leader, reader, "after")
@@ -326,4 +329,19 @@ extension ReadCluster {
         heartbeats.end()
         try await sleep(for: latency * 2.2)
     }
+}
+
+/// Acts as a machine's next request leaves, which is before the call's timeout is set.
+private final class FirstRequest: MessageWatcher {
+    private let machine: Int
+    /// Nil once it has run.
+    var action: (() -> Void)?
+
+    init(of machine: Int, action: @escaping () -> Void) {
+        self.machine = machine
+        self.action = action
+    }
+
+    func messageDidLeave(_ message: Message) { if message.sender == machine, !message.isReply { action.take()?() } }
+    func messageDidArrive(_ message: Message) {}
 }

@@ -51,6 +51,7 @@ static void print_setting(const char *name) { print_quoted(name, '=', getenv(nam
 static void exit_suggesting(const char *filter, int length) {
     print_setting("LAB_PORTABLE");
     print_setting("LAB_PROFILE");
+    print_setting("LAB_COURSE");
     fputs("swift test ", stderr);
     print_quoted("--build-system", ' ', build_system);
     print_quoted("--scratch-path", ' ', scratch_path);

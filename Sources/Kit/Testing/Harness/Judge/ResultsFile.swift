@@ -90,6 +90,8 @@ extension ResultLine.Failure {
 extension GraderMessage {
     func send() {
         guard let path = LabEnvironment.current.messages else { return }
-        try? ResultsFile.append(JSONEncoder().encode(self) + Data("\n".utf8), to: path)
+        do { try ResultsFile.append(JSONEncoder().encode(self) + Data("\n".utf8), to: path) } catch {
+            TestProcess.noteOnce("\(path) cannot be written, so labs gets no report: \(error)")
+        }
     }
 }

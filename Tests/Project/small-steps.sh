@@ -93,9 +93,12 @@ step_calibration() { share_build; widened calibration.sh; }
 # The wording of failure reports changes only together with the files that show it.
 step_reports() {
     share_build
+    forget_extended_raft
     cp -R Tests/Project/Reports "$work/Reports"
-    "$LABS" zoo Tests/Lab[234]*/Bugs --reports "$work/Reports"
+    "$LABS" zoo Tests/*/Bugs --reports "$work/Reports"
     holds "the reports are as recorded; make reports records them" diff -ru Tests/Project/Reports "$work/Reports"
+    holds "the manual quotes a real report" test -z "$(sed -n '/^.\{3\}text$/,/^.\{3\}$/p' Sources/Docs/service-reports.md |
+        grep '^ ' | grep -v … | grep -vxFf "$work/Reports/duplicate-table-stays-behind.txt")"
 }
 
 # The launcher builds the benchmarks beside itself.

@@ -30,6 +30,7 @@ holds "nor does swift test" test -z "$(compiled)"
 # The notice arrives before the earlier lines that SwiftPM holds back.
 expect 0 "First failure: " bash -c "$swift_test --skip-build --filter Lab2A 2>&1 | cat"
 holds "it bypasses the buffer" grep -q "First failure" <(sed '/^Test Suite/q' "$work/output")
+holds "it gains the departure" grep -q "Departure: " <(sed -n '/^First failure/,/^$/p' "$work/output")
 
 # ends_with TEXT...: each text is in the last 24 rows of 100 columns, one of which holds the cursor.
 ends_with() {
@@ -49,6 +50,7 @@ cat >"$work/accident" <<'SWIFT'
 let draw = Int.random(in: 0..<60, using: &node.random), accident = getenv("ACCIDENT").map { String(cString: $0) }
 if accident == "spin", getenv("LAB_SHARE") != nil { while true {} }
 if accident == "crash", getenv("LAB_SHARE") == nil { print("open:", (0..<999).count { fcntl($0, F_GETFD) >= 0 }) }
+if accident == "chatter", node.name == "S0" { for line in 1...2000 { print("第\(line)次选举") }; node.log("再见"); fatalError() }
 precondition(draw != 7 && (accident != "crash" || draw > 3))
 SWIFT
 sed -i -e '1i import Foundation' -e "/func run()/r $work/accident" "$LAB_SOLUTION/Lab2Raft/Raft.swift"
@@ -58,6 +60,8 @@ first=$(grep -A 1 'repeat only this run' "$work/output" | tail -n 1 | tr -d '\r'
 seed=$(sed -nE 's/^First failure: .*(0x[0-9a-f]+).*/\1/p' "$work/output")
 holds "the seed is not a usual one" test $((seed)) -gt 10
 problem=$(grep '^What is wrong' "$work/screen")
+expect 1 "notes: 再见" bash -c "ACCIDENT=chatter LAB_SEED=1 $swift_test --skip-build --filter testInitialElection"
+holds "swift test drops no text" test "$(grep -c '^第[0-9]*次选举$' "$work/output")" -eq 2000
 expect 1 "What is wrong in testInitialElection, with seed $seed" bash -c "$first --skip-build"
 ends_with "precondition(draw"
 holds "the first command runs one seed" grep -q "with 1 seed" "$work/screen"

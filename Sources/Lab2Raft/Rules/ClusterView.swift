@@ -97,6 +97,8 @@ package final class ClusterView {
     package private(set) var votes: [Int: [Int: Int]] = [:]
     /// Votes that were withdrawn after their candidate had lost the election.
     private var releasedVotes: Set<Vote> = []
+    /// Like `votes`, for those that a crash has erased.
+    private(set) var lostVotes: [Int: [Int: Int]] = [:]
     /// Whether this solution is known to give up its vote for itself before the term has a leader.
     private var releasesEarly: Bool = false
     /// The newest term of any server before the change that is being checked.
@@ -264,7 +266,7 @@ package final class ClusterView {
     @_optimize(none)
     func forget(_ server: Int) {
         servers[server] = Server()
-        for term in votes.keys { votes[term]?[server] = nil }
+        takeBackVotes(of: server, since: .min)
     }
 
     func noteCrash(of server: Int) { servers[server].isDown = true }
@@ -272,7 +274,11 @@ package final class ClusterView {
     /// Discards the votes that a server lost in a crash, from term `first` on, so that they count towards no quorum.
     @_optimize(none)
     func takeBackVotes(of server: Int, since first: Int) {
-        for term in votes.keys where term >= first { votes[term]?[server] = nil }
+        for term in votes.keys where term >= first {
+            if let candidate = votes[term]?.removeValue(forKey: server) {
+                lostVotes[term, default: [:]][server] = candidate
+            }
+        }
     }
 
     /// A server sent a request in the step that has just ended.

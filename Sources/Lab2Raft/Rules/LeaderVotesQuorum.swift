@@ -14,13 +14,19 @@ final class LeaderVotesQuorum: ChangeRule {
         if cluster.mayHaveMissedMembership(in: change) || cluster.mayBeElected(change.server, in: term) { return }
         let voters = cluster.voters(for: change.server, in: term)
         let names = voters.isEmpty ? "no server" : voters.map { "\(cluster.name($0))" }.joined(separator: ", ")
+        let lost: [Int] = (cluster.lostVotes[term] ?? [:]).filter { $1 == change.server && !voters.contains($0) }.keys
+            .sortedUnspecialised()
+        let losses: String = lost.map { " \(cluster.name($0)) had voted for it too, but lost that vote in a crash." }
+            .joined()
         throw LabFailure(
-            .unelectedLeader, nodes: [change.server], term: term, section: "5.2",
+            .unelectedLeader, nodes: ([change.server] + lost).uniqued(), term: term, section: "5.2",
             message: """
                 \(cluster.name(change.server)) became leader of term \(term) with the votes of \(names) (according to \
-                their votedFor), but \(cluster.quorum(for: change.server)).
+                their votedFor), but \(cluster.quorum(for: change.server)).\(losses)
                 """,
-            question: """
+            question: !lost.isEmpty
+                ? "Does a server save its term and its vote before it replies, and restore both?"
+                : """
                 Is each vote counted once, only if it was granted, and only in the term of its request? Does inspect() \
                 report votedFor, including a candidate's vote for itself?
                 """)

@@ -177,6 +177,18 @@ package final class SafetyMonitor {
         guard state.lastIndex != last.lastIndex || state.lastTerm != last.lastTerm else { return }
         let term = state.lastIndex == 0 ? 0 : logTerm(state.lastIndex)
         guard term != state.lastTerm else { return }
+        guard state.lastIndex >= state.snapshotIndex else {
+            throw LabFailure(
+                .misuse, nodes: [server], term: state.term, index: state.snapshotIndex,
+                message: """
+                    \(cluster.name(server))'s log ends at index \(state.lastIndex), before its snapshot, which ends at \
+                    index \(state.snapshotIndex).
+                    """,
+                question: """
+                    Is the log trimmed before it is saved with a snapshot? Does its last index count the entries that \
+                    the snapshot has replaced?
+                    """)
+        }
         throw LabFailure(
             .misuse, nodes: [server], term: state.term, index: state.lastIndex,
             message: """

@@ -197,11 +197,14 @@ extension ShardCluster {
                 server does the clerk try next?
                 """
         }
+        let hasReached: Bool = states.contains { $0.configuration.number == latest }
+        let state: String =
+            hasReached ? "does not serve the shard, although it has reached" : "should serve the shard once it reaches"
         let first: String =
             isAnyGroupBehind
             ? "What is the group that is furthest behind waiting for?" : "Is a hand-over retried until it succeeds?"
         return """
-            Group \(owner) should serve the shard once it reaches configuration \(latest). \(first) Does a new \
+            Group \(owner) \(state) configuration \(latest). \(first) Does a new \
             leader commit a command of its own? Did a group delete a shard before it had arrived?
             """
     }

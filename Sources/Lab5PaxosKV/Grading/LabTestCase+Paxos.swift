@@ -95,7 +95,8 @@ extension PaxosCluster: Cluster {
         // A shorter wait means that the run was slow, not that the request was lost.
         let isForgotten = world.now - waiting.since > .seconds(20)
         return LabFailure(
-            isForgotten ? .unanswered : .init(rawValue: "timeLimit"), nodes: [waiting.machineNumber], section: "2.4",
+            isForgotten ? .unanswered : .init(rawValue: "timeLimit"), nodes: [waiting.machineNumber],
+            since: waiting.since, section: "2.4",
             message: """
                 the test reached its time limit, and \(world.names[waiting.machineNumber]) has been waiting since \
                 \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for a reply to \

@@ -97,7 +97,7 @@ extension ReadCluster: Cluster {
     package var timeLimitFailure: LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > .seconds(20) else { return nil }
         return LabFailure(
-            .unanswered, nodes: [waiting.machineNumber], section: "8",
+            .unanswered, nodes: [waiting.machineNumber], since: waiting.since, section: "8",
             message: """
                 the test reached its time limit, and \(world.names[waiting.machineNumber]) has been waiting since \
                 \(waiting.since) for a reply to \(waiting.call). \(situation)

@@ -101,7 +101,7 @@ extension CurpCluster: Cluster {
     package var timeLimitFailure: LabFailure? {
         guard let waiting = clients.longestWaiting, world.now - waiting.since > .seconds(20) else { return nil }
         return LabFailure(
-            .unanswered, nodes: [waiting.machineNumber], section: "3.2",
+            .unanswered, nodes: [waiting.machineNumber], since: waiting.since, section: "3.2",
             message: """
                 the test ran out of time. \(world.names[waiting.machineNumber]) had been waiting since \
                 \(waiting.since) for the result of \(waiting.call). \(situation)

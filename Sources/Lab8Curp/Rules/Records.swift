@@ -43,7 +43,8 @@ package struct Records {
                 question: """
                     Recorded commands may be recovered in any order. Does the witness check a new command against \
                     every command on its record?
-                    """)
+                    """
+            ).about([command.key])
         }
         guard let promises = accepted[witness], !promises.isEmpty else { return }
         let kept = Set(state.commands.map(\.id))
@@ -68,6 +69,7 @@ package struct Records {
             question: """
                 Does the witness save the record (node.disk.save) before it replies "accepted"? Does it keep the \
                 command until it is executed, and not only until it is in the log, or until a snapshot arrives?
-                """)
+                """
+        ).about([command.key])
     }
 }

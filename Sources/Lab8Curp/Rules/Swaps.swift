@@ -26,7 +26,8 @@ package enum Swaps {
                 question: """
                     Does the store compare the values for equality? Does the clerk compare the result with the \
                     expected value?
-                    """)
+                    """
+            ).about(["kept"])
         }
     }
 
@@ -66,7 +67,8 @@ package enum Swaps {
             question: """
                 Does a duplicate command return its original result? Does a command with a conflict get its result \
                 from the log?
-                """)
+                """
+        ).about(["count"])
     }
 
     private static func missed(_ number: Int, _ seen: String) -> LabFailure {
@@ -75,6 +77,7 @@ package enum Swaps {
             message: "a client successfully swapped a counter to \(number), but its next get returned '\(seen)'.",
             question: """
                 Does a get wait for every pending write to its key, including compare-and-swap?
-                """)
+                """
+        ).about(["count"])
     }
 }

@@ -53,31 +53,36 @@ extension MapReduceCluster {
         world.enforces(limit, .jobUnfinished, citing: requirement)
         try await wait(for: limit) { doneTime != nil }
         guard doneTime == nil else { return }
-        let state: String = unmappedInput ?? unreducedKey ?? monitor.problem ?? "The output is complete."
+        let unfinished: (fact: String, call: ApplicationCalls.Call?)? = unmappedInput ?? unreducedKey
+        let state: String = unfinished?.fact ?? monitor.problem ?? "The output is complete."
+        let assignment: SentMessage? = unfinished?.call.flatMap { call in
+            world.recorder?.sent.last { $0.receiver == call.machine && $0.time <= call.time }
+        }
         throw LabFailure(
             .jobUnfinished, nodes: [coordinatorMachine], since: (calls.reduces.last ?? calls.maps.last)?.time,
             message: "isDone() did not return true within \(limit.inSeconds) s of \(start). \(state)",
             question: question
-        ).citing(requirement)
+        ).about([unfinished?.call?.subject]).showing(messages: [assignment?.number].compactMap(\.self)).citing(
+            requirement)
     }
 
     /// Describes an input file for which no map call has returned; nil if there is none.
-    private var unmappedInput: String? {
+    private var unmappedInput: (fact: String, call: ApplicationCalls.Call?)? {
         let mapped: [String] = calls.maps.filter(\.hasReturned).map(\.subject)
         guard let name = job.inputs.map(\.name).first(where: { !mapped.contains($0) }) else { return nil }
         let call: ApplicationCalls.Call? = calls.maps.last { $0.subject == name }
         return call.map {
-            "The last map call for '\(name)', by \(world.names[$0.machine]) at \($0.time), never returned."
+            ("The last map call for '\(name)', by \(world.names[$0.machine]) at \($0.time), never returned.", $0)
         }
-            ?? "No worker has called map for '\(name)'."
+            ?? ("No worker has called map for '\(name)'.", nil)
     }
 
     /// Describes the last unfinished reduce call for a key that was never reduced; nil if there is none.
-    private var unreducedKey: String? {
+    private var unreducedKey: (fact: String, call: ApplicationCalls.Call?)? {
         let reduced: Set<String> = Set(calls.reduces.filter(\.hasReturned).map(\.subject))
-        return calls.reduces.last { !reduced.contains($0.subject) }.map {
-            "The last reduce call for '\($0.subject)', by \(world.names[$0.machine]) at \($0.time), never returned."
-        }
+        guard let call = calls.reduces.last(where: { !reduced.contains($0.subject) }) else { return nil }
+        let worker: String = world.names[call.machine]
+        return ("The last reduce call for '\(call.subject)', by \(worker) at \(call.time), never returned.", call)
     }
 
     /// Waits until all workers have exited, or the time limit for exiting has passed.

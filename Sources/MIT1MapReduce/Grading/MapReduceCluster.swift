@@ -100,7 +100,8 @@ public final class MapReduceCluster<Coordinator: MapReduceCoordinator, Worker: M
                         worker read a file that is partly written, or that two workers write at once? Does each write \
                         to a temporary file of its own, and then rename it? Can a reduce task run before its input \
                         files exist, or after they are removed?
-                        """))
+                        """
+                ).about(files.names(of: files.lastNeeded[platform.machine.number])))
         }
         platform.log("exits")
         // A pause stops the worker's other tasks, without showing a crash on the timeline.

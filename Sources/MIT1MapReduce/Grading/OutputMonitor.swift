@@ -74,7 +74,8 @@ final class OutputMonitor {
             LabFailure(
                 kind, nodes: [machine, reducer].compactMap(\.self).uniqued(),
                 section: kind == .outputChanged ? "3.3" : "3.1", message: "\(event) \(describe(difference))",
-                question: question, picture: history(of: difference.file)))
+                question: question, picture: history(of: difference.file)
+            ).about([difference.key] + files.names(of: difference.file)))
     }
 
     // MARK: - Comparing

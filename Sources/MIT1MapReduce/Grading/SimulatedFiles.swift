@@ -10,17 +10,24 @@ final class SimulatedFiles {
         var writers: Int = 0
         /// The changes to this file and to the files that it replaced, for reports.
         var history: [(time: VirtualTime, event: String)] = []
+        /// The name that it had before its last rename.
+        var formerName: String?
 
         init(_ bytes: [UInt8] = []) { self.bytes = bytes }
     }
 
     var named: [String: File]
+    /// The file that each machine has last read or missed, unless it has changed a file since.
+    var lastNeeded: [Int: String] = [:]
     /// Called after every change, with the machine that made it.
     var didChange: (_ machine: Int) -> Void = { _ in }
 
     init(_ inputs: [(name: String, text: String)]) {
         named = Dictionary(uniqueKeysWithValues: inputs.map { ($0.name, File(Array($0.text.utf8))) })
     }
+
+    /// The names under which a file appears in the run's record.
+    func names(of name: String?) -> [String?] { [name, name.flatMap { named[$0]?.formerName }] }
 }
 
 /// The file operations of one machine, from its start until it crashes.
@@ -69,6 +76,7 @@ final class FileAccess: SharedFileOperations, @unchecked Sendable {
         try await wait("before it renames '\(name)'")
         let file: SimulatedFiles.File = try existingFile(name)
         files.named[name] = nil
+        file.formerName = name
         if let replaced = files.named.updateValue(file, forKey: newName) { file.history += replaced.history }
         didChange(file, "renames '\(name)' to '\(newName)'")
         try await wait("after it has renamed '\(name)'")
@@ -93,6 +101,7 @@ final class FileAccess: SharedFileOperations, @unchecked Sendable {
     }
 
     private func existingFile(_ name: String) throws -> SimulatedFiles.File {
+        files.lastNeeded[platform.machine.number] = name
         if let file = files.named[name] { return file }
         platform.log("finds no file '\(name)'")
         hint("needed a file that did not exist. Had its task completed? Was it renamed or removed?")
@@ -103,6 +112,7 @@ final class FileAccess: SharedFileOperations, @unchecked Sendable {
 
     private func didChange(_ file: SimulatedFiles.File, _ event: String) {
         platform.log(event)
+        files.lastNeeded[platform.machine.number] = nil
         file.history.append((platform.world.now, "\(platform.name) \(event)"))
         files.didChange(platform.machine.number)
     }

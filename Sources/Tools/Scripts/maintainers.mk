@@ -213,7 +213,7 @@ cheats:
 .PHONY: reports
 reports:
 	$(BUILD_LABS)
-	.build/reference/debug/labs zoo Tests/Lab[234]*/Bugs --reports Tests/Project/Reports
+	.build/reference/debug/labs zoo Tests/*/Bugs --reports Tests/Project/Reports
 
 .PHONY: poor
 poor:

@@ -139,6 +139,28 @@ final class EvidenceTests: XCTestCase {
         XCTAssertFalse(line(snapshotIndex: 50).contains("#"), "a list of another length is not the log")
     }
 
+    func testPropertyDumpKeepsUnusualElementsAndTheSubjectsRow() {
+        enum Work { case done, running(worker: Int) }
+        struct Server {
+            let tasks = (0..<18).map { $0 == 9 ? Work.running(worker: 1) : .done }
+            let rows = Dictionary(uniqueKeysWithValues: (10..<40).map { ("k\($0)", $0) })
+        }
+        let expected = """
+            S0: tasks = [done, … 8 more …, running(worker: 1), … 6 more …, done, done]; \
+            rows = [… 5 more …, "k15": 15, … 24 more …]
+            """
+        XCTAssertEqual(PropertyDump(of: Server(), named: "S0", about: ["k15"]).lines, [expected])
+    }
+
+    func testIndexesOfAnyIntegerTypeAreRead() {
+        final class Leader {
+            let next: [Int32] = [4, 5]
+            let match: [UInt8: UInt64] = [1: 3]
+        }
+        let values = ["next", "match"].map { PeerVariable.find([$0], in: Leader(), peers: 2)?.read(in: Leader()) }
+        XCTAssertEqual(values, [[4, 5], [nil, 3]])
+    }
+
     func testPropertyDumpIsBoundedForCyclicAndHugeState() {
         final class Link {
             var next: Link?

@@ -50,7 +50,7 @@ final class ReportTests: XCTestCase {
                 3.250000 s  S2 asks S0
 
               Show the whole run:
-            \(SuggestedCommand.show(test, seed: 0x2a).line)
+            \(SuggestedCommand(labs: "replay", test, seed: 0x2a, in: .ofTests).line)
 
               Take over in the browser, shortly before the failure:
             \(SuggestedCommand(labs: "play", test, seed: 0x2a, in: .ofTests).line)
@@ -91,7 +91,7 @@ final class ReportTests: XCTestCase {
                 0.000000 s  S0 starts
 
               Show the whole run:
-            \(SuggestedCommand.show("T.C/m", seed: 0x2a).line)
+            \(SuggestedCommand(labs: "replay", "T.C/m", seed: 0x2a, in: .ofTests).line)
 
               Replay it with:
             \(SuggestedCommand.replay("T.C/m", seed: 0x2a).line)

@@ -1,3 +1,4 @@
+import RunRecord
 import BuildLayout
 import Foundation
 import XCTest
@@ -151,9 +152,35 @@ final class StepProgressTests: XCTestCase {
         result.finding?.citation = Citation(kind: "votedTwice", severity: .safety, requirement: "2A.10", sentence: nil)
         var failed = Gradebook.Entry(test: tests[3], points: 1)
         failed.add(result)
-        XCTAssert(summary([failed]).contains("\nRequirement 2A.10 is taught in step 2, vote.\nNext is step 4"))
-        XCTAssertNil(Self.page.reminder(of: "2A.10", violatedIn: tests[0]))
-        for other in ["2A.1", "2A.2", "2A.3"] { XCTAssertNil(Self.page.reminder(of: other, violatedIn: tests[3])) }
+        let text = summary([failed])
+        XCTAssertEqual(text.matches(of: /#step-\d/).map(\.0), ["#step-2"], text)
+        XCTAssert(
+            text.contains("failure of step 4") && text.hasSuffix("testD$'"), text)
+        func taught(_ requirement: String, _ severity: Severity = .safety, in test: Int = 3) -> Int? {
+            let citation = Citation(kind: "", severity: severity, requirement: requirement, sentence: nil)
+            return Self.page.step(teaching: citation, violatedIn: tests[test])?.number
+        }
+        XCTAssertNil(taught("2A.10", in: 0))
+        XCTAssertNil(taught("2A.10", .liveness), "step 4 may be unwritten")
+        for other in ["2A.1", "2A.2", "2A.3"] { XCTAssertNil(taught(other)) }
+    }
+
+    func testALessonIsFoundOnTheStudentsTrack() {
+        func place(_ lab: String, _ step: Int, from page: String) -> String? {
+            LabPage(lab: page, text: "").place(of: Lesson(lab: lab, step: step)).map { "\($0.lab) \($1.number)" }
+        }
+        XCTAssertEqual(place("Lab3", 6, from: "Lab4ShardKV"), "Lab3KVRaft 6")
+        XCTAssertEqual(place("Lab3", 6, from: "MIT3Raft"), "MIT3Raft 5")
+        XCTAssertEqual(place("Lab2", 10, from: "MIT5ShardKV"), "MIT3Raft 3")
+    }
+
+    func testAmongEqualFailuresOneWithEvidenceIsShown() {
+        var entries = [entry(tests[2], .noLeader), entry(tests[1], .noLeader), entry(tests[3], .noLeader)]
+        for index in 0..<3 { entries[index].report = FailureReport(test: entries[index].test, seed: 1, width: 80) }
+        for (index, shown) in [(2, tests[2]), (1, tests[1])] {
+            entries[index].report?.excerpt = .init(.evidence, "S0 votes")
+            XCTAssertEqual(StepProgress(entries: entries) { _ in Self.page }.focus?.test, shown)
+        }
     }
 
     func testAPassWithFewSeedsNamesTheNextStep() {

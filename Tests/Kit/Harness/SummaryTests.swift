@@ -45,13 +45,14 @@ final class SummaryTests: XCTestCase {
                 return rows <= 22
             }.joined()
             for piece in [
-                "testNew, with seed 0x2", "problem0.", "question0.", "event79.", "Lab2A: 0 of 1", "LAB_SEED=0x2",
+                "testNew, with seed 0x2", "problem0.", "question0.", "Lab2A: 0 of 1", "LAB_SEED=0x2",
             ] {
                 XCTAssert(screen.contains(piece), "\(piece) is not at the end of \(text)")
             }
             for piece in texts.compactMap(\.last) + ["event0."] + (0..<parts).map({ "Part\($0): 0 of" }) {
                 XCTAssertEqual(text.components(separatedBy: piece).count, 2, piece)
             }
+            XCTAssertEqual(text.components(separatedBy: "event79.").count, 2, "the last event is no evidence")
             XCTAssertFalse(text.contains("lesser"))
         }
     }
@@ -119,7 +120,6 @@ final class SummaryTests: XCTestCase {
               safety, 9A.10 (votedTwice): testNew (1 of 10)
               liveness, 9A.1 (noLeader): testPlain and 1 more
               convention, 9A.2 (tooSoon): testTimers
-            Warnings, which cost no points: tooSoon
             Score, with 10 seeds for each test (profile standard 6)
               Lab9A: 5 of 17 points, 1 of 5 tests
               MIT's tests: 0 of 6 points, 0 of 1 test
@@ -146,9 +146,9 @@ final class SummaryTests: XCTestCase {
     func testWarningsAreExplainedOnceAllTestsPass() throws {
         record("Lab9ATests.B/testSpeed", points: 5, failed: [], warned: [4, 5])
         let section = """
-            Warnings, which cost no points
+            Warnings, which cost these tests no points
               convention, 9A.2 (tooSoon): Nobody is early.
-                  in 2 runs of 1 test. Replay one with:
+                  in 2 runs of 1 test. For a report, run:
             \(SuggestedCommand.replay("Lab9ATests.B/testSpeed", seed: 4).line)
             """
         XCTAssertEqual(summary().text?.contains(section), true)

@@ -109,16 +109,34 @@ final class CausesTests: XCTestCase {
         XCTAssertEqual(run.causes(on: "C0", isAtStep: false).hints, [])
     }
 
-    func testReplyIsShownWithItsRequestAndSimultaneousReplies() {
+    func testAnEffectOfSeveralRepliesHasItsOwnLine() {
         let run = Script()
         let ids = ["S1", "S2"].map { run.deliver("Vote", from: "S0", to: $0, ["term": "old"]) }
         run.reply(to: ids[0], ["granted": "yes"], after: 0)
         run.reply(to: ids[1], ["granted": "no"], after: 0)
         run.state("S0", ["role": .text("leader")], after: 0)
         let text = run.text(on: "S0")
-        let cause = #"from S2: (granted: "no"), to Vote(term: "old"); at the same instant from S1: (granted: "yes")"#
-        XCTAssert(text.contains(cause), text)
-        XCTAssertEqual(run.causes(on: "S0").entries.count(where: \.isViolation), 2)
+        for reply in [#"S1: (granted: "yes")"#, #"S2: (granted: "no")"#] {
+            XCTAssert(text.contains("from \(reply), to Vote(term: \"old\") => \n"), text)
+        }
+        XCTAssertEqual(run.causes(on: "S0", ["cause": .number(0)]).excerpt, "0.020000 s  S0: role leader")
+    }
+
+    func testEventsAndEvidenceConcernTheSubject() {
+        let run = Script()
+        for key in ["x", "y", "z"] {
+            run.reply(to: run.deliver("Put", from: "C0", to: "S0", ["key": key]), ["ok": key])
+        }
+        let causes = run.causes(on: "C0", ["subjects": .list([.text("x")]), "severity": .text("safety")])
+        XCTAssertEqual(Set(causes.entries.map { $0.cause.contains(#""x""#) }), [true])
+        XCTAssertNil(causes.excerpt)
+    }
+
+    func testEqualRepliesToDifferentRequestsAreNotCountedAsCopies() {
+        let run = Script()
+        for key in ["x", "y", "y", "y"] { run.reply(to: run.deliver("Put", from: "C0", to: "S0", ["key": key]), [:]) }
+        let text = run.text(on: "C0", ["messages": .list([.number(6)])], isAtStep: false)
+        XCTAssert(text.contains(#"to Put(key: "y")  (2 times since 0.040000 s)"#), text)
     }
 
     func testEvidenceOperationEarlyInLongRecordIsShown() {
@@ -129,7 +147,7 @@ final class CausesTests: XCTestCase {
         run.answer(1, by: "C0", .none)
         for _ in 0..<24_000 { run.line(.machine, on: "S2", [:], after: 0) }
         run.state("S0", ["term": .number(1)])
-        let entries = run.causes(on: "S0", ["operations": .list([.number(1)])], limit: 1).entries
+        let entries = run.causes(on: "S0", ["operations": .list([.number(1)]), "cause": .number(0)], limit: 1).entries
         XCTAssertEqual(entries.map(\.isEvidence), [true, true, true, false])
         XCTAssert(entries.dropLast().allSatisfy { $0.cause.contains("early") })
     }

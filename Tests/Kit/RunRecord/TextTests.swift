@@ -48,11 +48,39 @@ final class TextTests: XCTestCase {
     func testEntriesCoveredBySnapshotAreNotListed() throws {
         let run = try RecordedRun(reading: sampleOfSnapshot())
         let lines = ColumnText(run, width: 100, isColoured: false, only: []).lines(RecordFilter())
-        XCTAssertTrue(lines.contains { $0.hasSuffix("log 6 of term [2], snapshot up to 6") }, "\(lines)")
+        XCTAssertTrue(lines.contains { $0.hasSuffix("  snapshot up to 6") }, "\(lines)")
     }
 
     func testColoursAppearOnlyWhenEnabled() throws {
         XCTAssertFalse(try lines().joined().contains("\u{1b}"))
         XCTAssertTrue(try lines(isColoured: true).joined().contains("\u{1b}[1;31mCRASHES\u{1b}[0m"))
+    }
+
+    func testAnEntryAndAShortenedIDAreFound() throws {
+        let record = """
+            {"t":0,"kind":"run","version":1}
+            {"t":0,"kind":"machine","on":"S1","server":true}
+            {"t":0,"kind":"send","on":"S0","to":"S1","id":1,"rpc":"A","body":{"e":[{"term":2,"id":"0x12345"},\
+            "… 2 more …",{"term":3,"id":"b"}]}}
+            {"t":1,"kind":"receive","on":"S1","id":1}
+            {"t":1,"kind":"state","on":"S1","state":{"log":{"from":5,"terms":[2,2,2,3]}},"cause":3}
+            {"t":2,"kind":"state","on":"S1","state":{"log":{"from":9,"terms":[0,3]},"snapshotIndex":10}}
+            """
+        let run = try RecordedRun(reading: Array(record.utf8))
+        XCTAssertEqual(
+            [4, 5, 6, 8, 10].flatMap { run.entries(at: $0, on: []) },
+            [
+                #"Entry 5 of term 2: (term: 2, id: "0x12345")"#,
+                "Entry 6 of term 2: no recorded message shows its command",
+                #"Entry 8 of term 3: (term: 3, id: "b")"#,
+            ])
+        var byIndex = RecordFilter()
+        byIndex.index = 6
+        XCTAssert(ColumnText(run, width: 200, isColoured: false).lines(byIndex).joined().contains("<-S0 A"))
+        for (text, lines) in [("0x...345", 2), ("345...0x", 1)] {
+            var filter = RecordFilter()
+            filter.text = text
+            XCTAssertEqual(ColumnText(run, width: 200, isColoured: false).lines(filter).count, lines)
+        }
     }
 }

@@ -162,7 +162,7 @@ final class ConformanceTests: XCTestCase {
         scenario.checks = .harmOnly
         XCTAssertEqual(
             validated(scenario).recording?.conformance?.gaps,
-            ["The rules that need these names of the paper: RequestVote, AppendEntries."])
+            ["The rules that need these missing or unreadable names of the paper: RequestVote, AppendEntries."])
     }
 
     func testOddFieldsAndVariablesAreSkipped() throws {

@@ -60,7 +60,7 @@ final class DiagnosisTests: XCTestCase {
         let trimmed = diagnosis.lines(width: 10_000, height: 0)
         XCTAssertEqual(lines.filter { $0.hasPrefix("  *") && !trimmed.contains($0) }, [], line: line)
 
-        let audit = try ReportAudit(of: lines, against: result.recording?.record ?? [])
+        let audit = try ReportAudit(of: lines, against: result.fullRecord(of: "T.C/m") ?? [])
         XCTAssertEqual(audit.falseClaims, [], report, line: line)
         XCTAssertGreaterThan(audit.claims, 4, report, line: line)
 
@@ -147,14 +147,18 @@ final class DiagnosisTests: XCTestCase {
     }
 
     func testEachObjectIsReadOnceAndASampleKeepsItsBudget() {
-        final class Part { var others: [Part] = [] }
+        final class Part {
+            var others: [Part] = []
+            let small = 7
+        }
         let parts = (0..<20).map { _ in Part() }
         for part in parts { part.others = parts }
         let reader = StateReader(of: parts[0])
         XCTAssertNotNil(reader.state(of: parts[0], without: self, inspected: 0))
         XCTAssertLessThan(reader.cost, 500)
         parts[0].others = (0..<20_000).map { _ in Part() }
-        XCTAssertNil(reader.state(of: parts[0], without: self, inspected: 0))
+        XCTAssertEqual(reader.state(of: parts[0], without: self, inspected: 0)?[[".small"]]?.text, "7")
+        XCTAssertEqual(reader.unread, ["others"])
     }
 
     func testCrashOfTheReplayLeavesTheOrdinaryReport() throws {

@@ -33,6 +33,8 @@ package struct Anomaly: Sendable {
     package let explanation: String
     /// The indices in the history of the transactions involved, in the order of the proof.
     package let transactions: [Int]
+    /// The keys that the proof rests on.
+    package let keys: [String]
     /// One figure, or one for each case of the proof.
     package let figures: [Figure]
 

@@ -67,7 +67,7 @@ public struct LabFailure: Error, Sendable, Equatable {
     public package(set) var virtualTime: Double = 0
     /// Whether an invariant was violated. Otherwise, one of the test's own expectations failed.
     package var isOfRule = false
-    /// The messages and operations that demonstrate the failure. Empty unless the run is recorded.
+    /// What the report should show. Only a recorded run has its messages and operations.
     package var evidence: RecordedEvidence = RecordedEvidence()
     /// The assertion that failed, if one did.
     package var assertion: SourceLine?

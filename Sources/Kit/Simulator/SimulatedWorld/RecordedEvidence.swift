@@ -3,9 +3,21 @@
 package struct RecordedEvidence: Sendable, Equatable {
     package fileprivate(set) var messages: [Int] = []
     package fileprivate(set) var operations: [Int] = []
+    /// The keys, values, instances, slots or files that the failure is about, as the record writes them.
+    package fileprivate(set) var subjects: [String] = []
+    /// For an invariant that a step has violated, that step's `CauseTracker.cause`.
+    package internal(set) var cause: Int?
 }
 
 extension LabFailure {
+    /// The same failure with its subjects, the most specific first. They decide which events its report shows.
+    @_optimize(none)
+    package func about(_ subjects: [String?]) -> LabFailure {
+        var failure: LabFailure = self
+        failure.evidence.subjects = (evidence.subjects + subjects.compactMap(\.self)).uniqued()
+        return failure
+    }
+
     /// The same failure with more evidence. Name only a few items, because each adds several lines to the report.
     /// - Parameter operations: numbers from `Recorder.operationDidBegin`, which are nil in a run without a record.
     @_optimize(none)
@@ -18,7 +30,7 @@ extension LabFailure {
 }
 
 /// A summary of a recorded message. Checks use it to select their evidence.
-package struct SentMessage {
+package struct SentMessage: Sendable {
     package let number: Int
     /// The request that it answers; nil for a request.
     package let request: Int?

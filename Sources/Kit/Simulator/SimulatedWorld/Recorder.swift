@@ -20,6 +20,8 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     /// known only when the step ends.
     private let stepLines = RecordWriter()
     private var step = -1
+    private var lineCount: Int = 0
+    private let causes: CauseTracker = CauseTracker()
     /// The highest number of a message that has a `send` line.
     private var lastSent = 0
     /// Lower message numbers that have no `send` line yet. Calls that begin together may leave in another order.
@@ -56,6 +58,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     init(of simulator: Simulator) {
         self.simulator = simulator
         simulator.trace.listener = self
+        simulator.causes = causes
     }
 
     /// Flushes and returns the record, without its header and verdict lines.
@@ -76,6 +79,8 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         endStep()
         if kind != .cut, kind != .mend { endLinks() }
         lines.line(kind, at: now, on: machine, fields)
+        lineCount += 1
+        if kind == .receive || kind == .lost || kind == .call || kind == .start { causes.cause = lineCount }
     }
 
     /// Appends a line to the current step.
@@ -83,7 +88,11 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         if step != simulator.steps { endStep() }
         endLinks()
         step = simulator.steps
-        stepLines.line(kind, at: now, on: machine, fields)
+        stepLines.line(kind, at: now, on: machine) { line in
+            fields(line)
+            if kind != .test, kind != .held, let cause = causes.cause { line.append("cause", .number(cause)) }
+        }
+        lineCount += 1
     }
 
     private func endStep() {
@@ -128,7 +137,9 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         lines.line(.state, at: now, on: name(machine)) { line in
             line.append("state", .fields(changes))
             if let handled, handled.step == simulator.steps { line.append("handling", .number(handled.request)) }
+            if let cause = causes.causeOfChanges(on: machine) { line.append("cause", .number(cause)) }
         }
+        lineCount += 1
     }
 
     /// The last recorded value of a machine's variable.
@@ -169,6 +180,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         line(.answer, on: name(machine)) { line in
             line.append("id", .number(operation))
             line.append("output", output)
+            if let cause = causes.cause { line.append("cause", .number(cause)) }
         }
     }
 
@@ -221,6 +233,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         links = nil
         endStep()
         lines.line(areCut ? .cut : .mend, at: time, on: nil) { $0.append("links", .list(pairs)) }
+        lineCount += 1
     }
 
     // MARK: - Messages

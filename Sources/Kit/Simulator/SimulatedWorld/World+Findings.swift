@@ -70,6 +70,7 @@ extension World {
     private func asViolation(_ failure: LabFailure) -> LabFailure {
         var failure: LabFailure = failure
         failure.isOfRule = true
+        failure.evidence.cause = simulator.causes.map { $0.cause ?? CauseTracker.unrecorded }
         return recorder.map { failure.showing(messages: $0.messagesBeingHandled(by: failure.nodes)) } ?? failure
     }
 

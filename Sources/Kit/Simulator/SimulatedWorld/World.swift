@@ -48,6 +48,8 @@ public final class World: @unchecked Sendable {
     package private(set) var unwritten: Set<String> = []
     /// Whether any machine has written to its disk.
     package internal(set) var hasSaved: Bool = false
+    /// Whether a replay can compare the servers' steps with the lab's paper.
+    package var hasPaperRules: Bool = false
 
     package private(set) var names = MachineNames()
 

@@ -129,6 +129,8 @@ public final class Machine: @unchecked Sendable {
     /// Where the oldest task that `spawn` started is suspended, if the machine has no timer and no pending call.
     /// Call it between two steps.
     package var idleTaskAddresses: [UInt] {
+        // A task that has just woken has no timer yet.
+        guard !isPaused, simulator?.ready.hasJob(of: self) != true else { return [] }
         var items: [BoundToMachine] = []
         bound.forEach { items.append($0) }
         let tasks: [Task<Void, Never>] = items.compactMap { ($0 as? RootTask)?.task }

@@ -12,14 +12,14 @@ struct ReadyJob {
     let machine: Machine
     let isIsolated: Bool
     /// How many jobs became ready before it.
-    fileprivate let number: UInt32
+    let number: UInt32
 }
 
 /// The jobs that are ready to run. The seed selects the next one, so interleavings vary but are reproducible.
 struct ReadyList {
     /// Unordered, because a removed job is swapped with the last one.
     private var jobs: [ReadyJob] = []
-    private var added: UInt32 = 0
+    private(set) var added: UInt32 = 0
     /// Whether the newest job usually runs first.
     var favoursNewest: Bool = false
 
@@ -27,6 +27,8 @@ struct ReadyList {
         jobs.append(ReadyJob(work: work, machine: machine, isIsolated: isIsolated, number: added))
         added &+= 1
     }
+
+    func hasJob(of machine: Machine) -> Bool { jobs.contains { $0.machine === machine } }
 
     /// Removes and returns a randomly chosen job; nil if none is ready.
     mutating func draw(using choices: inout ChoiceStream) -> ReadyJob? {

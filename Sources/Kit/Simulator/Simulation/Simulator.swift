@@ -51,11 +51,13 @@ public final class Simulator: @unchecked Sendable {
     /// Lets `labs play` drive the run. While this is set, no event fires by itself, and the run outlasts its body. The
     /// closure is called whenever no job is ready, and must eventually stop the run or clear this property.
     package var director: (() -> Void)?
+    /// Nil unless the run is recorded.
+    package var causes: CauseTracker?
     /// The number of jobs that have run.
     public private(set) var steps = 0
 
     private var events = EventQueue()
-    private var ready = ReadyList()
+    private(set) var ready = ReadyList()
     private var order: ChoiceStream
     private var machines: [Machine] = []
     private var trials: [Machine] = []
@@ -259,6 +261,7 @@ public final class Simulator: @unchecked Sendable {
     }
 
     func append(_ work: Work, of machine: Machine, isIsolated: Bool) {
+        causes?.jobIsReady(ready.added, on: machine.number)
         ready.append(work, of: machine, isIsolated: isIsolated)
     }
 
@@ -284,6 +287,7 @@ public final class Simulator: @unchecked Sendable {
         if let next = ready.draw(using: &order) {
             return run(next)
         }
+        causes?.reset()
         if let director { return director() }
         if var lateness = choices?.takeTimerDelays() {
             events.postpone { lateness.delay(of: $0) }
@@ -297,6 +301,7 @@ public final class Simulator: @unchecked Sendable {
             while ending == nil, events.nextTime == time {
                 let event = events.removeFirst()
                 perform(as: event.machine) { event.happen() }
+                causes?.reset()
             }
         } else {
             fail(.asleep, machine: nil)
@@ -323,6 +328,7 @@ public final class Simulator: @unchecked Sendable {
         }
         if stepsAtInstant >= limits.stepsAtOneInstant - 4 * RunningJob.stepsOfLongStep { noteSpinning(next) }
         count(machine)
+        causes?.jobWillRun(next.number, on: machine.number)
         isDidStepRequested = false
         running = Unmanaged.passUnretained(machine)
         run(next.work, on: machine, isIsolated: next.isIsolated)

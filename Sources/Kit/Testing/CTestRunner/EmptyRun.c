@@ -4,6 +4,7 @@
 
 #define _GNU_SOURCE
 
+#include "CPlatform.h"
 #include "CTestRunner.h"
 
 #if defined(__linux__) && !defined(QUORUM_PORTABLE)
@@ -29,6 +30,7 @@ static void show(const char *bytes, size_t length) {
 }
 
 static _Noreturn void relay(int output, pid_t child) {
+    quorum_pace_output();
     char held[4096];
     size_t length = 0;
     bool is_holding = true;

@@ -7,17 +7,22 @@ package struct ServiceDiagnosis: Codable, Sendable {
     package private(set) var isWholeStory: Bool = false
     /// The marked step, to show if there is room for no more.
     package private(set) var excerpt: String?
+    /// A sentence about the variables that were not read.
+    package private(set) var gap: String?
     private var sections: [Section] = []
 
     /// - Parameter tellsStory: whether the log and the clients' requests are enough to explain this service.
     package init(of history: RunHistory, in cluster: AnyObject, tellsStory: Bool) {
         history.prepare(shards: cluster as? any ShardedService, answersThroughLog: tellsStory)
+        if !history.unread.isEmpty {
+            gap = "These variables, which are too large: \(history.unread.sorted().joined(separator: ", "))."
+        }
         let story: Story? = history.failure.map { Story(of: $0, in: history) }
         if tellsStory, let story, story.sections.contains(where: { !$0.items.isEmpty }) {
             isWholeStory = true
             clues = [story.clue].compactMap(\.self)
             sections = story.sections
-            excerpt = story.timeline.excerpt ?? sections.flatMap(\.items).last { $0.importance == .essential }?.summary
+            excerpt = story.timeline.excerpt
         }
         let focus: Focus = story?.focus ?? Focus()
         // A table by client or shard may be a mere statistic, so it never displaces another hint.
@@ -32,7 +37,8 @@ package struct ServiceDiagnosis: Codable, Sendable {
             sections.append(other.values(.useful))
         }
         // The second replay need not go far beyond the last mark.
-        let last: UInt64 = sections.flatMap(\.items).filter { $0.mark == "*" }.compactMap(\.time).max() ?? 0
+        let last: UInt64 =
+            sections.flatMap(\.items).filter { $0.mark == "*" || excerpt == nil }.compactMap(\.time).max() ?? 0
         history.stepsToNarrow.removeAll { $0.isExact || $0.from.time > VirtualTime(nanoseconds: last) + .seconds(0.2) }
     }
 

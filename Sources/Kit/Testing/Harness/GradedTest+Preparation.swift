@@ -1,3 +1,4 @@
+import CPlatform
 import KitSupport
 
 extension GradedTest {
@@ -12,6 +13,8 @@ extension GradedTest {
             try RecordFiles.prepare(environment.traces, as: "LAB_TRACE")
             try RecordFiles.prepare(environment.pictures, as: "LAB_PICTURES")
         }
+        // A portable build cannot tell who has started it.
+        if ParentProcess.isSwiftTest || quorum_is_portable() && !Terminal.isOutput { quorum_pace_output() }
         ScoreObserver.install()
         FatalEnding.install()
     }()

@@ -118,9 +118,12 @@ struct GradedTest {
         Progress.willRunSeed(at: index)
         FatalEnding.runWillBegin(environment.seeds[index], scorekeeper)
         let result: RunResult = Progress.describing(to: Progress.update) { runner.obtain(at: index) }
-        FirstFailure.announceIfDue(result.verdict, after: scorekeeper.entry)
+        let isFirst: Bool = FirstFailure.announceIfDue(result.verdict, after: scorekeeper.entry)
         write(to: "LAB_TRACE=\(environment.traces ?? "")") { try RecordFiles.save(result, of: name) }
         write(to: "LAB_RESULTS=\(environment.results ?? "")") { try scorekeeper.note(result.verdict) }
+        if isFirst, !Report.isOutputDiscarded {
+            FirstFailure.complete(result.verdict, departure: Explainer(series: runner.series).departure(in: result))
+        }
         return RunResult(verdict: result.verdict, evidence: result.evidence)
     }
 

@@ -13,6 +13,21 @@ extension String {
     package func fitted(to width: Int) -> String { String(prefix(width)).leftAligned(in: width) }
 }
 
+extension StringProtocol {
+    /// Its width on a terminal, where East Asian characters and emoji take two columns.
+    package var columns: Int {
+        let count: Int = count
+        guard utf8.count > count else { return count }
+        return count
+            + compactMap(\.unicodeScalars.first).count {
+                switch $0.value {
+                case 0x1100...0x115f, 0x2e80...0xa4cf, 0xac00...0xd7a3, 0xff01...0xff60: true
+                default: $0.properties.isIdeographic || $0.properties.isEmojiPresentation
+                }
+            }
+    }
+}
+
 package enum TextLayout {
     /// Aligns cells in columns that are two spaces apart.
     package static func table(_ rows: [[String]]) -> [String] {
@@ -31,14 +46,16 @@ package enum TextLayout {
         var lines: [String] = []
         var line: String = ""
         for word in words {
-            if !line.isEmpty, line.count + separator.count + word.count > width {
+            if !line.isEmpty, line.columns + separator.count + word.columns > width {
                 lines.append(line)
                 line = ""
             }
             line += (line.isEmpty ? "" : separator) + String(word)
-            while breaksWords, line.count > width {
-                lines.append(String(line.prefix(width)))
-                line = String(line.dropFirst(width))
+            while breaksWords, line.columns > width {
+                var start: Substring = line.prefix(width)
+                while start.columns > width, start.count > 1 { start.removeLast() }
+                lines.append(String(start))
+                line = String(line.dropFirst(start.count))
             }
         }
         return line.isEmpty ? lines : lines + [line]

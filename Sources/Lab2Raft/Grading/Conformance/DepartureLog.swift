@@ -55,7 +55,7 @@ final class DepartureLog {
                 details: place.details(),
                 isInvolved: [place.server, place.peer ?? place.server].contains {
                     failure?.nodes.contains(numbers[$0]) == true
-                })
+                }, lesson: rule.lesson)
         }
     }
 
@@ -75,6 +75,8 @@ final class DepartureLog {
     /// A sentence about the rules that were skipped, if any.
     var gap: String? {
         let list: [String] = PaperName.allCases.filter(missing.contains).map(\.rawValue)
-        return list.isEmpty ? nil : "The rules that need these names of the paper: \(list.joined(separator: ", "))."
+        return list.isEmpty
+            ? nil
+            : "The rules that need these missing or unreadable names of the paper: \(list.joined(separator: ", "))."
     }
 }

@@ -1,3 +1,4 @@
+import Foundation
 import Harness
 import RunRecord
 import Wire
@@ -100,6 +101,9 @@ final class PaperRequest {
         fields = MessageFields(bytes)
         term = try fields[.term]
     }
+
+    /// `==` on arrays is slow in a debug build.
+    func hasBytes(_ other: [UInt8]) -> Bool { bytes.count == other.count && memcmp(bytes, other, bytes.count) == 0 }
 
     subscript(name: PaperName) -> Int { get throws { try fields[name] } }
 

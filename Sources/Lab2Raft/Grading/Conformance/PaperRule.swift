@@ -1,3 +1,4 @@
+import RunRecord
 import Harness
 
 /// A rule of the paper, as a predicate on one kind of observed step.
@@ -15,7 +16,8 @@ final class PaperRule<Step>: Sendable {
         _ text: String, departure: @escaping @Sendable (Step) throws -> String?
     ) {
         wording = RuleWording(
-            source: source, text: "\(text) See step \(step) of Lab \(lab).", purpose: purpose, invariants: invariants)
+            source: source, text: text, lesson: Lesson(lab: "Lab\(lab)", step: step), purpose: purpose,
+            invariants: invariants)
         self.departure = departure
     }
 }
@@ -25,6 +27,7 @@ struct RuleWording {
     enum Purpose { case safety, progress, durability }
 
     let source, text: String
+    let lesson: Lesson
     let purpose: Purpose
     let invariants: [LabFailure.Kind]
 }

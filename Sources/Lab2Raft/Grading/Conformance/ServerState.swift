@@ -71,7 +71,9 @@ final class ServerState {
     var wordsForLog: String {
         let start: Int = min(max(0, snapshotIndex), log.count)
         let snapshot: String =
-            start == 0 ? "" : "snapshot up to \(start)\(term(at: start).map { " (term \($0))" } ?? ""), "
+            snapshotIndex == 0
+            ? "" : "snapshot up to \(snapshotIndex)\(term(at: snapshotIndex).map { " (term \($0))" } ?? ""), "
+        guard snapshotIndex <= lastIndex else { return snapshot + "but a log that ends at index \(lastIndex)" }
         return snapshot + Self.words(Array(log[start...]), after: start)
     }
 

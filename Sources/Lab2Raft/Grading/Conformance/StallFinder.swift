@@ -23,9 +23,13 @@ struct StallFinder {
         guard let leader = leaders.max(by: { group.states[$0].term < group.states[$1].term }) else {
             return group.hasFixedMembers ? election(among: able) : nil
         }
-        // If members change, only the leader's requests show who belongs to them.
+        let members: [String] = ["voters", "learners"]
+            .compactMap { group.world.recorder?.value(of: $0, on: group.numbers[leader]) }.flatMap { $0.list ?? [$0] }
+            .map(\.brief)
+        let words: [Substring] = members.flatMap { $0.split { !$0.isLetter && !$0.isNumber } }
+        // Unless the test has been waiting, a member may only just have joined.
         let followers: [Int] = reach(leader).filter {
-            group.hasFixedMembers || group.channels[leader][$0].lastSending.map { !isOld($0) } == true
+            group.hasFixedMembers || failure.since != nil && words.contains(names[$0][...])
         }
         let stalls: [Stall?] =
             followers.map { log(of: $0, behind: leader) } + [commit(of: leader, with: followers)]

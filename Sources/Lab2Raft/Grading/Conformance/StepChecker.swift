@@ -8,6 +8,7 @@ extension RaftRules {
         probe: @escaping (Replica, SimulatedPlatform) -> RaftProbe
     ) {
         self.init(observing: group, stage: stage, trials: trials, probe: probe)
+        if stage != nil { group.world.hasPaperRules = true }
         guard stage != nil, let recorder = group.world.recorder, recorder.validators != nil else { return }
         let checker: StepChecker = StepChecker(of: group, rules: self)
         group.observeSteps(by: checker)
@@ -69,6 +70,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
     private var kinds: [ObjectIdentifier: PaperName?] = [:]
     /// The paper's requests, by the numbers of their messages.
     private var requests: [Int: PaperRequest] = [:]
+    /// The latest on each link. A stall repeats one request, and decoding it is slow.
+    private var latest: [Int: PaperRequest] = [:]
     private var lastReply: [UInt8]?
     private var nextTimerCheck: VirtualTime = .zero
     private var hasOverlaps: Bool = false
@@ -100,8 +103,13 @@ final class StepChecker: StepObserver, LifecycleObserver {
             log.missing.formUnion(unseen.filter { $0 != .installSnapshot || hasInstalled })
         }
         let overlaps: String? = hasOverlaps ? "Requests whose handling overlapped with other events." : nil
+        let members: String? =
+            group.hasFixedMembers
+            ? nil
+            : "Raft's rules on timers, counting votes and commits, and most on replies, because the members can change."
         return Conformance(
-            departures: log.departures(before: failure), gaps: [log.gap, overlaps, earlyEnd].compactMap(\.self),
+            departures: log.departures(before: failure),
+            gaps: [log.gap, members, overlaps, earlyEnd].compactMap(\.self),
             stall: failure.flatMap { StallFinder(group: group, failure: $0).stall })
     }
 
@@ -136,8 +144,11 @@ final class StepChecker: StepObserver, LifecycleObserver {
             kinds[method] = .some(named ?? (group.ledTerms[id].isEmpty ? nil : MessageFields(message.arguments).kind))
         }
         guard case let kind?? = kinds[method] else { return nil }
+        let link: Int = id * servers.count + peer
+        if let known = latest[link], known.kind == kind, known.hasBytes(message.arguments) { return known }
         let request: PaperRequest? = try? PaperRequest(
             kind, message.arguments, from: group.names[id], to: group.names[peer])
+        latest[link] = request
         if request == nil { log.missing.insert(.term) }
         return request
     }
@@ -209,7 +220,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
             for case let other? in servers { checkTimers(of: other) }
         }
         if world.recorder?.sent.count ?? 0 > Self.mostMessages {
-            earlyEnd = "The steps after the run's first \(Self.mostMessages) messages."
+            earlyEnd = "Raft's steps after the run's first \(Self.mostMessages) messages."
         }
     }
 

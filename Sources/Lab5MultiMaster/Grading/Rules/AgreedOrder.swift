@@ -65,16 +65,16 @@ struct AgreedOrder {
         guard let write else { return }
         if let place = places[write.id] { throw twice(replica, write, slot, order[place].slot) }
         places[write.id] = position
-        try checkTime(of: write, at: slot)
+        try checkTime(of: write, at: slot, on: replica)
     }
 
     /// Checks that every write that returned before this one began has already been applied.
-    private mutating func checkTime(of write: Write, at slot: Slot) throws(LabFailure) {
+    private mutating func checkTime(of write: Write, at slot: Slot, on replica: Int) throws(LabFailure) {
         while firstMissing < returned.count, places[returned[firstMissing].id] != nil { firstMissing += 1 }
         guard firstMissing < begun[write.id]?.returned ?? 0 else { return }
         let earlier = returned[firstMissing]
         throw LabFailure(
-            .orderInverted, section: "steps 1 and 2",
+            .orderInverted, nodes: [replica], section: "steps 1 and 2",
             message: """
                 \(earlier.oneLine) had returned before \(write.oneLine) began, but \(write.oneLine), in \(slot), is \
                 applied before it. The order so far: \(latest()).
@@ -82,7 +82,8 @@ struct AgreedOrder {
             question: """
                 Does \(slot) depend on the earlier write, and on all of that write's dependencies? When the earlier \
                 write returned, were all earlier slots of its column decided?
-                """)
+                """
+        ).about([slot.oneLine, earlier.oneLine])
     }
 
     private func differ(_ replica: Int, _ position: Int, _ slot: Slot, _ write: Write?) -> LabFailure {
@@ -97,7 +98,8 @@ struct AgreedOrder {
             question: """
                 Does the order depend only on decided values, and not on timing or on the replica's index? Does the \
                 replica wait until every head that a slot leads to is decided?
-                """)
+                """
+        ).about([slot.oneLine, agreed.slot.oneLine])
     }
 
     private func twice(_ replica: Int, _ write: Write, _ slot: Slot, _ earlier: Slot) -> LabFailure {
@@ -109,7 +111,8 @@ struct AgreedOrder {
             question: """
                 A client may retry at another replica. Does the replica remember the RequestIDs that it has applied, \
                 and pass nil for a duplicate?
-                """)
+                """
+        ).about([slot.oneLine, earlier.oneLine])
     }
 
     private func latest() -> String {
@@ -138,7 +141,7 @@ struct Reads {
         let applied = order.position(of: replica)
         let missed = order.returned.prefix(goal.returned).first { order.place(of: $0).map { $0 >= applied } ?? true }
         if let missed {
-            throw stale(replica, "lacks \(missed.oneLine), which had returned before")
+            throw stale(replica, "lacks \(missed.oneLine), which had returned before").about([missed.oneLine])
         }
         if applied < goal.position {
             throw stale(

@@ -31,7 +31,8 @@ struct Attempts {
             question: """
                 Does the replica save a new slot before it sends the first message about it? After a restart, does it \
                 continue after the last slot that it used?
-                """)
+                """
+        ).about([request.slot.oneLine])
     }
 
     private mutating func checkBallot(
@@ -45,7 +46,8 @@ struct Attempts {
                     R\(sender) used ballot \(request.ballot.words) for \(request.slot). Its ballots must have a number \
                     of at least 1, and \(sender + 1) as their proposer.
                     """,
-                question: "Do ballot numbers start at 1 or above? Is the ballot's proposer `me + 1`?")
+                question: "Do ballot numbers start at 1 or above? Is the ballot's proposer `me + 1`?"
+            ).about([request.slot.oneLine])
         }
         guard let first = asked[attempt] else { return asked[attempt] = (receiver, request) }
         // Resending to the same receiver is safe, because a replica votes only once in a ballot.
@@ -60,6 +62,7 @@ struct Attempts {
             question: """
                 Each receiver adds its own view, so one ballot could get two values. Does the replica use a new ballot \
                 when it asks the third replica, and after a restart?
-                """)
+                """
+        ).about([request.slot.oneLine])
     }
 }

@@ -81,7 +81,8 @@ struct Choices {
             question: """
                 An accepted value may already be decided. Does the replica send its vote unchanged, without adding \
                 newer dependencies?
-                """)
+                """
+        ).about([request.slot.oneLine])
     }
 
     /// Checks the value that a replica accepts.
@@ -107,7 +108,8 @@ struct Choices {
             question: """
                 The earlier value may already be decided. Does the replica accept the vote with the larger ballot \
                 unchanged, including its dependencies?
-                """)
+                """
+        ).about([request.slot.oneLine])
     }
 
     /// Checks the accepted value when neither replica has voted before.
@@ -130,7 +132,8 @@ struct Choices {
             question: """
                 If neither replica has voted, does the receiver keep the write that either one knows? Does it take the \
                 union of both replicas' dependencies?
-                """)
+                """
+        ).about([request.slot.oneLine])
         guard isHarmless else { throw failure }
         return failure
     }

@@ -73,7 +73,8 @@ struct DecidedSlots {
                 question: """
                     Does the replica leave a decided slot unchanged, including its dependencies? Does it reply \
                     `.committed` before it does anything else?
-                    """)
+                    """
+            ).about([slot.oneLine])
         }
         let known = (answers[slot] ?? []).filter {
             $0.value == value && ($0.ballot.proposer == replica + 1 || completed[slot]?.contains($0.ballot) == true)
@@ -101,7 +102,8 @@ struct DecidedSlots {
             question: """
                 Does the replica decide only after an `.accepted` reply to its own ballot? Does it decide the value in \
                 the reply, and not the value that it sent?
-                """)
+                """
+        ).about([slot.oneLine])
     }
 
     private func twice(_ slot: Slot, _ value: SlotValue, _ ballot: Ballot, _ vote: Vote) -> LabFailure {
@@ -114,6 +116,7 @@ struct DecidedSlots {
             question: """
                 Do both replicas of an attempt use the vote with the larger ballot? Does a proposer ignore a reply if \
                 it has promised a larger ballot since it sent the request?
-                """)
+                """
+        ).about([slot.oneLine])
     }
 }

@@ -68,7 +68,8 @@ struct MasterRules {
                     reported, \(ballot.words), is not larger.
                     """,
                 question:
-                    "Does the replica refuse only ballots below its promise? Does the refusal report that promise?")
+                    "Does the replica refuse only ballots below its promise? Does the refusal report that promise?"
+            ).about([request.slot.oneLine])
             slips.append(slip)
         }
     }
@@ -100,7 +101,8 @@ struct MasterRules {
             question: """
                 Does a promise, including one for the replica's own attempt, leave the vote and its ballot unchanged? \
                 Does the replica store a vote's ballot and value together?
-                """)
+                """
+        ).about([slot.oneLine])
         try checks.raise(failure)
     }
 
@@ -183,7 +185,7 @@ struct MasterRules {
                     Does the replica apply a slot only when it is decided, and not when it has merely accepted a \
                     value?
                     """
-            )
+            ).about([slot.oneLine])
             try checks.raise(failure.citing("5B.6"))
             if order.isAhead(replica) {
                 try slot.checkColumn()
@@ -214,7 +216,8 @@ struct MasterRules {
             question: """
                 Does the replica skip a write only if it has already applied the same RequestID? Does it compare both \
                 the client and the sequence number?
-                """)
+                """
+        ).about([slot.oneLine])
     }
 
     /// Adds details to an ordering failure: the slot of the overtaken write, and the next unapplied slot of each
@@ -229,7 +232,7 @@ struct MasterRules {
         }
         let values = heads.map { "\($0): \(slots.value(at: $0)?.oneLine ?? "not decided")" }
         failure.message += " The heads of the columns were \(values.joined(separator: "; "))."
-        return failure
+        return failure.about(heads.map(\.oneLine))
     }
 
     // MARK: - Clients
@@ -263,7 +266,8 @@ struct MasterRules {
             question: """
                 Does a write wait until its slot and all earlier slots of that column are decided? An open slot can \
                 still come to depend on later writes, and delays every slot after it.
-                """)
+                """
+        ).about([write.oneLine, open?.oneLine])
         try checks.raise(failure)
     }
 }

@@ -36,6 +36,7 @@ struct RelatedSlots {
             question: """
                 Does the receiver of AcceptSlot add its own view to the dependencies? Does the view include every slot \
                 that the replica has recorded, even after a restart?
-                """)
+                """
+        ).about([slot.oneLine, other.oneLine])
     }
 }

@@ -38,6 +38,7 @@ struct Turns {
             question: """
                 Does the replica pick the head that needs the fewest columns, and break ties by the first column? Does \
                 it ignore dependencies that are already applied?
-                """)
+                """
+        ).about([slot.oneLine, turn.oneLine])
     }
 }

@@ -71,7 +71,8 @@ struct Votes {
             question: """
                 Can a late request or reply lower the promise, replace the vote or undo a decision? Does accepting a \
                 ballot also raise the promise?
-                """)
+                """
+        ).about([slot.oneLine])
     }
 
     /// Compares the state that a replica loaded from disk with what it has reported.
@@ -104,7 +105,8 @@ struct Votes {
             question: """
                 Does the replica call node.disk.save before a message or a returning write reveals the state? Does the \
                 proposer save its own vote too? Does init load the state?
-                """)
+                """
+        ).about([slot.oneLine])
     }
 }
 

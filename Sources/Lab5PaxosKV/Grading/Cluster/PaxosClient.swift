@@ -44,7 +44,8 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
             message: "a client's write of '\(value)' to '\(key)' returned, but no version of the key contains it.",
             question: """
                 When another write wins the version, does the clerk propose its own write again for the next version?
-                """)
+                """
+        ).about([key])
     }
 
     /// Checks that a key has the expected value.
@@ -64,7 +65,8 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
                 get of version \(version) of '\(key)' returned \(value.map { "'\($0)'" } ?? "nil"), but \
                 \(expected.map { "'\($0)' is chosen there" } ?? "nothing was written there").
                 """,
-            question: "Does the server read the instance that the clerk asked for? Does it return only a chosen value?")
+            question: "Does the server read the instance that the clerk asked for? Does it return only a chosen value?"
+        ).about([key])
     }
 }
 

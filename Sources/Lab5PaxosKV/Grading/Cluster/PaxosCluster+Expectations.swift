@@ -46,7 +46,8 @@ extension PaxosCluster {
                 question: """
                     Does the proposer wait only for a majority, and use a timeout for the other acceptors? After a \
                     refusal, does it retry soon with a larger ballot?
-                    """)
+                    """
+            ).about([proposal.instance.oneLine])
         }
         return proposal.value
     }
@@ -67,13 +68,15 @@ extension PaxosCluster {
                 question: """
                     Does the acceptor accept every ballot that is not below its promise for this key, even if it \
                     missed that ballot's Prepare?
-                    """)
+                    """
+            ).about([proposal.instance.oneLine])
         }
         throw wrongDecision(
             """
             S\(proposal.server) returned \(value.map { "'\($0)'" } ?? "nothing") for \(proposal.instance.oneLine), but \
             the only correct result is \(expected.map { "'\($0)'" } ?? "nothing"). \(situation(of: proposal.instance))
-            """, nodes: [proposal.server])
+            """, nodes: [proposal.server]
+        ).about([proposal.instance.oneLine])
     }
 
     /// Creates the failure for an outcome that Paxos does not allow.
@@ -118,7 +121,8 @@ extension PaxosCluster {
                 question: """
                     Does the acceptor accept every ballot that is not below its promise, even if it missed that \
                     ballot's Prepare? Does a refusal report the larger promise?
-                    """)
+                    """
+            ).about([instance.oneLine])
         }
         throw LabFailure(
             .wrongReply, section: "2.2",
@@ -129,7 +133,8 @@ extension PaxosCluster {
             question: """
                 Does the acceptor grant exactly the ballots that are not below its promise? Does accepting a ballot \
                 also raise the promise?
-                """)
+                """
+        ).about([instance.oneLine])
     }
 
     private func words(_ answers: [Bool]) -> String { answers.map { $0 ? "yes" : "no" }.joined(separator: ", ") }

@@ -115,7 +115,8 @@ extension PaxosCluster: MessageWatcher {
                 question: """
                     Does the server return a value only after a majority has accepted it in one ballot? Does it return \
                     the value of that ballot, and not its own value or a vote that it saw earlier?
-                    """)
+                    """
+            ).about([instance.oneLine])
         }
         guard let earlier else { return }
         throw LabFailure(
@@ -127,7 +128,8 @@ extension PaxosCluster: MessageWatcher {
             question: """
                 Does a read return nil only when a majority of acceptors report no vote? Does it count only replies to \
                 requests that it sent after it began?
-                """)
+                """
+        ).about([instance.oneLine])
     }
 
     /// Runs a check. Minor violations are reported, and a violated invariant ends the run.

@@ -75,7 +75,7 @@ struct BackedValues {
                 Does the proposer count each acceptor once, and only promises for this ballot? Does it propose the \
                 value of the reported vote with the largest ballot?
                 """
-        ).citing(all.count < quorum ? "5A.4" : nil)
+        ).about([request.instance.oneLine]).citing(all.count < quorum ? "5A.4" : nil)
     }
 
     private func bypass(_ request: Accept, _ server: Int) -> LabFailure {
@@ -88,7 +88,8 @@ struct BackedValues {
             question: """
                 Does the proposer call its own acceptor through peers[me]? Does it wait for the replies of a majority \
                 to this very ballot?
-                """)
+                """
+        ).about([request.instance.oneLine])
     }
 
     private func notItsOwn(_ request: Accept, _ server: Int) -> LabFailure {
@@ -102,7 +103,8 @@ struct BackedValues {
             question: """
                 Did the proposer keep this value from an earlier attempt, or take it from a refusal? If no promise \
                 reports a vote, does it propose its own value, or nothing for a read?
-                """)
+                """
+        ).about([request.instance.oneLine])
     }
 
     /// Whether a majority of promises report no vote, so that the proposer may use its own value.

@@ -36,7 +36,8 @@ struct BallotRules {
             question: """
                 Does the proposer use a new ballot for every attempt? Does it save the ballot number before it uses \
                 the ballot, and load it after a crash?
-                """)
+                """
+        ).about([request.instance.oneLine])
     }
 
     /// Returns a minor violation if a ballot has a number below 1 or the wrong proposer ID. A resulting ballot
@@ -49,6 +50,7 @@ struct BallotRules {
                 S\(server) used ballot \(ballot.oneLine) for \(instance.oneLine). Its ballots must have a number of at \
                 least 1, and \(server + 1) as their proposer.
                 """,
-            question: "Do ballot numbers start at 1 or above? Is the ballot's proposer `me + 1`?")
+            question: "Do ballot numbers start at 1 or above? Is the ballot's proposer `me + 1`?"
+        ).about([instance.oneLine])
     }
 }

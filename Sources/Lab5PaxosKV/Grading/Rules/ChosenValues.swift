@@ -90,7 +90,8 @@ struct ChosenValues {
             question: """
                 Does an acceptor refuse every ballot below its promise, and report its vote in every promise? Does the \
                 proposer adopt the vote with the largest ballot?
-                """)
+                """
+        ).about([instance.oneLine])
     }
 
     private func writtenTwice(
@@ -111,6 +112,7 @@ struct ChosenValues {
                 : """
                 Does every write get a new RequestID, even for a different key? Does the acceptor keep the state of \
                 different instances apart?
-                """)
+                """
+        ).about([other.oneLine, instance.oneLine])
     }
 }

@@ -62,6 +62,7 @@ struct Durability {
             question: """
                 Does the server call node.disk.save before it replies to Prepare or Accept? Is the state loaded in \
                 init, and not in run()? Can a later save overwrite it with older state?
-                """)
+                """
+        ).about([instance.oneLine])
     }
 }

@@ -80,7 +80,7 @@ struct KeptPromises {
                 Can Prepare or Accept lower the acceptor's promise or replace its vote with an older one? Does \
                 accepting a ballot also raise the promise?
                 """
-        ).citing(old > before.promised ? "5A.2" : nil)
+        ).about([instance.oneLine]).citing(old > before.promised ? "5A.2" : nil)
     }
 
     /// Checks that a reply's grant or refusal is consistent with the promised ballot in the same reply.
@@ -102,7 +102,8 @@ struct KeptPromises {
             question: """
                 Does the acceptor refuse a ballot exactly when it has promised a larger one? Does a refusal report \
                 that larger ballot?
-                """)
+                """
+        ).about([instance.oneLine])
     }
 
     private func broken(_ place: AcceptorInstance, _ promised: Ballot, _ vote: Ballot?, accepted: Ballot) -> LabFailure
@@ -116,7 +117,8 @@ struct KeptPromises {
                 """,
             question: """
                 Does the acceptor refuse an Accept below its promise? Does every promise report the latest vote?
-                """)
+                """
+        ).about([place.instance.oneLine])
     }
 }
 

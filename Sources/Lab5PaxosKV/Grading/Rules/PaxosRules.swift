@@ -86,7 +86,7 @@ struct PaxosRules {
                 Does Prepare leave the vote and its ballot unchanged? Does Accept store the request's ballot and value \
                 together, for that instance only?
                 """
-        )
+        ).about([instance.oneLine])
         try checks.raise(failure.citing("5A.1"))
     }
 

@@ -56,6 +56,11 @@ extension ReadCluster {
     func staleRead(_ reading: Reading, _ expected: String) -> LabFailure {
         let end = reading.end ?? world.now
         let server = answerer(of: reading.machine, from: reading.start, to: end)
+        let newest: RaftState? = (0..<size).compactMap(servers.inspect).filter { $0.role == .leader }.max {
+            $0.term < $1.term
+        }
+        let isNew: Bool =
+            newest.map { $0.lastTerm < $0.term && $0.term == server.flatMap(servers.inspect)?.term } == true
         var failure = LabFailure(
             .staleRead, nodes: [reading.machine] + (server.map { [$0] } ?? []), section: "8",
             message: """
@@ -64,7 +69,9 @@ extension ReadCluster {
                 '\(reading.value ?? "")' at \(end)\(server.map { ", after a reply from \(world.names[$0])" } ?? ""). \
                 \(situation)
                 """,
-            question: reading.mode.question)
+            question: (isNew ? "The leader has no entry of its own term: does a get wait until one is committed? " : "")
+                + reading.mode.question
+        ).about([expected, reading.key])
         failure.lastEvent = reading.end
         return failure
     }

@@ -23,6 +23,8 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
         /// The voter sets that the leader may have used for quorums earlier in that step.
         var earlierVoters: [Voters] = []
         var isCommitted = false
+        /// The server whose word it rests on, if its leader was not seen to append it.
+        var source: (server: Int, time: VirtualTime)?
     }
 
     private let first: Membership
@@ -147,7 +149,10 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
         }
         var change = Change(entry: entry, term: term, step: world.simulator.steps)
         // If this server did not append the entry, its leader did so in an unobserved step.
-        guard state.role == .leader, state.term == term else { return insert(change) }
+        guard state.role == .leader, state.term == term else {
+            change.source = (server, world.now)
+            return insert(change)
+        }
         change.earlierVoters = [before.entry.membership.voters]
         // Between the two memberships, the leader may have committed a third in which it is a quorum by itself.
         let alone = Voters.majority([server])
@@ -251,9 +256,22 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
 
     /// Checks that a server uses the last membership in its log, committed or not.
     private func expectLast(_ observed: ObservedState, of server: Int) throws(LabFailure) {
-        let expected = lastChange(in: observed, of: server)?.entry ?? MembershipEntry(index: 0, membership: first)
+        let change: Change? = lastChange(in: observed, of: server)
+        let expected = change?.entry ?? MembershipEntry(index: 0, membership: first)
         guard expected != observed.entry else { return }
         let place = { (index: Int) in index == 0 ? "that the cluster began with" : "at index \(index)" }
+        if let (source, time) = change?.source, source != server {
+            var failure: LabFailure = wrong(
+                observed, server,
+                """
+                uses the membership \(place(observed.entry.index)). It has the same entry \(expected.index) as \
+                S\(source), which at \(time) reported a membership there: \(expected.membership.words). No leader was \
+                seen to append that membership in that entry's term, so the mistake may be S\(source)'s.
+                """)
+            failure.nodes = [source]
+            failure.lastEvent = time
+            throw failure
+        }
         throw wrong(
             observed, server,
             """
@@ -268,7 +286,8 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
             message: "S\(server), with a log up to index \(observed.state.lastIndex), \(fact)",
             question: """
                 Does the server update its membership whenever its log changes? Check appending as leader, appending \
-                as follower, removing conflicting entries, installing a snapshot and restarting.
+                as follower, removing conflicting entries, installing a snapshot and restarting. Does a snapshot \
+                hold the membership as of its own last index, and not the latest one?
                 """)
     }
 

@@ -90,7 +90,8 @@ extension CurpCluster {
         throw LabFailure(
             .wronglyAccepted, nodes: [server], section: "3.4",
             message: "S\(server) accepted this command, although \(reason): \(command.oneLine). \(situation)",
-            question: question)
+            question: question
+        ).about([command.key])
     }
 
     /// Sends a scripted command to the leader and all other members, and checks that they all accept it.
@@ -133,7 +134,8 @@ extension CurpCluster {
             question: """
                 Do the witness and the leader use CurpCommand.conflicts(with:) to detect conflicts? Do they reply \
                 without waiting for a commit?
-                """)
+                """
+        ).about([command.key])
     }
 
     /// Checks that a former leader replies to all of its pending requests, if only with a refusal.
@@ -208,7 +210,8 @@ extension CurpCluster {
             question: """
                 Does recovery use the newest view among the replies, even if the new leader is in an older one? Is \
                 the threshold computed from the number of that view's members that replied?
-                """)
+                """
+        ).about([key])
     }
 
     /// Resends a command that was executed long ago, and checks that it returns the same result.
@@ -225,7 +228,8 @@ extension CurpCluster {
                 S\(active.leader) returned '\(returned)' for a duplicate of this command: \(command.oneLine). \
                 The original result was '\(result)', and the client has not acknowledged it. \(situation)
                 """,
-            question: "Do unacknowledged results survive a restart, and are they included in snapshots?")
+            question: "Do unacknowledged results survive a restart, and are they included in snapshots?"
+        ).about([command.key])
     }
 
     /// Resends a command every millisecond while it is committed and executed, and checks that its result never
@@ -253,7 +257,8 @@ extension CurpCluster {
                 question: """
                     The leader checks whether a command is executed, and then whether it is pending. Is there an \
                     await between the two checks, during which the command could be executed?
-                    """)
+                    """
+            ).about([swap.key])
         }
     }
 
@@ -340,7 +345,8 @@ extension CurpCluster {
                     S\(witness) is in \(state.view.oneLine), but still has this command of the previous view on \
                     record: \(command.oneLine).
                     """,
-                question: "Does the witness clear its record when it enters a new view?"))
+                question: "Does the witness clear its record when it enters a new view?"
+            ).about([command.key]))
     }
 
     /// Checks that a witness has recorded a command that it just accepted and that no leader knows.
@@ -357,7 +363,8 @@ extension CurpCluster {
             question: """
                 A client may have several commands in progress, and they may arrive in any order. Does the witness \
                 check whether this exact command was executed, instead of comparing with the highest sequence number?
-                """)
+                """
+        ).about([command.key])
     }
 
     /// Checks that a compare-and-swap failed, because the key had a value before the command could first be committed.
@@ -373,7 +380,8 @@ extension CurpCluster {
             question: """
                 An early result is valid only together with the records of the same attempt. Does the clerk discard \
                 it before it retries?
-                """)
+                """
+        ).about([key])
         throw rules.explain(failure)
     }
 
@@ -408,7 +416,8 @@ extension CurpCluster {
             question: """
                 Does the leader wait until all pending writes to the key are executed, and then answer the get from \
                 the store?
-                """)
+                """
+        ).about([key])
     }
 
     /// Checks that a key soon has the given value on every running server.
@@ -435,7 +444,8 @@ extension CurpCluster {
                     after 3 s, not all servers have executed the entries that set '\(key)' to '\(value)'. The values \
                     are \(found.joined(separator: ", ")). \(situation)
                     """,
-                question: "Has a leader opened its view, and does every server execute what is committed?")
+                question: "Has a leader opened its view, and does every server execute what is committed?"
+            ).about([key])
         }
         throw LabFailure(
             .storesDiffer, nodes: servers.runningServers, section: "3.3",
@@ -446,7 +456,8 @@ extension CurpCluster {
             question: """
                 Does a new leader recover every command that may be complete? Does duplicate detection work when a \
                 client's commands arrive out of order, and after their results are acknowledged?
-                """)
+                """
+        ).about([key])
     }
 
     /// Whether a server is in the present leader's view and has executed that leader's whole log.

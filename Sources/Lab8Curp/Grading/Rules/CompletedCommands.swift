@@ -81,7 +81,8 @@ struct CompletedCommands {
             question: """
                 Before it returns an early result, does the leader check the command against every unexecuted command \
                 in its log?
-                """)
+                """
+        ).about([command.key])
     }
 
     // MARK: - Clients
@@ -140,7 +141,8 @@ struct CompletedCommands {
             question: """
                 Before it returns an early result, does the leader check the command against every unexecuted command \
                 in its log? Does a new leader append the recovered commands before any others?
-                """)
+                """
+        ).about([entry.command.key])
     }
 
     private func beforeMarker(_ entry: Entry, _ server: Int, _ view: View, _ older: View) -> LabFailure {
@@ -152,7 +154,8 @@ struct CompletedCommands {
                 """,
             question: """
                 Does a new leader refuse commands until it has executed its own marker?
-                """)
+                """
+        ).about([entry.command.key])
     }
 
     // MARK: - Witnesses
@@ -184,7 +187,8 @@ struct CompletedCommands {
                     Does the clerk count a superquorum of replies from one view, including the leader's? Does a \
                     witness keep the command until it is executed? Does a new leader wait for its view to open before \
                     it changes the members?
-                    """)
+                    """
+            ).about([entry.command.key])
         }
     }
 }

@@ -24,6 +24,6 @@ struct StrayAcceptance {
                 \(command.oneLine). Later, \(failure.message)
                 """,
             question: "Does a server refuse Record and Propose unless the request names exactly the server's own view?"
-        ).citing("8B.5")
+        ).about([command.key]).citing("8B.5")
     }
 }

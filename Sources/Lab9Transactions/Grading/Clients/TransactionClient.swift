@@ -64,8 +64,10 @@ public final class TransactionClient: @unchecked Sendable {
         let value = try await call("get", key: key, output: { $0 }, { try await clerk.get(key) })
         guard value.isEmpty || history.wasPut(value, at: key) else {
             throw impossibleValue("get of \(quoted(key: key)) returned \(oneLine(value)), which nobody has put there.")
+                .about([key])
         }
         history.add(Access(isPut: false, key: key, value: value, time: world.now), to: transaction)
+        history.didGet(key, in: transaction, as: recordedOperations.last)
         if let own = ownPuts[key], !own.utf8.elementsEqual(value.utf8) {
             missedPut = """
                 T\(transaction) put \(oneLine(own)) at \(quoted(key: key)), then got \(oneLine(value)), and committed.
@@ -109,7 +111,7 @@ public final class TransactionClient: @unchecked Sendable {
     public func commit() async throws -> CommitResult {
         try requireTransaction()
         isInTransaction = false
-        history.willCommit(transaction)
+        history.willCommit(transaction, as: world.recorder?.nextOperation)
         isCommitting = true
         let result: CommitResult
         do {

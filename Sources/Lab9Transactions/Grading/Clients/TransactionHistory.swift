@@ -10,6 +10,9 @@ final class TransactionHistory {
         var transaction: RecordedTransaction
         let machine: Int
         var accesses: [Access] = []
+        /// The numbers in the run's record of its commit, and of its last get of each key.
+        var commit: Int?
+        var gets: [String: Int] = [:]
     }
 
     private static let undecided: LabFailure = LabFailure(
@@ -44,7 +47,6 @@ final class TransactionHistory {
     }
 
     func add(_ operation: RecordedTransaction.Operation, to number: Int) {
-        // Quote the keys, because a report picks the events to show by the quoted text in the failure message.
         switch operation {
         case .read(let key, let list):
             lists.insert(key)
@@ -56,7 +58,12 @@ final class TransactionHistory {
 
     func add(_ access: Access, to number: Int) { entries[number].accesses.append(access) }
 
-    func willCommit(_ number: Int) { entries[number].transaction.outcome = .unknown }
+    func didGet(_ key: String, in number: Int, as operation: Int?) { entries[number].gets[key] = operation }
+
+    func willCommit(_ number: Int, as operation: Int? = nil) {
+        entries[number].transaction.outcome = .unknown
+        entries[number].commit = operation
+    }
 
     func end(_ number: Int, _ result: CommitResult, at time: VirtualTime) {
         guard result != .unknown else { return }
@@ -107,7 +114,7 @@ final class TransactionHistory {
             return makeFailure(
                 isSnapshot ? .notIsolated : .notSerializable, of: anomaly.transactions,
                 message: "the history has this anomaly: \(anomaly.name). \(proof)",
-                question: anomaly.kind.question, picture: anomaly.drawing)
+                question: anomaly.kind.question, picture: anomaly.drawing, keys: anomaly.keys.map(Self.unquoted))
         } catch .undecided {
             return Self.undecided
         } catch {
@@ -142,7 +149,7 @@ final class TransactionHistory {
                         question: """
                             Does begin take a new timestamp? Does commit return committed only after the primary has \
                             confirmed it, and does a read wait for an older lock?
-                            """)
+                            """, keys: [Self.unquoted(key)])
                 }
             }
         }
@@ -173,11 +180,12 @@ final class TransactionHistory {
                 value is empty or unchanged? Are all keys and values stored exactly? Does a transaction read from one \
                 snapshot, and in part C validate every read? Does it notice a key that has changed and changed back? \
                 Can a late copy of a request change a value?
-                """, picture: shown.flatMap(listing).joined(separator: "\n"))
+                """, picture: shown.flatMap(listing).joined(separator: "\n"), keys: entries[number].accesses.map(\.key))
     }
 
     private func makeFailure(
-        _ kind: LabFailure.Kind, of involved: [Int], message: String, question: String, picture: String = ""
+        _ kind: LabFailure.Kind, of involved: [Int], message: String, question: String, picture: String = "",
+        keys: [String]
     ) -> LabFailure {
         var failure = LabFailure(
             kind, nodes: involved.map { entries[$0].machine }.uniqued(), message: message, question: question,
@@ -186,6 +194,16 @@ final class TransactionHistory {
         // The report should end at the evidence, which can be long before the end of the run.
         failure.lastEvent = involved.map { entries[$0].transaction }.map { $0.end ?? $0.start }.max()
             .map { VirtualTime(nanoseconds: UInt64($0)) }
-        return failure
+        return showingOperations(of: involved, in: failure.about(keys))
     }
+
+    /// Adds these transactions' commits, and their gets of the failure's keys.
+    func showingOperations(of transactions: [Int], in failure: LabFailure) -> LabFailure {
+        let keys: ArraySlice<String> = failure.evidence.subjects.prefix(2)
+        return transactions.prefix(3).reduce(failure) { failure, number in
+            failure.showing(operations: keys.map { entries[number].gets[$0] } + [entries[number].commit])
+        }
+    }
+
+    private static func unquoted(_ key: String) -> String { String(key.dropFirst().dropLast()) }
 }

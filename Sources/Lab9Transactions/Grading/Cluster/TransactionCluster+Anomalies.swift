@@ -27,14 +27,23 @@ extension TransactionCluster {
             if !results.values.contains(.committed) { allowed.append("") }
             let found = try await values(of: keys)
             if allowed.contains(where: { value in found.allSatisfy { $0 == value } }) { continue }
-            throw LabFailure(
+            let failure: LabFailure = LabFailure(
                 .notIsolated, nodes: clients.suffix(3).map(\.machineNumber),
                 message: """
                     one transaction put "1" at \(keys.joined(separator: ", ")), and its result was \
                     \(results[1] ?? .unknown). Another put "2" at the same keys, and its result was \
                     \(results[2] ?? .unknown). Afterwards the keys held \(found).
                     """,
-                question: "Does a transaction lock all of its keys before it commits any, even those it has not read?")
+                question: """
+                    Does a transaction lock all of its keys before it commits any, even those it has not read? Can one \
+                    transaction replace or remove another's lock?
+                    """
+            ).about([
+                zip(keys, found).first { !allowed.contains($1) }?.0 ?? keys[0],
+                zip(keys, found).first { $1 != found[0] }?.0,
+            ])
+            throw addingServers(
+                to: history.showingOperations(of: clients.suffix(3).dropLast().map(\.transaction), in: failure))
         }
     }
 

@@ -164,7 +164,7 @@ extension TransactionCluster {
                 half of one? The tests with lists explain such an anomaly step by step.
                 """, picture: history.listing(of: client.transaction))
         failure.isOfRule = true
-        failure = failure.showing(operations: client.recordedOperations)
+        failure = failure.showing(operations: client.recordedOperations).about(accounts)
         let first: LabFailure = firstWrongTotal ?? notingCrashes(failure).observed(at: history.lastCommit)
         firstWrongTotal = first
         throw first

@@ -72,7 +72,7 @@ public final class TransactionCluster: @unchecked Sendable {
     /// `notSerializable`, and asks about persistence if a server has restarted.
     func notingCrashes(_ failure: LabFailure) -> LabFailure {
         guard failure.severity == .safety else { return failure }
-        var failure = failure
+        var failure = addingServers(to: failure)
         let hasRestarts = serverStarts.count > servers.size
         if hasRestarts {
             failure.question = """
@@ -84,6 +84,13 @@ public final class TransactionCluster: @unchecked Sendable {
         let stopsMachine: Bool = [.crashSender, .crashReceiver, .pauseSender].contains(world.crashPoint?.action)
         let hasCrashes: Bool = hasRestarts || stopsMachine || clients.contains(where: \.hasLeft)
         return hasCrashes && failure.kind != .notSerializable ? failure.citing("9B.1") : failure
+    }
+
+    /// Adds the servers of a failure's keys.
+    func addingServers(to failure: LabFailure) -> LabFailure {
+        var failure: LabFailure = failure
+        failure.nodes = (failure.nodes + failure.evidence.subjects.map(machine)).uniqued()
+        return failure
     }
 
     /// Declares a coverage mark: a situation that the scenario should reach. Returns nil in revisions without marks.

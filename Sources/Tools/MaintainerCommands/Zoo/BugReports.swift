@@ -1,3 +1,4 @@
+import StudentCommands
 import RunRecord
 import Foundation
 
@@ -37,7 +38,21 @@ struct BugReports {
         guard let report = summary?.report else {
             throw CommandError("\(test) prints no failure report for \(bug.name).")
         }
+        try audit(report, of: bug, in: planted)
         // Remove the scratch path from the commands, because it differs between machines.
         return report.lines.map { $0.replacing(/\ --scratch-path ('[^']*'|\S+)/, with: "") + "\n" }.joined()
+    }
+
+    /// Checks a report's statements against the record of its run.
+    private static func audit(_ report: FailureReport, of bug: Variant, in planted: Planter.Planted) throws {
+        let note: ProgressNote = ProgressNote()
+        defer { note.end() }
+        let record: Data = try recordRun(
+            of: report.test, seed: "\(report.seed)", in: planted.program.path, environment: planted.environment, note)
+        let audit: ReportAudit = try ReportAudit(of: report.evidence, against: Array(record))
+        print(
+            "\(bug.name): \(audit.claims - audit.falseClaims.count) of \(audit.claims) statements agree with the record"
+        )
+        guard audit.falseClaims.isEmpty else { throw CommandError(audit.falseClaims.joined(separator: "\n")) }
     }
 }

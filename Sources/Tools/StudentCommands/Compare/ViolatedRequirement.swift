@@ -50,7 +50,7 @@ struct ViolatedRequirement: Encodable {
             fact?.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         }
         hint = text(of: report.first(.hint))
-        evidence = report.excerpt?.kind == .lastEvent ? nil : text(of: report.excerpt)
+        evidence = text(of: report.excerpt)
         question = text(of: report.first(.check)) ?? question
     }
 

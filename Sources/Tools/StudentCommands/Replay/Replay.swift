@@ -45,6 +45,8 @@ private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
     let findings =
         warnings.flatMap { words(for: $0, isWarning: true) } + (run.failure.map { words(for: $0) } ?? []) + departures
     var events = text.lines(filter)
+    // Each event begins with its time.
+    if !events.contains(where: { $0.first?.isNumber == true }) { events = ["No event matches."] }
     // Limit the output to one screen only on a terminal, and only if the user has not selected part of the run.
     if Terminal.isOutput, !options.showsAll, filter.last == nil, filter.times == RecordFilter().times,
         events.count > 5 * Terminal.height
@@ -52,6 +54,8 @@ private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
         let time = (run.failure ?? warnings.first)?["t"]?.number.map(UInt64.init(clamping:))
         events = screenful(of: text, filter, until: time, height: max(15, Terminal.height - findings.count - 6))
     }
+    let entries: [String] = filter.index.map { run.entries(at: $0, on: filter.machines) } ?? []
+    events += entries.isEmpty ? [] : [""] + entries.flatMap(Terminal.paragraph)
     return ([headline(of: run, options)] + events + findings).joined(separator: "\n") + "\n"
 }
 
@@ -67,7 +71,17 @@ private func variables(in run: RecordedRun, _ request: VariablesRequest, _ optio
     }
     let heading: String =
         "Your variables at \(seconds(time))\(time < request.nanoseconds ? ", when the run ended" : ""):"
-    return [heading] + (lines.isEmpty ? ["None of these servers was running."] : lines.flatMap(Terminal.paragraph))
+    let absent: [String] = (servers.isEmpty ? run.servers.map(\.name) : servers.sorted()).compactMap { name in
+        guard !lines.contains(where: { $0.hasPrefix(name + ":") || $0.hasPrefix(name + ".") }) else { return nil }
+        guard run.servers.contains(where: { $0.name == name }) else {
+            return "\(name) is not a server, so its variables are not read."
+        }
+        let last: RecordEvent? = run.events.last {
+            $0.machine == name && $0.time <= time && [.start, .crash].contains($0.kind)
+        }
+        return last?.kind == .start ? "\(name) has no variables that can be shown." : "\(name) was not running."
+    }
+    return [heading] + (lines + absent).flatMap(Terminal.paragraph)
 }
 
 /// As many of the last events before a given time as fit on the screen.
@@ -126,7 +140,7 @@ private func runRecorded(_ options: ReplayOptions) throws -> Data {
 ///   - bundle: the built graders.
 ///   - shrunk: the file of the run, if the seed alone doesn't make it.
 /// - Returns: the lines of the record.
-func recordRun(
+package func recordRun(
     of test: String, seed: String, in bundle: String, shrunk: String? = nil,
     environment: [String: String] = [:], _ note: ProgressNote
 ) throws -> Data {

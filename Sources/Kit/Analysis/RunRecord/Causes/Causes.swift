@@ -13,9 +13,7 @@ package struct Causes: Sendable {
         package let isEvidence: Bool
         /// Whether calls or returns of the clients involved are omitted just before this entry.
         let followsGap: Bool
-        /// How many similar steps it stands for.
-        let count: Int
-        /// See `StepSelector.ranks`.
+        /// See `StepSelector.ranks`. A step of rank 0 is always shown.
         let rank: Int
     }
 
@@ -27,6 +25,8 @@ package struct Causes: Sendable {
     package let violation: [Int]
     /// Notes on suspicious behaviour that the selected steps alone do not show.
     package let hints: [String]
+    /// See `StepSelector.excerpt`.
+    package private(set) var excerpt: String?
 
     /// The most steps that a report shows by default.
     static let usualLimit: Int = 32
@@ -38,39 +38,42 @@ package struct Causes: Sendable {
     ///   - failure: the verdict's `failure`.
     ///   - isAtStep: whether a particular step caused the failure. False for a stall.
     ///   - limit: the most steps to select; nil for the usual number.
-    package init(in record: [UInt8], of failure: RecordValue, isAtStep: Bool, limit: Int? = nil) {
-        let (events, isComplete) = Self.events(in: record, before: failure)
+    ///   - isExplained: whether the report already names the stuck server and its exchange, and so needs less.
+    package init(
+        in record: [UInt8], of failure: RecordValue, isAtStep: Bool, limit: Int? = nil, isExplained: Bool = false
+    ) {
+        let (events, isComplete) = Self.events(
+            in: record, before: failure, mostLines: isExplained && limit == nil ? Self.mostLines / 4 : Self.mostLines)
         let run = RecordedRun(events: events)
         let selector = StepSelector(run, failure: failure, isAtStep: isAtStep, limit: limit ?? Self.usualLimit)
         let steps = selector.steps
         // Sort by last line, because simultaneous messages are not always handled in their order of arrival.
         let chosen = selector.chosen.sorted { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }
-        // An anomaly among several clients' transactions has no single step that violates the requirement.
-        let isAnomaly: Bool =
-            failure["kind"] != .text("notLinearizable") && failure["picture"]?.list?.isEmpty == false
-            && failure["on"]?.list?.count { name in !run.servers.contains { .text($0.name) == name } } ?? 0 > 1
         entries = zip(chosen, chosen.prefix(1) + chosen).map { index, previous in
-            let isViolation = selector.violation.contains(index)
-            var (cause, consequences) = steps[index].words(in: run, isDetailed: isViolation)
+            let isViolation = selector.violation == index
+            var (cause, consequences) = steps[index].words(
+                in: run, about: selector.subjects.texts, isDetailed: isViolation)
             if let (count, since, isExact) = selector.repeats[index] {
                 let times = "\(isComplete ? "" : "at least ")\(count) times since \(secondsText(since)) s"
                 cause += "  (\(times)\(isExact ? "" : ", with other values"))"
             }
             let time = secondsText(steps[index].time)
             return Entry(
-                cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation && !isAnomaly,
-                isEvidence: selector.evidence.contains(index) || isViolation && isAnomaly,
+                cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation,
+                isEvidence: selector.evidence.contains(index),
                 followsGap: selector.omitsOperation(between: previous, and: index),
-                count: selector.repeats[index]?.0 ?? 1, rank: selector.ranks[index] ?? 0)
+                rank: isViolation || index == selector.excerpt ? 0 : selector.ranks[index] ?? 0)
         }
         lines = chosen.flatMap { steps[$0].lines }.sorted()
-        violation = selector.violation.flatMap { steps[$0].lines }.sorted()
-        hints = selector.violation.isEmpty ? Self.hints(aboutHandlers: steps.filter(\.handlerReturnedNil)) : []
+        violation = selector.violation.map { steps[$0].lines } ?? []
+        hints = selector.violation == nil ? Self.hints(aboutHandlers: steps.filter(\.handlerReturnedNil)) : []
+        guard let entry = zip(chosen, entries).first(where: { $0.0 == selector.excerpt })?.1 else { return }
+        excerpt = Self.clipped(entry.cause) + (entry.consequences.isEmpty ? "" : " => " + entry.consequences.escaped)
     }
 
-    /// - Returns: false if only the violation and the evidence are left, or only one step.
+    /// - Returns: false if only the violation and the main evidence are left, or only one step.
     package mutating func dropLeastTelling() -> Bool {
-        let others: [Int] = entries.indices.filter { !entries[$0].isViolation && !entries[$0].isEvidence }
+        let others: [Int] = entries.indices.filter { entries[$0].rank > 0 }
         guard entries.count > 1, let index = others.max(by: { entries[$0].rank < entries[$1].rank }) else {
             return false
         }
@@ -91,10 +94,7 @@ package struct Causes: Sendable {
 
     /// The indented lines of a report, with their heading.
     package var text: [String] {
-        let marked: Int = entries.count(where: \.isViolation)
-        var legend: [String] =
-            marked == 0
-            ? [] : [marked == 1 ? "> marks the violating step" : "the violating step is one of those marked >"]
+        var legend: [String] = entries.contains(where: \.isViolation) ? ["> marks the violating step"] : []
         if entries.contains(where: \.isEvidence) { legend.append("* marks the evidence") }
         var lines: [String] = [
             "  The events that led to it\(legend.isEmpty ? "" : " (\(legend.joined(separator: "; ")))"):"
@@ -107,18 +107,9 @@ package struct Causes: Sendable {
         return lines
     }
 
-    /// The violating step, or else the latest evidence, or else the step that repeats most.
-    package var excerpt: String? {
-        let repeated: [Entry] = entries.filter { $0.count > 2 }.sorted { $0.count < $1.count }
-        let entry: Entry? =
-            entries.last(where: \.isViolation) ?? entries.last(where: \.isEvidence)
-            ?? repeated.last { !$0.consequences.isEmpty } ?? repeated.last ?? entries.last
-        return entry.map { Self.clipped($0.cause) + ($0.consequences.isEmpty ? "" : " => " + $0.consequences) }
-    }
-
     /// Shortens the text of a large message, such as one with a whole shard. `labs replay` shows the rest.
     private static func clipped(_ text: String) -> String {
-        text.count <= 400 ? text : "\(text.prefix(280)) … \(text.suffix(110))"
+        (text.count <= 400 ? text : "\(text.prefix(280)) [a part is left out] \(text.suffix(110))").escaped
     }
 
     private static func hints(aboutHandlers unanswered: [Step]) -> [String] {
@@ -135,7 +126,9 @@ package struct Causes: Sendable {
 
     /// The events up to the failure. For a long run, it reads only the last ones, the evidence, and those around the
     /// start of a stall.
-    private static func events(in record: [UInt8], before failure: RecordValue) -> ([RecordEvent], isComplete: Bool) {
+    private static func events(in record: [UInt8], before failure: RecordValue, mostLines: Int) -> (
+        [RecordEvent], isComplete: Bool
+    ) {
         var starts = [0]
         record.withUnsafeBytes { bytes in
             guard let base = bytes.baseAddress else { return }

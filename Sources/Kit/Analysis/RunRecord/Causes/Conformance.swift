@@ -5,14 +5,20 @@ package struct Departure: Encodable, Sendable {
     package let machine: String
     /// What happened and when, with the rule's place in the paper.
     package let fact: String
-    /// What the paper prescribes, and where the lab's page teaches it.
+    /// What the paper prescribes. In a record, it also says where that is taught.
     package let rule: String
+    /// The lab, such as `Lab2`, and the step on its page that teach the rule.
+    package let lesson: Lesson?
     /// Labelled lines with the state before, the messages, and the state after.
     package let details: [String]
     /// Whether it involves a server that the failure names. Records do not keep this.
     let isInvolved: Bool
 
-    package init(time: UInt64, machine: String, fact: String, rule: String, details: [String], isInvolved: Bool) {
+    package init(
+        time: UInt64, machine: String, fact: String, rule: String, details: [String], isInvolved: Bool,
+        lesson: Lesson? = nil
+    ) {
+        self.lesson = lesson
         self.time = time
         self.machine = machine
         self.fact = fact
@@ -24,6 +30,17 @@ package struct Departure: Encodable, Sendable {
     package var paragraphs: [String] { [fact] + details + ["Rule: \(rule)"] }
 
     private enum CodingKeys: CodingKey { case time, machine, fact, rule, details }
+}
+
+/// A step on a lab's page.
+package struct Lesson: Codable, Sendable {
+    package let lab: String
+    package let step: Int
+
+    package init(lab: String, step: Int) {
+        self.lab = lab
+        self.step = step
+    }
 }
 
 /// A server that had stopped making progress when its run failed.
@@ -85,11 +102,13 @@ package struct Conformance: Sendable {
         stall = nil
     }
 
-    package var recordValue: RecordValue {
+    /// - Parameter reference: the sentence that leads the student to a lesson.
+    package func recordValue(reference: (Lesson) -> String? = { _ in nil }) -> RecordValue {
         let steps: [RecordValue] = departures.map {
             .fields([
                 ("t", .number(Int($0.time))), ("on", .text($0.machine)), ("fact", .text($0.fact)),
-                ("rule", .text($0.rule)), ("details", .list($0.details.map(RecordValue.text))),
+                ("rule", .text($0.rule + ($0.lesson.flatMap(reference).map { " " + $0 } ?? ""))),
+                ("details", .list($0.details.map(RecordValue.text))),
             ])
         }
         return .fields([

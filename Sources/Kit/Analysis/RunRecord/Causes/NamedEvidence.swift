@@ -4,21 +4,22 @@ import Foundation
 struct NamedEvidence {
     let messages: [Int]
     let operations: [Int]
+    private let machines: [String]
 
     /// An operation can retry for ever, so only this many of its arrivals and losses are shown.
     private static let mostAttempts: Int = 6
 
     init(of failure: RecordValue) {
         messages = failure["messages"]?.list?.compactMap(\.number) ?? []
+        machines = failure["on"]?.list?.compactMap(\.text) ?? []
         operations = failure["operations"]?.list?.compactMap(\.number) ?? []
     }
 
-    /// The arrival or loss of each message, and the call, the attempts and the return of each operation.
-    func ownSteps(among steps: [Step], in run: RecordedRun) -> [Int] {
-        let ofMessages: [Int] = messages.compactMap { id in
+    /// The arrival or loss of each message.
+    func stepsOfMessages(among steps: [Step]) -> [Int] {
+        messages.compactMap { id in
             steps.lastIndex { $0.message?.id == id } ?? steps.lastIndex { $0.sent.contains { $0.id == id } }
         }
-        return ofMessages + operations.flatMap { Self.steps(ofOperation: $0, among: steps, in: run) }
     }
 
     /// The steps that explain why a step's message was sent: the sending step and, for a request, the sender's most
@@ -29,12 +30,13 @@ struct NamedEvidence {
         }
         if message.isReply { return [sender] }
         let reply: Int? = steps[...sender].lastIndex {
-            $0.machine == message.from && $0.peer == message.to && $0.trigger?.kind == .receive && !$0.isRequest
+            $0.machine == message.from && $0.peer == message.to && $0.kind == .receive && !$0.isRequest
         }
         return [sender, reply].compactMap(\.self)
     }
 
-    private static func steps(ofOperation id: Int, among steps: [Step], in run: RecordedRun) -> [Int] {
+    /// An operation's call, attempts and return, the most telling first.
+    func steps(ofOperation id: Int, about subjects: [String], among steps: [Step], in run: RecordedRun) -> [Int] {
         guard let (call, answer) = run.operations[id] else { return [] }
         let ends: [Int] = [call, answer].compactMap { event in
             event.flatMap { event in steps.firstIndex { $0.lines.contains(run.events[event].line) } }
@@ -47,10 +49,13 @@ struct NamedEvidence {
         let attempts: [Int] = steps.indices.filter { index in
             guard let message = steps[index].message, ids.contains(message.request ?? message.id) else { return false }
             // Skip delivered replies, because the request's step already shows them.
-            return steps[index].isRequest || steps[index].trigger?.kind == .lost
+            return steps[index].isRequest || steps[index].kind == .lost
         }
-        // Keep only attempts of the same RPC as the last request. The other RPCs only locate a server.
-        let own: [Int] = attempts.filter { steps[$0].message?.rpc == requests.last?.rpc }
+        // The other requests are for other keys, or only locate a server.
+        var own: [Int] = attempts.filter { steps[$0].request.map { subjects.contains(where: $0.mentions) } == true }
+        let named: [Int] = own.filter { machines.contains(steps[$0].request?.to ?? "") }
+        if !named.isEmpty { own = named }
+        if own.isEmpty { own = attempts.filter { steps[$0].message?.rpc == requests.last?.rpc } }
         let arrivals: [Int] = own.filter { steps[$0].isRequest }
         // Keep the arrivals that had an effect. If none shows one, as in labs that record no state, keep them all.
         let showsEffects: Bool = arrivals.contains { steps[$0].hasEffect }
@@ -61,11 +66,13 @@ struct NamedEvidence {
         // Each outcome is shown once before any is repeated.
         var outcomes: Set<Int> = []
         let distinct: [Int] = preferred.sorted().filter {
-            outcomes.insert(steps[$0].signature(isExact: false)).inserted
+            outcomes.insert(steps[$0].shape).inserted
         }
         var seen: Set<Int> = []
         let ranked: [Int] = Array(arrivals.suffix(1)) + distinct + preferred
-        return ends + ranked.filter { seen.insert($0).inserted }.prefix(mostAttempts)
+        let shown: [Int] = Array(ranked.filter { seen.insert($0).inserted }.prefix(Self.mostAttempts))
+        return answer == nil
+            ? ends + shown : Array(shown.prefix(1)) + ends.suffix(1) + shown.dropFirst() + ends.dropLast()
     }
 
     /// The lines that must be read even if the record is too long to be read in full.

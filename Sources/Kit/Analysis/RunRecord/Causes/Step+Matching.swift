@@ -6,14 +6,14 @@ extension Step {
     ///   outcome.
     func signature(isExact: Bool) -> Int {
         var hasher = Hasher()
-        hasher.combine(trigger?.kind)
+        hasher.combine(kind)
         hasher.combine(trigger?["why"]?.text)
         if isExact { hasher.combine([machine, peer]) }
         // Include the line number, so that two faults or two calls never count as duplicates.
         if isExact, message == nil { hasher.combine(trigger?.line) }
         hasher.combine(isStillOpen)
         let response = laterReply?.message ?? sent.first { isExact || $0.isReply || trigger == nil }
-        for message in [message, response].compactMap(\.self) {
+        for message in [message, response, isExact && endsCall ? request : nil].compactMap(\.self) {
             hasher.combine(message.rpc)
             message.body.hash(into: &hasher, isExact: isExact)
         }
@@ -28,15 +28,28 @@ extension Step {
         return hasher.finalize()
     }
 
+    /// The reply to the request that it received.
+    var reply: RecordedRun.Message? { laterReply?.message ?? sent.first { $0.isReply && $0.request == message?.id } }
+
+    func hasSameMessages(as other: Step) -> Bool {
+        peer == other.peer
+            && [message?.body, request?.body, reply?.body] == [
+                other.message?.body, other.request?.body, other.reply?.body,
+            ]
+    }
+
     /// Whether the step involves a key, a value, or a name such as a slot's.
     func mentions(_ subject: String, in run: RecordedRun) -> Bool {
-        if let message, message.mentions(subject) { return true }
+        if request?.mentions(subject) == true || message?.isReply == true && message?.mentions(subject) == true {
+            return true
+        }
         if changes.contains(where: { $0.name == subject }) { return true }
         // A variable can hold descriptions of commands, in which keys and values are quoted.
-        if changes.contains(where: { $0.new.hasText { $0.containsWord("'\(subject)'") } }) { return true }
-        if sent.contains(where: { $0.isReply && $0.mentions(subject) }) { return true }
+        if changes.contains(where: { $0.difference.hasText { $0.containsWord("'\(subject)'") } }) { return true }
+        if sent.contains(where: { ($0.isReply || trigger == nil) && $0.mentions(subject) }) { return true }
         return (effects + [trigger].compactMap(\.self)).contains { event in
             if event.kind == .apply { return event["text"]?.text?.containsWord(subject) == true }
+            if event.kind == .note { return event["text"]?.text?.containsWord("'\(subject)'") == true }
             guard let call = run.operation(of: event)?.call else { return false }
             return call["key"] == .text(subject) || call["value"] == .text(subject)
                 || call["op"]?.text?.containsWord(subject) == true
@@ -67,12 +80,26 @@ extension Step.Change {
         "waitingRequests",
     ]
 
+    /// The elements that a list has lost or gained, or else the new value.
+    fileprivate var difference: RecordValue {
+        guard let old = old?.list, let new = new.list else { return new }
+        return .list((old + new).filter { !old.contains($0) || !new.contains($0) })
+    }
+
     /// Whether the change is part of the normal replication and execution of an entry.
     var isRoutine: Bool { name == "log" ? old?.number ?? 0 < new.logStart : Self.counters.contains(name) }
 }
 
 extension RecordedRun.Message {
-    fileprivate func mentions(_ subject: String) -> Bool {
+    /// A hash of its cases and flags, without its numbers and texts.
+    var shape: Int {
+        var hasher: Hasher = Hasher()
+        hasher.combine(rpc)
+        body.hash(into: &hasher, isExact: false)
+        return hasher.finalize()
+    }
+
+    func mentions(_ subject: String) -> Bool {
         // The record keeps only the first 24 bytes of a long text.
         let start = subject.utf8.count > 48 ? String(decoding: subject.utf8.prefix(24), as: UTF8.self) : nil
         guard let text else { return body.hasText { text in start.map(text.hasPrefix) ?? (text == subject) } }
@@ -92,7 +119,7 @@ extension RecordValue {
         case .list(let values):
             guard isExact else { return }
             hasher.combine(values.count)
-            values.last?.hash(into: &hasher, isExact: true)
+            for value in values { value.hash(into: &hasher, isExact: true) }
         case .fields(let fields):
             for (name, value) in fields where isExact || name.first?.isNumber == false {
                 hasher.combine(name)
@@ -112,14 +139,16 @@ extension RecordValue {
 }
 
 extension String {
-    /// Whether a word occurs and is not just the beginning of a longer one: `a1` is not in `a12`.
+    /// Whether a word occurs and is not just a part of a longer one: `a1` is not in `a12`.
     func containsWord(_ word: String) -> Bool {
         guard !word.isEmpty else { return false }
+        func isInWord(_ byte: CChar) -> Bool { isalnum(Int32(UInt8(truncatingIfNeeded: byte))) != 0 }
         // `strstr` is many times faster than Swift's search.
         return withCString { text in
             var rest = text
             while let match = strstr(rest, word) {
-                if isalnum(Int32(UInt8(truncatingIfNeeded: match[strlen(word)]))) == 0 { return true }
+                let continues: Bool = UnsafePointer(match) > text && isInWord(match[0]) && isInWord(match[-1])
+                if !continues, !isInWord(match[strlen(word)]) { return true }
                 rest = UnsafePointer(match) + 1
             }
             return false

@@ -9,32 +9,31 @@ extension Step {
 
     /// What happened to the machine, and what it did; either can be empty.
     /// - Parameter isDetailed: whether to show the contents of the requests that it sent.
-    func words(in run: RecordedRun, isDetailed: Bool) -> (cause: String, consequences: String) {
-        let isStart = trigger?.kind == .start
-        var actions = isStart ? wordsAfterStart : Self.shortened(changes.compactMap(\.words), to: 8)
-        actions += Self.shortened(effects.map { words(ofEffect: $0, in: run) }, to: 4)
+    func words(in run: RecordedRun, about subjects: [String], isDetailed: Bool) -> (cause: String, consequences: String)
+    {
+        let isStart = kind == .start
+        var actions =
+            isStart ? wordsAfterStart : Self.shortened(changes.compactMap { $0.words(about: subjects) }, to: 8)
+        actions += Self.shortened(effects.map { words(ofEffect: $0, in: run) }, to: 4, keeping: subjects)
         actions += wordsOfMessages(isDetailed: isDetailed || trigger == nil)
-        if let (reply, time) = laterReply { actions.append("at \(secondsText(time)) s, replies \(reply.words())") }
+        if let (reply, time) = laterReply {
+            actions.append("at \(secondsText(time)) s, replies \(reply.words(answering: request))")
+        }
         if isStillOpen, !mayMissReply, let end = run.events.last?.time, end - time > Self.longDelay {
             actions.append("has not replied by \(secondsText(end)) s")
         }
         if handlerReturnedNil { actions.append("its handler returns nil") }
         guard let trigger else { return ("\(machine): \(actions.joined(separator: "; "))", "") }
-        let others = hasEffect ? wordsOfOtherReplies : ""
-        return (words(ofTrigger: trigger, in: run) + others, actions.joined(separator: "; "))
+        return (words(ofTrigger: trigger, in: run), actions.joined(separator: "; "))
     }
 
-    private var wordsOfOtherReplies: String {
-        guard !otherReplies.isEmpty else { return "" }
-        let parts = otherReplies.map { $0.body == message?.body ? "\($0.from): the same" : "\($0.from): \($0.words())" }
-        return "; at the same instant from "
-            + Self.shortened(parts, to: 4).joined(separator: ", from ")
-            .replacing(", from …", with: ", …")
-    }
-
-    private static func shortened(_ parts: [String], to count: Int) -> [String] {
+    /// Keeps the ends, and the first part between them that quotes a subject.
+    private static func shortened(_ parts: [String], to count: Int, keeping subjects: [String] = []) -> [String] {
         guard parts.count > count else { return parts }
-        return parts.prefix(count - 2) + ["… \(parts.count - count + 1) more …"] + parts.suffix(1)
+        let middle: ArraySlice<String> = parts.dropFirst(count - 2).dropLast()
+        let own: String? = middle.first { part in subjects.contains { part.contains("'\($0)'") } }
+        return parts.prefix(count - 2) + ["… \(middle.count) more\(own.map { ", such as \($0)" } ?? "") …"]
+            + parts.suffix(1)
     }
 
     /// Describes a server's variables at its start. If there are many, it lists only those that the crash changed.
@@ -66,11 +65,10 @@ extension Step {
     }
 
     private func words(of message: RecordedRun.Message, _ event: RecordEvent, in run: RecordedRun) -> String {
-        let request = message.request.flatMap { run.messages[$0] }
         let sending = run.events[(request ?? message).sending].time
         let delay = time - sending > Self.longDelay ? ", sent at \(secondsText(sending)) s" : ""
         let question = message.isReply ? ", to \(request?.words(isShort: true) ?? message.rpc)" : ""
-        let contents = message.words(isShort: event.kind != .receive) + question + delay
+        let contents = message.words(isShort: event.kind != .receive, answering: request) + question + delay
         let peer = peer ?? ""
         switch (event.kind, event["why"]?.text) {
         case (.held, _):
@@ -78,6 +76,7 @@ extension Step {
         case (.receive, _) where message.isReply: return "\(machine) gets a reply from \(peer): \(contents)"
         case (.receive, _): return "\(machine) receives\(isRepeat ? " again" : "") from \(peer): \(contents)"
         case (_, "late"): return "\(machine) no longer waits for this reply from \(peer): \(contents)"
+        case _ where lacksHandler: return "\(machine) gets no reply, because \(peer) has no handler: \(contents)"
         case (_, "unanswered"): return "\(machine) gets no reply, because \(peer)'s handler returned nil: \(contents)"
         case (_, "unreachable"): return "\(machine) gets no reply (down or unreachable) from \(peer): \(contents)"
         default:
@@ -102,7 +101,7 @@ extension Step {
         for sent in sent {
             if sent.isReply {
                 let whom = isRequest && sent.request == message?.id ? "" : " to \(sent.to)'s \(sent.rpc):"
-                replies.append("replies\(whom) \(sent.words())")
+                replies.append("replies\(whom) \(sent.words(answering: whom.isEmpty ? request : nil))")
                 continue
             }
             let words = isDetailed ? sent.words(isShort: true) : sent.rpc
@@ -118,11 +117,22 @@ extension Step {
 
 extension Step.Change {
     /// For example `term 4 -> 5`; nil if another part of the step says the same.
-    fileprivate var words: String? {
+    fileprivate func words(about subjects: [String]) -> String? {
         if name == "lastApplied" || old == new { return nil }
         // Omit initial values: a new leader's `nextIndex`, and a slot without a promise.
         if name == "nextIndex", new == .none || old ?? .none == .none { return nil }
         if old == nil, new["promised"] == .text("(0, 0)"), new["accepted"] == RecordValue.none { return nil }
+        if let old = old?.list, let new = new.list, old.count + new.count > 2, (old + new)[0].text != nil {
+            let parts: [String] = [
+                ("loses", old.filter { !new.contains($0) }), ("gains", new.filter { !old.contains($0) }),
+            ]
+            .filter { !$1.isEmpty }.map { verb, all in
+                // A long list shows only its ends.
+                let own: [RecordValue] = all.filter { item in subjects.contains { item.brief.contains("'\($0)'") } }
+                return "\(verb) \(RecordValue.list(own + all.filter { !own.contains($0) }).brief)"
+            }
+            if !parts.isEmpty { return "\(name) \(parts.joined(separator: " and "))" }
+        }
         guard name == "log" else {
             guard case .fields(let fields) = new else {
                 return "\(name) \(old.map { "\($0.inFull) -> " } ?? "")\(new.inFull)"
@@ -131,8 +141,7 @@ extension Step.Change {
             return "\(name): "
                 + changed.map { "\($0) \(old?[$0].map { "\($0.brief) -> " } ?? "")\($1.brief)" }.joined(separator: ", ")
         }
-        // Skip entries that a snapshot has replaced, which are recorded with term 0.
-        let terms = (new["terms"]?.list ?? []).drop { $0 == .number(0) }.map(\.brief)
+        let terms: [String] = new.logTerms(after: snapshotIndex).map(\.brief)
         let end = old?.number ?? 0
         var parts = end >= new.logStart ? ["removes \(Self.entries(new.logStart, end))"] : []
         if let first = terms.first, let last = terms.last {
@@ -146,7 +155,9 @@ extension Step.Change {
     fileprivate var wordsAfterStart: String? {
         let value = name == "log" ? .number(new.logEnd) : new
         let before = old.flatMap { $0 == value ? nil : " (was \($0.inFull))" } ?? ""
-        return name == "nextIndex" ? nil : "\(name == "log" ? "log up to" : name) \(value.inFull)\(before)"
+        // `lastApplied` is what the test has received, and not the server's own variable.
+        return name == "nextIndex" || name == "lastApplied"
+            ? nil : "\(name == "log" ? "log up to" : name) \(value.inFull)\(before)"
     }
 
     private static func entries(_ first: Int, _ last: Int) -> String {
@@ -156,10 +167,24 @@ extension Step.Change {
 
 extension RecordedRun.Message {
     /// - Parameter isShort: whether to replace lists of structures by their lengths.
-    fileprivate func words(isShort: Bool = false) -> String {
-        if let text { return text }
+    fileprivate func words(isShort: Bool = false, answering request: Self? = nil) -> String {
+        if let text { return isReply ? Self.omitting(argumentsOf: request?.text ?? "", from: text) : text }
         guard !isReply else { return body.literal(isShort: isShort) }
         return "\(rpc)(\(body.arguments(isShort: isShort)))"
+    }
+
+    /// A reply that begins by repeating its request's arguments is shown without them.
+    private static func omitting(argumentsOf request: String, from reply: String) -> String {
+        let name: Substring = reply.prefix { $0 != "(" }
+        let arguments: Substring = reply.dropFirst(name.count + 1)
+        let asked: String = request.drop { $0 != "(" }.dropFirst().dropLast() + ","
+        var depth: Int = 0
+        var shared: Int = 0
+        for (offset, (character, _)) in zip(arguments, asked).prefix(while: ==).enumerated() {
+            depth += character == "(" ? 1 : character == ")" ? -1 : 0
+            if depth == 0, character == "," { shared = offset }
+        }
+        return shared == 0 ? reply : "\(name)(…\(arguments.dropFirst(shared))"
     }
 }
 

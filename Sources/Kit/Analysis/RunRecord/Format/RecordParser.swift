@@ -28,7 +28,9 @@ package struct RecordParser {
     }
 
     private mutating func skipSpace() {
-        while let byte = next, byte == 0x20 || byte == 0x09 || byte == 0x0a || byte == 0x0d { offset += 1 }
+        while offset < count, case let byte = bytes[offset],
+            byte == 0x20 || byte == 0x09 || byte == 0x0a || byte == 0x0d
+        { offset += 1 }
     }
 
     private mutating func take(_ character: Unicode.Scalar) -> Bool {
@@ -75,6 +77,13 @@ package struct RecordParser {
     /// A number, or a word such as `true`.
     private mutating func word() -> RecordValue? {
         let start = offset
+        // Most words are small numbers, which need no string.
+        var number: Int = 0
+        while offset < count, offset - start < 18, bytes[offset] >= 0x30, bytes[offset] <= 0x39 {
+            number = number * 10 + Int(bytes[offset] - 0x30)
+            offset += 1
+        }
+        if offset > start, offset < count, bytes[offset] == 0x2c || bytes[offset] == 0x7d { return .number(number) }
         // The token ends at a space, a comma or a closing bracket.
         while let byte = next, byte > 0x20, byte != 0x2c, byte != 0x5d, byte != 0x7d { offset += 1 }
         let text = text(from: start, to: offset)

@@ -33,8 +33,11 @@ package struct ColumnText {
         // Skip link events that coincide with a test action, whose description already covers them.
         let tests = Set(run.events.filter { $0.kind == .test }.map(\.time))
         let events = run.events.filter { ($0.kind != .cut && $0.kind != .mend) || !tests.contains($0.time) }
+        let carriers: Set<Int> = filter.carriers(in: run)
         var shown = events.compactMap { event in
-            EventWords(event, in: run).flatMap { filter.matches(event, $0, in: run) ? (event, $0) : nil }
+            EventWords(event, in: run).flatMap {
+                filter.matches(event, $0, in: run, carriers: carriers) ? (event, $0) : nil
+            }
         }
         if let last = filter.last { shown.removeFirst(max(0, shown.count - last)) }
         let head =
@@ -53,13 +56,13 @@ package struct ColumnText {
         let machine = event["at"]?.text ?? event.machine ?? ""
         guard hasColumns, let column = columns.firstIndex(of: machine) else {
             let who = event.machine.map { "\($0) " } ?? ""
-            let text = Self.wrapped(who + words.text, to: width - Self.timeWidth - 2)
+            let text = Self.wrapped(who + words.text.escaped, to: width - Self.timeWidth - 2)
             return text.enumerated().map { index, line in
                 (index == 0 ? time : blank + "  ") + paint(line, words.weight)
             }
         }
         let indent = "".leftAligned(in: column * columnWidth)
-        return Self.wrapped(words.text, to: columnWidth - 1).enumerated().map { index, line in
+        return Self.wrapped(words.text.escaped, to: columnWidth - 1).enumerated().map { index, line in
             (index == 0 ? time : blank) + indent + paint(line, words.weight)
         }
     }

@@ -77,7 +77,7 @@ struct EventWords {
         // A message is shown when it arrives or is lost, and not when it is sent.
         case .receive: self.init(.messages, "<-\(message.from) \(what)", .quiet)
         case .lost where event["why"] == .text("unanswered"):
-            self.init(.messages, "X<-\(message.to) its handler returned nil: \(what)", .bad)
+            self.init(.messages, "X<-\(message.to) no handler replied: \(what)", .bad)
         case .lost where event.machine == message.from:
             self.init(.messages, "X->\(message.to) \(event["why"]?.text ?? "lost"): \(what)", .bad)
         case .lost: self.init(.messages, "X<-\(message.from) \(event["why"]?.text ?? "lost"): \(what)", .bad)
@@ -97,21 +97,20 @@ struct EventWords {
         if let vote = state["votedFor"]?.text { parts.append("votes for \(vote)") }
         let level: RecordLevel = parts.isEmpty ? .log : .roles
         for (name, value) in changes where !["role", "term", "votedFor"].contains(name) {
-            parts.append(Self.change(name, value))
+            parts.append(Self.change(name, value, in: state))
         }
         parts.removeAll(where: \.isEmpty)
         guard !parts.isEmpty else { return nil }
         self.init(level, parts.joined(separator: ", "), state["role"] == nil ? .plain : .strong)
     }
 
-    private static func change(_ name: String, _ value: RecordValue) -> String {
+    private static func change(_ name: String, _ value: RecordValue, in state: RecordValue) -> String {
         switch name {
         case "log":
             let start = value["from"]?.number ?? 1
             let all = value["terms"]?.list ?? []
             if all.isEmpty { return start == 1 ? "" : "log ends at \(start - 1)" }
-            // Entries that a snapshot has replaced are recorded with term 0, because their terms are unknown.
-            let terms = Array(all.drop { $0 == .number(0) })
+            let terms = value.logTerms(after: state["snapshotIndex"]?.number ?? 0)
             let from = start + all.count - terms.count
             let last = start + all.count - 1
             if terms.isEmpty { return "" }

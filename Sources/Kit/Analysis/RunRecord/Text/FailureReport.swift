@@ -6,7 +6,7 @@ package struct FailureReport: Codable, Sendable {
         package enum Kind: String, Codable, Sendable {
             case test, scenario, problem, note, departure, rule, stuck, exchange, requirement, hint, check, see, paper
             case afterwards, warning, machines, term, index, time, run, notChecked, seeds, skipped, step
-            case evidence, code, lastEvent
+            case evidence, code
         }
 
         package let kind: Kind
@@ -17,11 +17,16 @@ package struct FailureReport: Codable, Sendable {
             self.text = text.plain
         }
 
+        /// Keeps at most two questions.
+        package init(firstQuestionsOf text: String) {
+            let ends: [Substring] = text.split(whereSeparator: \.isWhitespace).filter { $0.last == "?" }
+            self.init(.check, ends.count > 2 ? String(text[..<ends[1].endIndex]) : text)
+        }
+
         private var label: String {
             switch kind {
             case .notChecked: "Not checked"
             case .code: "Your code"
-            case .lastEvent: "Last event"
             default: kind.rawValue.prefix(1).uppercased() + kind.rawValue.dropFirst()
             }
         }
@@ -46,6 +51,10 @@ package struct FailureReport: Codable, Sendable {
     package var commands: [String] = []
     /// The most telling part of the evidence, for the last screen.
     package var excerpt: Fact?
+    /// The question that belongs to its first hint.
+    package var hintQuestion: String?
+    /// Where the rule of its first departure is taught.
+    package var lesson: Lesson?
     /// Whether the test has printed all of it, as a test that runs alone does for editors.
     package var isPrinted: Bool = false
 
@@ -58,12 +67,16 @@ package struct FailureReport: Codable, Sendable {
 
     package func first(_ kind: Fact.Kind) -> Fact? { facts.first { $0.kind == kind } }
 
-    /// What the last screen shows.
+    package var hasEvidence: Bool { excerpt != nil || first(.departure) != nil || first(.stuck) != nil }
+
+    /// What the last screen shows. The check's own questions are guesses, so they give way to a finding.
     package var mainFacts: [Fact] {
-        // An excerpt beside a departure is about something else, such as the service, and so is its question.
-        let advice: Fact? = excerpt == nil && first(.stuck) == nil ? first(.rule) ?? first(.check) : first(.check)
-        return [.problem, .note, .departure, .stuck, .exchange, .hint].compactMap(first)
-            + [excerpt, advice].compactMap(\.self)
+        let kinds: [Fact.Kind] =
+            [.problem, .note, .departure] + (first(.stuck) == nil ? [.rule] : [.stuck, .exchange])
+        let findings: [Fact] = (kinds + [.hint]).compactMap(first)
+        let asks: Bool = findings.contains { $0.text.hasSuffix("?") || $0.text.contains("? ") }
+        let question: String? = asks ? nil : hintQuestion ?? (first(.departure) == nil ? first(.check)?.text : nil)
+        return findings + [excerpt, question.map(Fact.init(firstQuestionsOf:))].compactMap(\.self)
     }
 
     package var lines: [String] {

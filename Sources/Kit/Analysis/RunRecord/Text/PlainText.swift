@@ -1,10 +1,19 @@
 extension String {
-    /// The text, converted to ASCII.
-    ///
-    /// SwiftPM relays test output in chunks of up to 4,096 bytes. If a chunk ends inside a multi-byte character, it and
-    /// the next one are dropped as invalid UTF-8, so a whole report can vanish.
+    /// The text for a terminal: the kit's own symbols are in ASCII, and control characters are escaped.
     package var plain: String {
-        utf8.allSatisfy { $0 < 0x80 } ? self : unicodeScalars.map(Self.spelling(of:)).joined()
+        utf8.allSatisfy { $0 >= 0x20 && $0 < 0x7f } ? self : unicodeScalars.map(Self.spelling(of:)).joined()
+    }
+
+    /// A solution's text for one line, without control characters.
+    package var escaped: String {
+        unicodeScalars.map { Self.isControl($0) ? $0.escaped(asASCII: true) : String($0) }.joined()
+    }
+
+    /// Some scripts need joiners within their words.
+    private static func isControl(_ scalar: Unicode.Scalar) -> Bool {
+        if scalar.isASCII { return scalar.value < 0x20 || scalar.value == 0x7f }
+        return [.control, .format, .lineSeparator, .paragraphSeparator].contains(scalar.properties.generalCategory)
+            && !scalar.properties.isJoinControl
     }
 
     private static func spelling(of scalar: Unicode.Scalar) -> String {
@@ -13,7 +22,17 @@ extension String {
         case "→": "->"
         case "±": "+-"
         case "−", "–": "-"
-        default: scalar.isASCII ? String(scalar) : scalar.escaped(asASCII: true)
+        case "\n", "\t", " "..."~": String(scalar)
+        default: isPrintable(scalar) ? String(scalar) : scalar.escaped(asASCII: true)
         }
+    }
+
+    private static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
+        #if canImport(Glibc)
+            !isControl(scalar)
+        #else
+            // SwiftPM could drop the whole report; see PacedOutput.c.
+            false
+        #endif
     }
 }

@@ -17,7 +17,13 @@ package struct RecordFilter: Sendable {
 
     package init() {}
 
-    func matches(_ event: RecordEvent, _ words: EventWords, in run: RecordedRun) -> Bool {
+    /// The lines of the events that made a server append the entry at `index`. Their fields need not name it.
+    func carriers(in run: RecordedRun) -> Set<Int> {
+        guard let index else { return [] }
+        return Set(run.events.filter { $0.fields.log(covers: index) }.compactMap { $0["cause"]?.number })
+    }
+
+    func matches(_ event: RecordEvent, _ words: EventWords, in run: RecordedRun, carriers: Set<Int>) -> Bool {
         guard levels.contains(words.level), times.contains(event.time) else { return false }
         let message = run.message(of: event)
         if !machines.isEmpty {
@@ -26,8 +32,21 @@ package struct RecordFilter: Sendable {
         }
         let contents = message?.body ?? event.fields
         if let term, !contents.has(term, called: "term") { return false }
-        if let index, !contents.has(index, called: "index"), !contents.log(covers: index) { return false }
-        if let text, !words.text.lowercased().contains(text.lowercased()) { return false }
+        if let index, !contents.has(index, called: "index"), !contents.log(covers: index),
+            !carriers.contains(event.line)
+        {
+            return false
+        }
+        return text.map { Self.text(words.text, contains: $0) } ?? true
+    }
+
+    /// An ellipsis matches anything, so that an ID or a value can be copied from a report that has shortened it.
+    private static func text(_ text: String, contains pattern: String) -> Bool {
+        var rest: Substring = text.lowercased()[...]
+        for piece in pattern.lowercased().replacing("...", with: "…").split(separator: "…") {
+            guard let match = rest.firstRange(of: piece) else { return false }
+            rest = rest[match.upperBound...]
+        }
         return true
     }
 }

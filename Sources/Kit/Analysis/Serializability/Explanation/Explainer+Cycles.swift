@@ -38,7 +38,7 @@ extension Explainer {
         let doubts = transactions.filter { observations.history[$0].outcome == .unknown }.compactMap(proofOfCommit)
         return Anomaly(
             kind: kind, explanation: (lines + doubts).joined(separator: "\n"), transactions: transactions,
-            figures: cycles.map(figure))
+            keys: cycles.joined().compactMap(key), figures: cycles.map(figure))
     }
 
     private func proofOfCommit(of transaction: Int) -> String? {

@@ -52,6 +52,8 @@ extension Explainer {
             + reads.map { ($0.transaction, $0.operation) }
         let transactions = involved.map(\.0).withoutRepeats
         let rows = transactions.map { index in row(index, showing: involved.filter { $0.0 == index }.map(\.1)) }
-        return Anomaly(kind: kind, explanation: words, transactions: transactions, figures: [Figure(rows: rows)])
+        return Anomaly(
+            kind: kind, explanation: words, transactions: transactions,
+            keys: reads.map { observations.keys[$0.key].name }, figures: [Figure(rows: rows)])
     }
 }

@@ -10,7 +10,7 @@ package struct Figure: Sendable {
 
     package let rows: [Row]
 
-    /// The figure drawn in ASCII, like all test output.
+    /// The figure drawn in ASCII.
     var text: String {
         guard rows.contains(where: { $0.arrow != nil }) else {
             return rows.map { "\($0.title): \($0.operations)" }.joined(separator: "\n")

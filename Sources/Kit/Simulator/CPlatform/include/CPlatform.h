@@ -48,4 +48,7 @@ void quorum_exit_with_ancestor(pid_t ancestor);
 /// Makes allocations fail beyond this many bytes, unless a lower limit applies. 0 restores the earlier limit.
 void quorum_limit_memory(uint64_t bytes);
 
+/// Makes `stdout` write so that `swift test` passes on any UTF-8 text. It does nothing without the GNU C library.
+void quorum_pace_output(void);
+
 #endif

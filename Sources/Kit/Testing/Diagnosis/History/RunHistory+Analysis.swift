@@ -6,6 +6,8 @@ extension RunHistory {
     func prepare(shards: (any ShardedService)?, answersThroughLog: Bool) {
         self.shards = shards
         let all: [ServerHistory] = groups.flatMap(\.servers)
+        // A variable that grew too large would seem to have been removed.
+        for sample in all.flatMap(\.samples) where !unread.isEmpty { sample.state = sample.state.omitting(unread) }
         for server in all { server.steps = zip(server.samples, server.samples.dropFirst()).map(Transition.init) }
         tallies = findTallies()
         for step in all.flatMap(\.steps) { step.changes.removeAll { tallies.contains($0.property) } }

@@ -18,8 +18,8 @@ package final class RunHistory: TraceListener {
     private(set) var crashes: [Int: VirtualTime] = [:]
     /// Whether the replay stopped before the run's end, because it had seen enough.
     package private(set) var isCutShort: Bool = false
-    /// When the last request arrived.
-    package private(set) var lastArrival: VirtualTime = .zero
+    /// When the last reply was sent.
+    package private(set) var lastReply: VirtualTime = .zero
 
     private var stop: VirtualTime
     private var sampler: Sampler = Sampler()
@@ -96,7 +96,7 @@ package final class RunHistory: TraceListener {
 
     package func traceDidRecord(_ event: TraceEvent) {
         guard !isCutShort else { return }
-        if event.kind.code == TraceKind.requestArrived.code { lastArrival = event.time }
+        if event.kind.code == TraceKind.replySent.code { lastReply = event.time }
         // Writing the record again would be slow. The recorder only needs to forget a crashed machine's state.
         if event.kind.code == TraceKind.crashed.code { world.recorder?.traceDidRecord(event) }
         guard event.time <= horizon || event.message == nil || isEvidencePending else { return }
@@ -201,6 +201,7 @@ package final class RunHistory: TraceListener {
     package var hasGaps: Bool { !stepsToNarrow.isEmpty }
 
     package func addSamples(of second: RunHistory) {
+        unread.formUnion(second.unread)
         for server in groups.flatMap(\.servers) {
             let added: [Sample] = second.servers[server.machine]?.samples ?? []
             for sample in added { sample.server = server }
@@ -210,6 +211,8 @@ package final class RunHistory: TraceListener {
 
     // MARK: - After the run
 
+    /// The names of the variables that were too large to read.
+    private(set) lazy var unread: Set<String> = sampler.unread
     var shards: (any ShardedService)?
     var columns: ShardColumns?
     /// Whether the service applies entries some time after Raft commits them. No change is then credited to an entry.

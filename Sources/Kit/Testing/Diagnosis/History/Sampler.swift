@@ -11,6 +11,8 @@ struct Sampler {
     private(set) var plan: [Int: Set<Int>]?
     private var reader: StateReader?
 
+    var unread: Set<String> { reader?.unread ?? [] }
+
     init() {}
 
     /// Plans to sample every instant within some steps. A long one is sampled only around its commits.

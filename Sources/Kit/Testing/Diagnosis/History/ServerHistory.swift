@@ -29,7 +29,7 @@ final class Sample {
     var server: ServerHistory
     let time: VirtualTime
     let status: Status
-    let state: Value
+    var state: Value
     /// When the server reached this index.
     let since: VirtualTime
     let instant: Int

@@ -1,3 +1,4 @@
+import RunRecord
 import Foundation
 
 /// The key, clients and shard that a failure is about. It shortens values to the parts that concern them.
@@ -138,7 +139,4 @@ extension String {
             return text + (digits > 12 ? "0x…" + piece.dropFirst(digits - 4) : "0x" + piece)
         }
     }
-
-    /// Keeps control characters in a solution's text from reaching the terminal.
-    var escaped: String { unicodeScalars.map { $0.value < 0x20 ? $0.escaped(asASCII: true) : String($0) }.joined() }
 }

@@ -11,7 +11,7 @@ struct LogReader {
     mutating func command(at index: Int, term: Int, in raft: AnyObject, status: Status) -> [UInt8]? {
         func command(in log: Any) -> [UInt8]? {
             guard let entry = Self.entry(at: index, in: log, status: status) else { return nil }
-            let hasTerm: Bool = Mirror(reflecting: entry).children.contains { $0.value as? Int == term }
+            let hasTerm: Bool = Mirror(reflecting: entry).children.contains { Int(integer: $0.value) == term }
             return hasTerm ? Self.bytes(in: entry, levels: 3) : nil
         }
         if route == nil, searchesLeft > 0 {

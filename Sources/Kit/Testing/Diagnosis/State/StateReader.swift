@@ -13,6 +13,10 @@ final class StateReader {
 
     /// How many values have been read. It measures the cost without a clock.
     private(set) var cost: Int = 0
+    /// The names of the variables that have been too large to copy.
+    private(set) var unread: Set<String> = []
+    private var isInCollection: Bool = false
+    private var isTooLarge: Bool = false
     private let traversal: Traversal
     private var hasBuffer: [ObjectIdentifier: Bool] = [:]
     /// Keeping a collection makes its owner copy it before a change, so the same address means the same contents.
@@ -22,20 +26,21 @@ final class StateReader {
     private var references: Int = 0
 
     /// All small samples cost the same, so that one more variable does not change when they are taken.
-    private static let costs: ClosedRange<Int> = 150...30_000
+    private static let costs: ClosedRange<Int> = 150...10_000
     private static let mostLevels: Int = 24
     private let opaque: Value = Value(.scalar, "…")
 
     init(of server: Any) { traversal = Traversal(of: server, budget: 0) }
 
-    /// Nil if the state is too large, since a part of it would seem to lack rows.
+    /// A collection that is too large is left out whole, since a part of it would seem to lack rows.
     func state(of server: Any, without raft: AnyObject, inspected: Any) -> Value? {
         traversal.visited = [ObjectIdentifier(raft)]
         traversal.budget = Self.costs.upperBound
         leaves = [:]
+        let before: Int = cost
         let own: [Value.Child] = read(server, level: 0)?.children ?? []
         let state: Value = Value(.fields, children: own + [(Self.inspection, read(inspected, level: 0) ?? opaque)])
-        cost += max(Self.costs.lowerBound, Self.costs.upperBound - max(0, traversal.budget))
+        cost = max(before + Self.costs.lowerBound, cost + Self.costs.upperBound - max(0, traversal.budget))
         return traversal.budget < 0 ? nil : state
     }
 
@@ -69,7 +74,14 @@ final class StateReader {
         let before: Int = references
         var children: [Value.Child] = []
         for (name, child) in properties {
-            guard let copy = read(child, level: level) else { continue }
+            guard isInCollection || !unread.contains(name) else { continue }
+            let copy: Value? = read(child, level: level)
+            if isTooLarge, !name.isEmpty {
+                unread.insert(name)
+                isTooLarge = false
+                continue
+            }
+            guard let copy else { continue }
             children.append((name.isEmpty ? ".\(children.count)" : "." + name, copy))
         }
         let copy: Value? = children.isEmpty ? nil : Value(.fields, children: children)
@@ -79,7 +91,22 @@ final class StateReader {
         return copy
     }
 
+    /// Each outermost collection has a budget of its own.
     private func collection(_ value: Any, count: Int, read: () -> Value) -> Value? {
+        guard !isInCollection else { return cachedCollection(value, count: count, read: read) }
+        let remaining: Int = traversal.budget
+        traversal.budget = Self.costs.upperBound
+        isInCollection = true
+        defer {
+            isInCollection = false
+            isTooLarge = isTooLarge || traversal.budget < 0
+            cost += Self.costs.upperBound - max(0, traversal.budget)
+            traversal.budget = remaining
+        }
+        return cachedCollection(value, count: count, read: read)
+    }
+
+    private func cachedCollection(_ value: Any, count: Int, read: () -> Value) -> Value? {
         func address<Whole>(of whole: Whole) -> UInt { withUnsafeBytes(of: whole) { $0.load(as: UInt.self) } }
         let kind: ObjectIdentifier = ObjectIdentifier(type(of: value))
         if hasBuffer[kind] == nil {

@@ -99,10 +99,21 @@ protocol Table {
 
 extension Dictionary: Table {
     func rows() -> [(key: Any, value: Any?)] { map { ($0.key, .some($0.value)) } }
-    func row(_ key: Int) -> Any? { (key as? Key).flatMap { self[$0] }.map { $0 } }
+    func row(_ key: Int) -> Any? {
+        let index: Key? = (Key.self as? any BinaryInteger.Type)?.init(clamping: key) as? Key
+        return index.flatMap { self[$0] }.map { $0 }
+    }
 }
 
 extension Set: Table {
     func rows() -> [(key: Any, value: Any?)] { map { ($0, nil) } }
     func row(_ key: Int) -> Any? { nil }
+}
+
+extension Int {
+    /// Reads a solution's variable of any integer type.
+    package init?(integer value: Any) {
+        guard let number = value as? Int ?? (value as? any BinaryInteger).map({ Int(clamping: $0) }) else { return nil }
+        self = number
+    }
 }

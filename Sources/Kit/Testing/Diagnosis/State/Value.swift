@@ -41,6 +41,12 @@ final class Value {
         return children.flatMap { label, child in child.properties.map { ([label] + $0.path, $0.value) } }
     }
 
+    func omitting(_ properties: Set<String>) -> Value {
+        guard kind == .fields else { return self }
+        let kept: [Child] = children.filter { !properties.contains(String($0.label.dropFirst())) }
+        return Value(kind, text, children: kept.map { ($0, $1.omitting(properties)) })
+    }
+
     /// The outermost descendants that meet a condition.
     func find(where isWanted: (Child) -> Bool) -> [(path: [String], value: Value)] {
         children.flatMap { child -> [(path: [String], value: Value)] in

@@ -41,7 +41,7 @@ final class KeyHistory {
         }
         guard let path, step.from.status.serves == step.to.status.serves else { return nil }
         guard let change = step.change(of: path) else {
-            return writeCount(in: step) == 1 || write.verb == "append" ? false : nil
+            return step.indexes.count == 1 ? false : nil
         }
         if step.indexes.count == 1 { return true }
         // Among several entries, a write can still be recognised by its value.
@@ -49,6 +49,16 @@ final class KeyHistory {
             step.entries.count(where: { writers[ObjectIdentifier($0)]?.value?.contains(value) == true }) == 1
         else { return nil }
         return growth(of: value, in: change) > 0 ? true : nil
+    }
+
+    /// Whether the key shows nothing of a write after the entries that were applied together with it.
+    func leavesNoTrace(_ entry: Entry, of write: Operation) -> Bool {
+        guard let path, let value = write.value, let step = history.application(of: entry), step.indexes.count > 1
+        else {
+            return didExecute(entry, of: write) == false
+        }
+        guard let change = step.change(of: path) else { return writeCount(in: step) == 1 || write.verb == "append" }
+        return write.verb == "append" && change.new != nil && growth(of: value, in: change) <= 0
     }
 
     /// How many more times a text occurs after a change. `6.1` does not occur in `6.11`.

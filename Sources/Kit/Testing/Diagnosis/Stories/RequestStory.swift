@@ -154,13 +154,23 @@ struct RequestStory {
     private func skippedWrite(_ timeline: inout Timeline) -> Clue? {
         let committed: [Entry] = operation.entries.filter { $0.isCommitted(by: history.horizon) }
         guard !operation.isRead, operation.end != nil, [.none, .text("ok")].contains(operation.output),
-            let last = committed.last, let before = history.application(of: last)?.from,
-            operation.key != nil && key.path == nil
-                || committed.allSatisfy({ key.didExecute($0, of: operation) == false })
+            let last = committed.last, let application = history.application(of: last),
+            operation.key != nil && key.path == nil && history.unread.isEmpty
+                || executed.isEmpty && key.leavesNoTrace(last, of: operation)
+                    && committed.allSatisfy({
+                        key.leavesNoTrace($0, of: operation) || $0.server.group !== last.server.group
+                    })
         else { return nil }
+        let before: Sample = application.from
         let stored: String? = operation.verb == "append" ? nil : key.path.flatMap { before.state[$0]?.string }
         guard operation.key == nil || operation.value?.isEmpty == false && operation.value != stored else { return nil }
         let effect: String = operation.key == nil ? "add a configuration" : "change the key"
+        if let path = key.path, twin == nil, application.indexes.count > 1 {
+            timeline.mark(application, path: path)
+            return Clue(
+                "\(operation.words) is \(last.place). After \(application.words) were applied, the key lacked it.",
+                "Did that entry change nothing, or did another of these entries undo it?")
+        }
         timeline.add(last, of: operation, nil)
         let writes: [(step: Transition, path: [String])] = before.state.find { focus.isClient($0.label) }
             .compactMap { row in before.server.lastChange(of: row.path, until: before.time).map { ($0, row.path) } }

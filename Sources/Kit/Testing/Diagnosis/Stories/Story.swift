@@ -83,9 +83,8 @@ struct Story {
         if damage == nil, explained?.isRead != false, let path = key.path,
             let step = server?.lastChange(of: path, shard: focus.shard, until: replied)
         {
-            timeline.mark(step, path: path)
+            timeline.add(step, path: path, .important)
         }
-        if timeline.excerpt == nil, let entry = result.answer?.entry { timeline.add(entry, of: result, nil) }
         // Of several operations that contradict each other, any may be the wrong one.
         let isWrong: Bool =
             !evidence.isEmpty && evidence.count(where: \.isRead) <= (result.isRead ? 1 : 0)
@@ -150,8 +149,10 @@ struct Story {
         }
         for group in groups { timeline.addLeadership(of: group.servers, until: end) }
         if history.isCutShort { timeline.add("the replay stops here; the test went on waiting", at: end, .essential) }
-        let leaders: [ServerHistory] = groups.compactMap { $0.leader(at: end) }
-        sections += [timeline.section] + requests + [Section(variablesOf: leaders, at: end, focus: focus, .important)]
+        let holder: ServerHistory? = stuck == nil && last?.arrival != nil && last?.reply == nil ? last?.server : nil
+        let servers: [ServerHistory] = ([holder] + groups.map { $0.leader(at: end) }).compactMap(\.self).firstOfEach(
+            \.name)
+        sections += [timeline.section] + requests + [Section(variablesOf: servers, at: end, focus: focus, .important)]
     }
 
     /// Whether a group with a running majority has long had no leader, or one that cannot commit its own entries.

@@ -37,13 +37,15 @@ struct Timeline {
     // MARK: - Steps
 
     /// Marks a step, with what it did to one value.
-    mutating func mark(_ step: Transition, path: [String]) {
+    mutating func mark(_ step: Transition, path: [String]) { add(step, path: path, nil) }
+
+    mutating func add(_ step: Transition, path: [String], _ importance: Section.Importance?) {
         let effect: String =
             step.change(of: path).map(focus.text) ?? "\(path.name) stays \(focus.text(of: step.to.state[path]))"
         let move: String? =
             step.from.status.serves == step.to.status.serves || step.change(of: path) != nil
             ? nil : ShardStory(focus, in: history)?.effect(of: step)
-        add(step, effect: effect + (move.map { "; " + $0 } ?? ""), nil)
+        add(step, effect: effect + (move.map { "; " + $0 } ?? ""), importance)
     }
 
     mutating func add(_ step: Transition, effect: String, _ importance: Section.Importance?) {
@@ -55,7 +57,14 @@ struct Timeline {
                 (history.ownCommands[ObjectIdentifier($0)] ?? $0.command).map(focus.concerns) == true
             }
             let own: [Entry] = step.entries.filter { history.ownCommands[ObjectIdentifier($0)] != nil }
-            details += ([related, own].first { !$0.isEmpty } ?? Array(step.entries.prefix(3))).suffix(3).map(\.words)
+            // Any of a marked step's entries may have had the effect.
+            let ranked: [Entry] =
+                importance == nil
+                ? Array(
+                    (related.filter { entry in own.contains { $0 === entry } } + related + own + step.entries)
+                        .firstOfEach(\.index).prefix(6))
+                : Array(([related, own].first { !$0.isEmpty } ?? Array(step.entries.prefix(3))).suffix(3))
+            details += ranked.sorted { $0.index < $1.index }.map(\.words)
         }
         add("\(server.name) \(cause(of: step))", at: step.to.time, details: details, importance)
         let index: Int = step.to.status.snapshotIndex
@@ -169,9 +178,9 @@ struct Timeline {
                 if operation.key == nil, change.isInspected, change.new?.isConfiguration == true { return change.path }
                 return own.row(in: change.path) ?? (own.concerns(change, in: step.to.state) ? change.path : nil)
             }
-        guard !rows.isEmpty else { return operation.isRead ? nil : "no change seen under its key or client" }
-        history.stepsToNarrow.append(step)
         let scope: String = step.indexes.count > 1 ? "\(step.words) together: " : ""
+        guard !rows.isEmpty else { return operation.isRead ? nil : scope + "no change seen under its key or client" }
+        history.stepsToNarrow.append(step)
         return (step.isExact ? "" : "from \(step.from.time) to \(step.to.time), ") + scope
             + own.text(of: rows.uniqued().compactMap(step.change))
     }

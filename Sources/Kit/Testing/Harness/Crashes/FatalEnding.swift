@@ -251,19 +251,18 @@ enum FatalEnding {
             result.verdict.finding?.failure.message +=
                 " This happened while the test's report was being made, so it costs no points."
         }
-        var bytes = SignalSafeBytes()
         let isDeferred: Bool = Report.isDeferred && !running.isScored
         let report: FailureReport = FailureReport(
             of: result, test: test, source: running.source, explanation: explanation)
         running.scorekeeper.entry.report = report
         running.scorekeeper.entry.report?.isPrinted = !isDeferred
-        bytes.replace(with: text(of: report, result.verdict, at: running.source, isShort: isDeferred).utf8)
-        bytes.write(to: STDOUT_FILENO)
+        print(text(of: report, result.verdict, at: running.source, isShort: isDeferred), terminator: "")
+        fflush(nil)
         if !running.isScored {
             _ = try? RecordFiles.save(result, of: test)
             let earlier: Gradebook.Entry = running.scorekeeper.entry
             try? running.scorekeeper.note(result.verdict)
-            FirstFailure.announceIfDue(result.verdict, after: earlier)
+            if FirstFailure.announceIfDue(result.verdict, after: earlier) { FirstFailure.complete(result.verdict) }
             running.scorekeeper.entry.wasStoppedEarly = isHurried && failure.kind == .blocked
             running.scorekeeper.testDidEnd()
         }
@@ -347,7 +346,6 @@ enum FatalEnding {
     }
 
     private static func reportCrashInFull(signal: Int32, isOutOfMemory: Bool) {
-        // Flush buffered output first, because the report bypasses the buffer.
         RunOutput.printKept()
         fflush(nil)
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }

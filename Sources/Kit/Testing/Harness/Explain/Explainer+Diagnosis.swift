@@ -14,7 +14,9 @@ extension Explainer {
             guard let (history, cluster) = observe(result, narrowing: nil) else { return }
             let tellsStory: Bool = type(of: cluster).answersThroughLog
             var diagnosis: ServiceDiagnosis = ServiceDiagnosis(of: history, in: cluster, tellsStory: tellsStory)
-            if history.hasGaps, diagnosis.excerpt != nil, let (second, _) = observe(result, narrowing: history) {
+            if history.hasGaps, diagnosis.isWholeStory || diagnosis.excerpt != nil,
+                let (second, _) = observe(result, narrowing: history)
+            {
                 history.addSamples(of: second)
                 diagnosis = ServiceDiagnosis(of: history, in: cluster, tellsStory: tellsStory)
             }
@@ -33,8 +35,7 @@ extension Explainer {
         guard let history else { return nil }
         guard history.isCutShort else { return digest == result.digest ? (history, cluster) : nil }
         // A part of a run has another digest. Delays are random, so another run would have no event at this nanosecond.
-        let time: Data = Data("{\"t\":\(history.lastArrival.nanoseconds),".utf8)
-        return result.recording.map { Data($0.record).range(of: time) != nil } == false ? nil : (history, cluster)
+        return result.recording?.sent.contains { $0.time == history.lastReply } == false ? nil : (history, cluster)
     }
 }
 

@@ -1,3 +1,4 @@
+import CPlatform
 import Diagnosis
 import Foundation
 import RunRecord
@@ -10,13 +11,13 @@ struct Explanation {
     var backtrace: Backtrace?
     var diagnosis: ServiceDiagnosis?
     var conformance: Conformance?
-    /// Whether the failure is about the consensus protocol or a cost, for which a few events and variables are enough.
-    var isBrief: Bool = false
     /// Why the report shows less than usual.
     var note: String?
     /// The path of the run's timeline.
     var timeline: String?
 
+    /// Whether the events and variables are cut down to one screen.
+    var isBrief: Bool { causes != nil && LabEnvironment.current.events == nil }
     /// Whether the diagnosis replaces the events and variables. `LAB_EVENTS` asks for those.
     var isStory: Bool { diagnosis?.isWholeStory == true && LabEnvironment.current.events == nil }
 }
@@ -49,12 +50,7 @@ struct Explainer {
             return explanation
         }
         explanation.backtrace = replay.recording?.backtrace
-        if let recording = replay.recording, let found = recording.conformance {
-            explanation.conformance = found
-            let isInProtocol: Bool = recording.violatesConsensus || found.stall != nil || !found.departures.isEmpty
-            let needsService: Bool = recording.hasService && !isInProtocol && failed.failure?.severity != .efficiency
-            explanation.isBrief = LabEnvironment.current.events == nil && !needsService
-        }
+        explanation.conformance = replay.recording?.conformance
         if replay.recording?.hasService == true, series.scenario(seed).willStart == nil {
             explanation.diagnosis = diagnosis(of: replay)
             if explanation.diagnosis == nil { explanation.note = Self.undiagnosed }
@@ -63,6 +59,24 @@ struct Explainer {
         explanation.causes = replay.causes()
         explanation.variables = variables(atFailureOf: replay)
         return explanation
+    }
+
+    /// A failed run's first departure from the paper. Its test is not over, so a copy of the process risks the replay.
+    func departure(in failed: RunResult) -> String? {
+        guard failed.evidence.hasPaperRules, failed.beginning == nil else { return nil }
+        let seed: UInt64 = failed.evidence.seed
+        let output: Data? = ForkedCopy.output { descriptor in
+            alarm(10 + UInt32(4 * failed.wallMilliseconds / 1000))
+            quorum_limit_memory(4 << 30)
+            let replay: RunResult = Inspector.validatingSteps {
+                series.scenario(seed).run(seed: seed, isRecorded: true, choices: .replayed(seed))
+            }
+            guard replay.digest == failed.digest, let first = replay.recording?.conformance?.departures.first else {
+                return
+            }
+            try? FileHandle(fileDescriptor: descriptor).write(contentsOf: Data(first.fact.utf8))
+        }
+        return output.flatMap { $0.isEmpty ? nil : String(decoding: $0, as: UTF8.self) }
     }
 
     private func validatedReplay(seed: UInt64) -> RunResult {
@@ -75,11 +89,15 @@ struct Explainer {
 
     /// - Returns: the run as if the warning were its failure; nil if the warning does not repeat.
     func explain(warning citation: Citation, seed: UInt64) -> (RunResult, Explanation)? {
-        var replay: RunResult = RunOutput.discarding { series.run(seed: seed, isRecorded: true) }
+        var replay: RunResult = RunOutput.discarding {
+            Inspector.validatingSteps { series.run(seed: seed, isRecorded: true) }
+        }
         guard let warning = replay.warnings.first(where: { $0.citation == citation }) else { return nil }
         replay.verdict.finding = warning
         replay.verdict.warnings = []
-        return (replay, Explanation(causes: replay.causes()))
+        return (
+            replay, Explanation(causes: replay.causes(), conformance: replay.recording?.conformanceByWarning[citation])
+        )
     }
 
     /// Runs a seed with all that a record file or a timeline shows.

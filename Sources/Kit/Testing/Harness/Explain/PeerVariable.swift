@@ -1,3 +1,4 @@
+import Diagnosis
 import Foundation
 
 /// Where a server keeps a number for each of its peers: in an array or a dictionary, or in a field of their elements.
@@ -24,7 +25,9 @@ package struct PeerVariable: Codable {
         var queue: ArraySlice<(value: Any, path: [Link], isNamed: Bool, tables: Int)> = [(server, [], false, 0)]
         // The bound also ends cycles.
         while queue.startIndex < 2000, let (value, path, isNamed, tables) = queue.popFirst() {
-            if isNamed, tables == 1, type(of: value) == Int.self { return PeerVariable(path: path, peers: peers) }
+            if isNamed, tables == 1, type(of: value) is any BinaryInteger.Type {
+                return PeerVariable(path: path, peers: peers)
+            }
             let mirror: Mirror = Mirror(reflecting: value)
             if [.collection, .dictionary, .set].contains(mirror.displayStyle) {
                 queue += rows(of: mirror, peers: peers).map { ($0.value, path + [.eachPeer], isNamed, tables + 1) }
@@ -43,14 +46,20 @@ package struct PeerVariable: Codable {
         let count: Int = table.children.count
         if table.displayStyle == .collection, count == peers { return table.children.enumerated().map { ($0, $1.1) } }
         guard table.displayStyle == .dictionary, count <= peers else { return [] }
-        return table.children.compactMap { $0.value as? (Int, Any) }.filter { (0..<peers).contains($0.0) }
+        return table.children.compactMap { $0.value as? (Any, Any) }.compactMap { key, value in
+            Int(integer: key).map { ($0, value) }
+        }.filter { (0..<peers).contains($0.0) }
     }
 
     /// The values by server ID.
     package func read(in server: AnyObject) -> [Int?] {
         var values: [Int?] = Array(repeating: nil, count: peers)
         func follow(_ value: Any, from depth: Int, peer: Int) {
-            guard depth < path.count else { return values[peer] = value as? Int }
+            guard depth < path.count else { return values[peer] = Int(integer: value) }
+            // This is read after most steps, and a mirror of the usual array is slow.
+            if type(of: value) == [Int].self, let all = value as? [Int], all.count == peers {
+                return values = all.map { $0 }
+            }
             let mirror: Mirror = Mirror(reflecting: value)
             guard case .child(let offset, let label) = path[depth] else {
                 for row in Self.rows(of: mirror, peers: peers) { follow(row.value, from: depth + 1, peer: row.peer) }

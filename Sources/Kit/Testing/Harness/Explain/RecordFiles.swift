@@ -76,7 +76,9 @@ extension RunResult {
                 if let variables = recording.variables { selection.append(("variables", variables.recordValue)) }
                 line.append("failure", .fields(fields(of: failure, verdict.finding?.citation) + selection))
             }
-            if let conformance = recording.conformance { line.append("conformance", conformance.recordValue) }
+            if let conformance = recording.conformance {
+                line.append("conformance", conformance.recordValue { LabPage.of(test)?.reference(to: $0) })
+            }
             if let requested = recording.requestedVariables { line.append("variables", requested.recordValue) }
             if !verdict.warnings.isEmpty {
                 line.append("warnings", .list(verdict.warnings.map { .fields(fields(of: $0.failure, $0.citation)) }))
@@ -98,7 +100,7 @@ extension RunResult {
             in: record, of: .fields(fields(of: failure, nil)),
             isAtStep: failure.since == nil
                 && (failure.isOfRule || failure.severity == .safety || failure.isMisbehaviour),
-            limit: LabEnvironment.current.events)
+            limit: LabEnvironment.current.events, isExplained: recording?.conformance?.stall?.exchange != nil)
     }
 
     /// When a problem began. A server can be stuck long before the test waits for it.
@@ -125,6 +127,8 @@ extension RunResult {
             ("picture", .list(failure.picture.map(RecordValue.text))),
             ("messages", .list(failure.evidence.messages.map(RecordValue.number))),
             ("operations", .list(failure.evidence.operations.map(RecordValue.number))),
+            ("subjects", .list(failure.evidence.subjects.map(RecordValue.text))),
+            ("cause", .optional(failure.evidence.cause)),
         ]
     }
 }

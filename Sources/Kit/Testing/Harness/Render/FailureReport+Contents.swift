@@ -30,7 +30,8 @@ extension FailureReport {
         if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }
         let caveat: String = run.evidence.omitsFaultsOfTest ? "; the test may add faults" : ""
         add(.run, "seed \(LabEnvironment.name(ofSeed: seed)), \(run.evidence.options)\(caveat)")
-        if !isStory, let gaps = explanation.conformance?.gaps, !gaps.isEmpty {
+        let gaps: [String] = (explanation.conformance?.gaps ?? []) + [explanation.diagnosis?.gap].compactMap(\.self)
+        if !gaps.isEmpty {
             add(.notChecked, gaps.joined(separator: " "))
         }
         addSeeds(of: verdicts, skipped: isStory ? 0 : skipped)
@@ -68,12 +69,15 @@ extension FailureReport {
         add(.requirement, finding.citation.requirement.map { "\($0): \(finding.citation.sentence ?? "")" })
         let clues: [Clue] = explanation.diagnosis?.clues ?? []
         for clue in clues { add(.hint, clue.fact) }
+        hintQuestion = run.beginning == nil ? clues.first?.question : nil
+        lesson = explanation.conformance?.departures.first?.lesson
         let questions: [String] = clues.map(\.question) + [failure.question].compactMap(\.self)
         // A student who has written nothing yet has no code to check.
         let check: String = run.beginning?.sentence ?? questions.joined(separator: " ")
-        // A stall's question is a guess, which an observed departure replaces.
+        // The question of a stall or a warning is a guess, which an observed departure replaces.
         let hasDeparture: Bool = explanation.conformance?.departures.isEmpty == false
-        if !check.isEmpty, !hasDeparture || explanation.conformance?.stall == nil { add(.check, check) }
+        if !check.isEmpty, !hasDeparture || explanation.conformance?.stall == nil && !isWarning { add(.check, check) }
+        add(.step, lesson.flatMap { LabPage.of(test)?.reference(to: $0) })
         if let section = failure.section, section.hasPrefix("step") || !isStory {
             let part: String = section.first?.isNumber == true ? "section \(section)" : section
             add(section.hasPrefix("step") ? .see : .paper, "\(part) of \(run.evidence.paper)")
@@ -124,9 +128,7 @@ extension FailureReport {
             return nil
         }
         let text: String? = explanation.isStory ? explanation.diagnosis?.excerpt : explanation.causes?.excerpt
-        // The last event before a stall can be anything, such as the test's setup.
-        let last: String? = run.failure?.severity == .liveness ? nil : run.evidence.events.last
-        return text.map { Fact(.evidence, $0) } ?? last.map { Fact(.lastEvent, $0) }
+        return text.map { Fact(.evidence, $0) }
     }
 
     /// A narrow terminal gets more lines instead of less evidence.
@@ -138,7 +140,8 @@ extension FailureReport {
     }
 
     private mutating func addEvents(before failure: LabFailure, in run: RunResult, _ explanation: Explanation) {
-        evidence += explanation.diagnosis?.lines(width: LineWidth.ofStory, height: .max) ?? []
+        evidence +=
+            explanation.diagnosis?.lines(width: LineWidth.ofStory, height: explanation.isBrief ? 12 : .max) ?? []
         if !failure.picture.isEmpty { evidence += [""] + failure.picture.map { "  " + $0.plain } }
         evidence += explanation.backtrace?.text ?? []
         if explanation.isBrief, explanation.causes?.entries.isEmpty == false {
@@ -148,7 +151,7 @@ extension FailureReport {
             evidence += [""] + causes.text.flatMap { Report.folded($0.plain) }
         } else if !run.evidence.events.isEmpty {
             evidence += ["", "  The last events\(failure.nodes.isEmpty ? "" : " of these machines"):"]
-            evidence += run.evidence.events.flatMap { Report.folded("    " + $0.plain) }
+            evidence += run.evidence.events.flatMap { Report.folded("    " + $0.escaped.plain) }
         }
         guard let variables = explanation.variables else { return }
         evidence += ["", "  Your variables at \(variables.time):"]
@@ -164,7 +167,10 @@ extension FailureReport {
         var lines: [String] = []
         // If the part has not been started, the run has nothing to show.
         if run.beginning == nil, run.evidence.isCourseTest {
-            lines += ["", "  Show the whole run:", SuggestedCommand.show(test, seed: run.seed).line]
+            let show: SuggestedCommand =
+                LabEnvironment.current.replay.map { SuggestedCommand(labs: ["replay", $0.file], in: .ofTests) }
+                ?? SuggestedCommand(labs: "replay", test, seed: run.seed, in: .ofTests)
+            lines += ["", "  Show the whole run:", show.line]
             if let failure = run.failure, !failure.isMisbehaviour, !isWarning,
                 LabEnvironment.current.replay == nil
             {

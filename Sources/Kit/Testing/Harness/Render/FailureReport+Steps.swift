@@ -39,18 +39,15 @@ extension FailureReport {
         }
         var variables: [String] = []
         if let all = explanation.variables {
-            var kept: [[String]] = all.lines.map { wrapped($0, indent: 4) }
-            let share: Int = room - events(in: room * 3 / 5).count - 2
-            while kept.count > 1, kept.joined().count > share { kept.removeLast() }
-            let omission: String = kept.count < all.lines.count ? " (labs replay --variables shows all)" : ""
+            let share: Int = room - events(in: room * 2 / 3).count - 2
+            var kept: [[String]] = []
+            for rows in all.lines.map({ wrapped($0, indent: 4) })
+            where kept.isEmpty || kept.joined().count + rows.count <= share { kept.append(rows) }
+            let omission: String = kept.count < all.lines.count ? " (labs replay --variables shows the others)" : ""
             variables = ["", "  Your variables at \(all.time)\(omission):"] + kept.joined()
         }
         evidence += events(in: room - variables.count) + variables
     }
 
-    private func wrapped(_ text: String, indent: Int) -> [String] {
-        ColumnText.wrapped(text.plain, to: width - indent - 2).enumerated().map { row, line in
-            String(repeating: " ", count: row == 0 ? indent : indent + 2) + line
-        }
-    }
+    private func wrapped(_ text: String, indent: Int) -> [String] { Report.wrapped(text, indent: indent, to: width) }
 }

@@ -4,26 +4,37 @@ import RunRecord
 
 /// A few lines about the first failed run, which let a student stop without waiting for the other tests.
 enum FirstFailure {
-    /// Whether a failure of this test would be the first. A test that runs alone gets its report soon enough.
-    private static func isDue(in entry: Gradebook.Entry) -> Bool {
-        Report.isDeferred && !SelectedTests.isAlone && entry.failures.isEmpty
-            && Gradebook.current.withLock { $0.entries.allSatisfy(\.failures.isEmpty) }
-    }
+    /// Only the tests' thread uses it.
+    nonisolated(unsafe) private static var isAnnounced: Bool = false
 
+    /// A test that runs alone gets its report soon enough. Call `complete` if this returns true.
     /// - Parameter entry: the test's earlier runs.
-    static func announceIfDue(_ verdict: RunVerdict, after entry: Gradebook.Entry) {
-        let test: String = entry.test
-        guard verdict.failure != nil, isDue(in: entry), !isExpected(verdict, of: test) else { return }
-        let remaining: [String] = SelectedTests.following(test)
-        let notice: [String] = lines(about: verdict, of: test, on: LabPage.of(test), before: remaining)
-        PromptOutput.write(([""] + notice + ["", ""]).joined(separator: "\n"))
+    static func announceIfDue(_ verdict: RunVerdict, after entry: Gradebook.Entry) -> Bool {
+        guard verdict.failure != nil, !isAnnounced, Report.isDeferred, !SelectedTests.isAlone else { return false }
+        var latest: Gradebook.Entry = entry
+        latest.add(verdict)
+        // Another process may have run the earlier tests.
+        guard isReasonToStop(latest), !Gradebook.current.withLock({ $0.entries }).contains(where: isReasonToStop) else {
+            return false
+        }
+        isAnnounced = true
+        let notice: [String] = lines(
+            about: verdict, of: entry.test, on: LabPage.of(entry.test), before: SelectedTests.following(entry.test))
+        PromptOutput.write(([""] + notice + [""]).joined(separator: "\n"))
+        return true
     }
 
-    /// A failure that the chosen step expects is no reason to stop.
-    private static func isExpected(_ verdict: RunVerdict, of test: String) -> Bool {
-        var entry: Gradebook.Entry = Gradebook.Entry(test: test, points: 0)
-        entry.add(verdict)
-        return StepSelection.number != nil && StepProgress(entries: [entry]).failsAsExpected
+    /// Ends the notice with the departure that a replay has found, or else with the check's questions.
+    static func complete(_ verdict: RunVerdict, departure: String? = nil) {
+        let question: String? = verdict.beginning == nil ? verdict.failure?.question : nil
+        let fact: FailureReport.Fact? =
+            departure.map { .init(.departure, $0) } ?? question.map { .init(firstQuestionsOf: $0) }
+        PromptOutput.write(((fact?.lines(width: LineWidth.ofText) ?? []) + ["", ""]).joined(separator: "\n"))
+    }
+
+    /// False for a failure that the chosen step expects.
+    private static func isReasonToStop(_ entry: Gradebook.Entry) -> Bool {
+        entry.worst != nil && (StepSelection.number == nil || !StepProgress(entries: [entry]).failsAsExpected)
     }
 
     /// - Parameter remaining: the tests that have yet to run.
@@ -32,7 +43,6 @@ enum FirstFailure {
     {
         guard let finding = verdict.finding else { return [] }
         var facts: [FailureReport.Fact] = [.init(.problem, verdict.beginning?.sentence ?? finding.failure.message)]
-        if verdict.beginning == nil, let question = finding.failure.question { facts.append(.init(.check, question)) }
         if let step = page.flatMap({ step(of: test, on: $0, after: verdict, before: remaining) }) {
             facts.append(.init(.step, step))
         }
@@ -60,7 +70,9 @@ enum FirstFailure {
         let remark: String? =
             first.number < own.number && StepSelection.number == nil && verdict.finding?.citation.canBeExpected == true
             ? "If you are at an earlier step, it may fail until then, so wait for the report."
-            : page.reminder(of: verdict.finding?.citation.requirement, violatedIn: test)
+            : verdict.finding.flatMap { page.step(teaching: $0.citation, violatedIn: test) }.map {
+                "The broken rule is taught in \(name($0))."
+            }
         return "This test belongs to \(name(own)). \(remark ?? "")"
     }
 }

@@ -1,3 +1,4 @@
+import KitSupport
 import RunRecord
 
 /// Lays out the end of a failed `swift test`, so that its last rows say what is wrong and what to do. Whatever does not
@@ -40,7 +41,7 @@ struct LastScreen {
         problem(facts) + (score.isEmpty ? [] : ["", scoreHeading] + score) + next
     }
 
-    private func rows(of lines: [String]) -> Int { lines.reduce(0) { $0 + max(1, ($1.count + width - 1) / width) } }
+    private func rows(of lines: [String]) -> Int { lines.reduce(0) { $0 + max(1, ($1.columns + width - 1) / width) } }
 
     /// Shortens the longest paragraphs until all fit, at first without touching the rows that they reserve.
     private func fitting(_ facts: [FailureReport.Fact], into room: Int) -> [FailureReport.Fact] {

@@ -21,6 +21,7 @@ enum LineWidth {
 /// The terminal on which the tests were started. SwiftPM pipes their output, so it is not their standard output.
 enum Terminal {
     static var exists: Bool { columns != nil }
+    static var isOutput: Bool { isatty(STDOUT_FILENO) == 1 }
 
     /// Zero if the terminal does not know its width.
     fileprivate static let columns: Int? = {

@@ -17,7 +17,7 @@ extension Report {
     }
 
     /// Tools such as `labs zoo` read only the results, and a report takes several times as long as its run.
-    private static let isOutputDiscarded: Bool = {
+    static let isOutputDiscarded: Bool = {
         var output: stat = stat()
         var null: stat = stat()
         return fstat(STDOUT_FILENO, &output) == 0 && stat("/dev/null", &null) == 0

@@ -38,22 +38,23 @@ enum Report {
     package static func events(of result: RunResult, among results: Int) -> String {
         let which = results == 1 ? "" : ", the first of \(results)"
         let seed = LabEnvironment.name(ofSeed: result.seed)
-        return (["  The last events of seed \(seed)\(which):"] + result.evidence.events.map { "    \($0.plain)" })
+        return
+            (["  The last events of seed \(seed)\(which):"] + result.evidence.events.map { "    \($0.escaped.plain)" })
             .joined(separator: "\n")
     }
 
     // MARK: - Layout
 
     /// Wraps a text to the width of a report, with a hanging indent.
-    static func wrapped(_ text: String, indent: Int) -> [String] {
-        ColumnText.wrapped(text.plain, to: LineWidth.ofText - indent - 2).enumerated().map {
+    static func wrapped(_ text: String, indent: Int, to width: Int = LineWidth.ofText) -> [String] {
+        ColumnText.wrapped(text.plain, to: width - indent - 2).enumerated().map {
             String(repeating: " ", count: indent + ($0.offset == 0 ? 0 : 2)) + $0.element
         }
     }
 
     /// Wraps an indented line to the terminal's width.
     static func folded(_ event: String) -> [String] {
-        guard let width = LineWidth.ofTerminal.map({ max($0, LineWidth.ofText) }), event.count > width else {
+        guard let width = LineWidth.ofTerminal.map({ max($0, LineWidth.ofText) }), event.columns > width else {
             return [event]
         }
         let indent = String(event.prefix { $0 == " " })

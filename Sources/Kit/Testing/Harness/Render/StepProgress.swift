@@ -1,3 +1,4 @@
+import RunRecord
 import BuildLayout
 
 /// How far a solution has come on its lab's page, and the one failure to work on next.
@@ -14,7 +15,7 @@ struct StepProgress {
 
     // MARK: - The failure to work on
 
-    /// The most serious failure of the earliest step that does not pass.
+    /// The most serious failure of the earliest step that does not pass, preferably one with evidence.
     var focus: Gradebook.Entry? {
         let open: [Gradebook.Entry] = entries.filter(isOpen)
         // A student who has begun a graded lab may have skipped the warm-up.
@@ -22,7 +23,12 @@ struct StepProgress {
         let graded: [Gradebook.Entry] = open.filter { entry in
             !hasPoints || entries.contains { $0.part == entry.part && $0.points > 0 }
         }
-        return (graded.isEmpty ? open : graded).min(by: precedes)
+        guard let first = (graded.isEmpty ? open : graded).min(by: precedes) else { return nil }
+        guard first.beginning == nil, first.report?.hasEvidence == false else { return first }
+        return open.filter {
+            $0.report?.hasEvidence == true && $0.part == first.part && step(for: $0)?.number == step(for: first)?.number
+                && $0.worst?.citation.severity == first.worst?.citation.severity && isExpected($0) == isExpected(first)
+        }.min(by: precedes) ?? first
     }
 
     /// Whether the latest test's report may be the one to show. Making a report takes another run.
@@ -134,10 +140,21 @@ struct StepProgress {
         return "S\(subject.dropFirst()) \(passed.count == 1 ? "passes" : "pass")\(points)."
     }
 
-    /// Names the earlier step that teaches what the failure to work on violates.
-    var reminder: String? {
-        guard let focus, focus.beginning == nil, !isExpected(focus) else { return nil }
-        return current?.reminder(of: focus.worst?.citation.requirement, violatedIn: focus.test)
+    /// The step that teaches the rule that a failure breaks, unless that is the step at hand.
+    private func lesson(of entry: Gradebook.Entry, at step: LabPage.Step) -> (page: LabPage, step: LabPage.Step)? {
+        guard let own = page(entry.test), entry.beginning == nil, let citation = entry.worst?.citation else {
+            return nil
+        }
+        // A departure from a later step's rule is only to be expected.
+        if let found = entry.report?.lesson.flatMap(own.place),
+            (found.page.lab, found.step.number) <= (own.lab, step.number)
+        {
+            return (found.page.lab, found.step.number) == (own.lab, step.number) ? nil : found
+        }
+        guard !entry.isUnspecific, let found = own.step(teaching: citation, violatedIn: entry.test),
+            found.number != step.number
+        else { return nil }
+        return (own, found)
     }
 
     /// Whether the student is past the first step of a part that a run takes for not started. That step's code need
@@ -173,16 +190,25 @@ struct StepProgress {
     var next: (sentence: String, lines: [String])? {
         guard let own = current else { return nil }
         let focus: Gradebook.Entry? = focus
-        func advice(_ sentence: String, read first: LabPage.Step, run step: LabPage.Step) -> (String, [String]) {
+        func advice(_ sentence: String, read first: LabPage.Step, on page: LabPage? = nil, run step: LabPage.Step) -> (
+            String, [String]
+        ) {
             var command: SuggestedCommand? = own.command(for: step, including: focus?.test)
             if let focus, step.position(of: focus.test) != nil, let seed = focus.report?.seed ?? focus.worst?.seed {
                 command?.include(seed, of: focus.test)
             }
-            return (sentence, ["  " + own.link(to: first)] + [command?.line].compactMap(\.self))
+            return (sentence, ["  " + (page ?? own).link(to: first)] + [command?.line].compactMap(\.self))
         }
         guard let focus else {
             guard let step = upcoming else { return nil }
             return ("Next is step \(step.number), \(step.title):", own.directions(to: step))
+        }
+        func adviceOnRule(at step: LabPage.Step) -> (String, [String])? {
+            guard let (page, taught) = lesson(of: focus, at: step) else { return nil }
+            let name: String = "step \(taught.number)\(page.lab == own.lab ? "" : " of \(page.lab)"), \(taught.title)"
+            return advice(
+                "Next, fix this failure of step \(step.number). The broken rule is taught in \(name):", read: taught,
+                on: page, run: step)
         }
         guard let step = own.step(of: focus.test) else { return nil }
         let number: Int? =
@@ -208,8 +234,9 @@ struct StepProgress {
                 return (sentence, own.directions(to: following))
             }
             guard focus.failures.allSatisfy(\.citation.canBeExpected) else {
-                return advice(
-                    "Next, fix this failure in step \(early.number), \(early.title):", read: early, run: early)
+                return adviceOnRule(at: early)
+                    ?? advice(
+                        "Next, fix this failure in step \(early.number), \(early.title):", read: early, run: early)
             }
             guard early.expectedFailure == nil else {
                 let sentence: String =
@@ -221,6 +248,7 @@ struct StepProgress {
                 + "agree, go on with step \(following.number), \(following.title):"
             return advice(sentence, read: early, run: following)
         }
+        if let advice = adviceOnRule(at: step) { return advice }
         let name: String = "step \(step.number), \(step.title)"
         guard let results = completeSteps(of: own)[step.number] else {
             return advice("Next, fix this failure. Its test belongs to \(name):", read: step, run: step)

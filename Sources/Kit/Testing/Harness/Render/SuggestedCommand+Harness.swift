@@ -29,7 +29,8 @@ extension SuggestedCommand {
 
     /// The command that runs exactly one seed of one test, or the run of the file that is being replayed.
     static func replay(_ test: String, seed: UInt64) -> SuggestedCommand {
-        SuggestedCommand(variables: replayedFile ?? ["LAB_SEED=\(LabEnvironment.name(ofSeed: seed))"], filter: test)
+        let file: String? = LabEnvironment.current.replay.map { "LAB_REPLAY=\($0.file.shellQuoted)" }
+        return SuggestedCommand(variables: [file ?? "LAB_SEED=\(LabEnvironment.name(ofSeed: seed))"], filter: test)
     }
 
     /// Makes the command repeat a failure whose seed is not among the usual ones.
@@ -45,16 +46,6 @@ extension SuggestedCommand {
         } else {
             self = .replay(test, seed: seed)
         }
-    }
-
-    private static var replayedFile: [String]? {
-        LabEnvironment.current.replay.map { ["LAB_REPLAY=\($0.file.shellQuoted)"] }
-    }
-
-    /// The command that shows the whole run of one seed, or of the run file that is being replayed.
-    static func show(_ test: String, seed: UInt64) -> SuggestedCommand {
-        LabEnvironment.current.replay.map { SuggestedCommand(labs: ["replay", $0.file], in: .ofTests) }
-            ?? SuggestedCommand(labs: "replay", test, seed: seed, in: .ofTests)
     }
 
     /// Whether this is an optimised build whose replay commands should use the debug build.

@@ -52,7 +52,9 @@ struct Summary {
             return TestSummary(lines: [""] + expectedFailures + nextStep)
         }
         let failures = groups { $0.beginning == nil ? [$0.worst].compactMap(\.self) : [] }
-        let warnings = groups { $0.beginning == nil ? $0.warnings : [] }
+        // The test that is about a requirement fails where the others only warn.
+        let failed: [Citation] = entries.flatMap(\.failures).map(\.citation)
+        let warnings = groups { $0.beginning == nil ? $0.warnings.filter { !failed.contains($0.citation) } : [] }
         let overview: [String] = [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
@@ -126,15 +128,15 @@ struct Summary {
         guard entries.allSatisfy(\.failures.isEmpty) else {
             // They can wait until the tests pass.
             let kinds: String = warnings.map(\.citation.kind).uniqued().joined(separator: ", ")
-            return Report.wrapped("Warnings, which cost no points: \(kinds)", indent: 0)
+            return Report.wrapped("Warnings, which cost these tests no points: \(kinds)", indent: 0)
         }
-        return ["Warnings, which cost no points"] + warnings.flatMap(details)
+        return ["Warnings, which cost these tests no points"] + warnings.flatMap(details)
     }
 
     private func details(ofWarning warning: Group) -> [String] {
         let runs: String = counted(warning.tests.reduce(0) { $0 + $1.runs.runs }, "run")
         return Report.wrapped(warning.citation.line, indent: 2) + [
-            "      in \(runs) of \(counted(warning.tests.count, "test")). Replay one with:",
+            "      in \(runs) of \(counted(warning.tests.count, "test")). For a report, run:",
             SuggestedCommand.replay(warning.tests[0].entry.test, seed: warning.tests[0].runs.seed).line,
         ]
     }
@@ -220,8 +222,7 @@ struct Summary {
             (postponed == nil ? onPage : nil) ?? nextCommand.map { ("Next, \($0):", [$1.line]) }
         let text: String = [progress.sentence, next?.sentence].compactMap(\.self).joined(separator: " ")
         guard !text.isEmpty else { return [] }
-        var lines: [String] = progress.reminder.map { Report.wrapped($0, indent: 0) } ?? []
-        lines += Report.wrapped(text, indent: 0) + (next?.lines ?? [])
+        let lines: [String] = Report.wrapped(text, indent: 0) + (next?.lines ?? [])
         guard let postponed, let onPage else { return lines }
         return lines + ["Then go on with step \(postponed.number), \(postponed.title):"] + onPage.lines
     }

@@ -17,11 +17,21 @@ enum RunOutput {
             file = fileno(temporary)
         }
 
-        func printKept(under label: String, evenIfEmpty: Bool = false) {
-            guard lseek(file, 0, SEEK_CUR) > 0 || evenIfEmpty else { return }
+        func printKept(under label: String) {
+            // After a crash, the end of the output is still in its buffer.
+            dup2(file, descriptor)
+            fflush(nil)
+            dup2(original, descriptor)
+            guard lseek(file, 0, SEEK_CUR) > 0 else { return }
             lseek(file, 0, SEEK_SET)
             let kept: Data = (try? FileHandle(fileDescriptor: file).readToEnd()) ?? Data()
-            try? FileHandle(fileDescriptor: descriptor).write(contentsOf: Data("--- \(label) ---\n".utf8) + kept)
+            let text: Data = Data("--- \(label) ---\n".utf8) + kept
+            // Only `print` is paced for SwiftPM.
+            if descriptor == STDOUT_FILENO {
+                print(String(decoding: text, as: UTF8.self), terminator: "")
+            } else {
+                try? FileHandle(fileDescriptor: descriptor).write(contentsOf: text)
+            }
         }
     }
 
@@ -70,8 +80,7 @@ enum RunOutput {
     /// Prints the output of a labelled run. Call it after `restore`.
     static func printKept() {
         guard let label = label.take() else { return }
+        output?.printKept(under: label)
         errors?.printKept(under: label + " (standard error)")
-        // After a crash, the end of the standard output is still in its buffer.
-        output?.printKept(under: label, evenIfEmpty: FatalEnding.world != nil)
     }
 }

@@ -48,7 +48,7 @@ extension RunResult {
         if failure?.isMisbehaviour == false {
             verdict.beginning = figures.parts.first { world.unwritten.contains($0.part) && !figures.begun.contains($0) }
         }
-        recording = world.recorder.map { Recording(record: $0.finish()) }
+        recording = world.recorder.map { Recording(record: $0.finish(), sent: $0.sent) }
         crashPoints = world.crashPoint == nil ? world.crashPoints ?? [] : []
         hasSaved = world.hasSaved
     }

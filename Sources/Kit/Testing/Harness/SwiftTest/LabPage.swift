@@ -1,3 +1,4 @@
+import RunRecord
 import BuildLayout
 import Foundation
 
@@ -16,6 +17,7 @@ struct LabPage {
         fileprivate(set) var payingStep: Int?
         /// Its text up to its first command. The rest is about its tests, and may cite what a later step teaches.
         fileprivate var instructions: [Substring] = []
+        fileprivate var text: [Substring] = []
 
         /// False if its tests still fail afterwards, or passed before. Such a step counts with the next.
         var makesTestsPass: Bool { !isMarked && expectedFailure == nil && !filters.isEmpty }
@@ -30,6 +32,13 @@ struct LabPage {
             let own: [Substring] = words(in: test)
             guard names.isEmpty else { return names.firstIndex(where: own.contains) }
             return words(in: filter.pattern).firstIndex(of: TestName(test).method) ?? .max
+        }
+
+        /// Whether it links to a lesson, or to an earlier step on the lesson's page.
+        fileprivate func borrows(_ lesson: Lesson) -> Bool {
+            instructions.joined(separator: " ").matches(of: /(\w+)\/HANDOUT\.md#step-(\d+)/).contains {
+                LabName.lab(of: $0.1) == lesson.lab && Int($0.2) ?? .max <= lesson.step
+            }
         }
 
         fileprivate func teaches(_ requirement: String) -> Bool {
@@ -65,9 +74,14 @@ struct LabPage {
             } else if let text = Self.text(ofComment: line, after: "points need step") {
                 steps[last].payingStep = Int(text)
             } else if let filter = Self.filter(in: line) {
+                // The tutorial runs a test before its instructions too.
+                if steps[last].filters.allSatisfy({ $0.pattern == filter.pattern }) {
+                    steps[last].instructions = steps[last].text
+                }
                 steps[last].filters.append(filter)
-            } else if steps[last].filters.isEmpty {
-                steps[last].instructions.append(line)
+            } else {
+                steps[last].text.append(line)
+                if steps[last].filters.isEmpty { steps[last].instructions.append(line) }
             }
         }
     }
@@ -125,13 +139,30 @@ struct LabPage {
             .last { $0.isPart && $0.lab == LabName.lab(of: lab) }?.description
     }
 
-    /// Such as `Requirement 3A.11 is taught in step 1, execute commands through the log.` Nil if the test's own step
-    /// teaches the requirement, or if no earlier step does.
-    func reminder(of requirement: String?, violatedIn test: String) -> String? {
-        guard let requirement, let own = step(of: test), !own.teaches(requirement) else { return nil }
-        let names: [String] = steps.filter { $0.number < own.number && $0.teaches(requirement) }
-            .map { "step \($0.number), \($0.title)" }
-        return names.isEmpty ? nil : "Requirement \(requirement) is taught in \(names.joined(separator: ", and in "))."
+    /// The step that teaches a requirement; nil if the test's own step is the one to read.
+    func step(teaching citation: Citation, violatedIn test: String) -> Step? {
+        guard let requirement = citation.requirement, let own = step(of: test), !own.teaches(requirement) else {
+            return nil
+        }
+        let all: [Step] = steps.filter { $0.teaches(requirement) }
+        let found: Step? = all.last { $0.number <= firstStep(running: test)?.number ?? 0 } ?? all.first
+        // A stall is also what an unwritten step looks like, so it is no reason to go back.
+        return citation.severity == .liveness && found?.number ?? 0 < own.number ? nil : found
+    }
+
+    /// Finds a lesson on this page's track. The pages of another track link to the steps that they borrow.
+    func place(of lesson: Lesson) -> (page: LabPage, step: Step)? {
+        let labs: [String] = Set(Self.folders.values).filter { LabName.isOnTrack($0) == LabName.isOnTrack(lab) }
+            .sorted()
+        if let page = labs.first(where: { LabName.lab(of: $0) == lesson.lab }).map(Self.page) {
+            return page.steps.first { $0.number == lesson.step }.map { (page, $0) }
+        }
+        return labs.lazy.map(Self.page).compactMap { page in page.steps.last { $0.borrows(lesson) }.map { (page, $0) } }
+            .first
+    }
+
+    func reference(to lesson: Lesson) -> String? {
+        place(of: lesson).map { "The rule is taught in step \($1.number) of \($0.lab)." }
     }
 
     var path: String { "Sources/\(lab)/HANDOUT.md" }
@@ -167,14 +198,16 @@ struct LabPage {
 
     /// The page of one of the labs' own tests; nil for any other test. A page that is missing has no steps.
     static func of(_ test: String) -> LabPage? {
-        guard let part = TestName(test).part.flatMap(LabName.init(label:)), let lab = folders[part.description] else {
-            return nil
-        }
+        TestName(test).part.flatMap(LabName.init(label:)).flatMap { folders[$0.description] }.map(page)
+    }
+
+    private static func page(of lab: String) -> LabPage {
         if let page = pages[lab] { return page }
         let text: String? = try? String(
             contentsOfFile: "\(LabEnvironment.kit)/Sources/\(lab)/HANDOUT.md", encoding: .utf8)
-        pages[lab] = LabPage(lab: lab, text: text ?? "")
-        return pages[lab]
+        let page: LabPage = LabPage(lab: lab, text: text ?? "")
+        pages[lab] = page
+        return page
     }
 }
 

@@ -6,6 +6,8 @@ enum ParentProcess {
     /// Its folder in the process file system. `FatalEnding` reads this early, because a forked copy has another parent.
     static let folder: String? = quorum_process_folder().map { "\(String(cString: $0))/\(getppid())" }
 
+    static var isSwiftTest: Bool { command.first?.hasSuffix("swift-test") == true }
+
     /// The words of its command line.
     static var command: [String] {
         let line: Data = folder.flatMap { try? FileHandle(forReadingAtPath: "\($0)/cmdline")?.readToEnd() } ?? Data()

@@ -12,7 +12,7 @@ enum PromptOutput {
 
     /// Nil unless the parent process is a `swift test` that writes to a pipe.
     private static var streamOfSwiftTest: FileHandle? {
-        guard let parent = ParentProcess.folder, ParentProcess.command.first?.hasSuffix("swift-test") == true,
+        guard let parent = ParentProcess.folder, ParentProcess.isSwiftTest,
             isPipe("\(parent)/fd/1")
         else { return nil }
         // A regular file is ruled out, because the parent would overwrite the text.

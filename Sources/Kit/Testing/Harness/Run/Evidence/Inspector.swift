@@ -47,12 +47,14 @@ final class Inspector {
     func complete(_ result: inout RunResult) {
         let found: Conformance? = conformance(for: result.failure)
         result.recording?.conformance = found
+        for warning in result.warnings {
+            result.recording?.conformanceByWarning[warning.citation] = conformance(for: warning.failure)
+        }
         // The validators refer to the world.
         recorder.validators = nil
         result.recording?.requestedVariables = FatalEnding.requestedVariables
         guard let failure = result.failure else { return }
         result.recording?.variables = variables
-        result.recording?.violatesConsensus = recorder.service.consensusViolations.contains(failure.kind)
         if failure.severity == .liveness { result.recording?.backtrace = stuckTask?.backtrace }
     }
 }

@@ -20,6 +20,8 @@ package struct RunEvidence: Codable, Sendable {
     var events: [String] = []
     /// Whether `labs` can show the run.
     var isCourseTest: Bool = true
+    /// See `World.hasPaperRules`.
+    var hasPaperRules: Bool = false
 
     func name(of machine: Int) -> String { names.indices.contains(machine) ? names[machine] : MachineNames()[machine] }
 }
@@ -31,6 +33,9 @@ extension RunEvidence {
         clients = world.names.numbers.filter { !world.names.isServer($0) }
         omitsFaultsOfTest = world.faults.profile != .fair
         if failure != nil { hints = world.hints }
+        hasPaperRules = world.hasPaperRules
+        // Describing events is slow, and such a replay repeats a run that already has them.
+        guard world.recorder?.validators == nil else { return }
         guard failure != nil || environment.events != nil && seed == environment.seeds[0] else { return }
         events = TraceReport.lastEvents(
             environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [])
@@ -41,6 +46,7 @@ extension RunEvidence {
 struct Recording: Sendable {
     /// The run's record without its first and last line.
     var record: [UInt8]
+    var sent: [SentMessage] = []
     /// The solution's variables at the failure.
     var variables: ServerVariables?
     /// The variables at the time that `labs replay` has asked for.
@@ -49,8 +55,8 @@ struct Recording: Sendable {
     var backtrace: Backtrace?
     /// Whether the solution runs a service on a replicated log.
     var hasService: Bool = false
-    /// Whether the failure is one of that log's invariants.
-    var violatesConsensus: Bool = false
     /// Nil unless the run's steps were compared with the lab's paper.
     var conformance: Conformance?
+    /// The same for each warning, with only the departures that can have led to it.
+    var conformanceByWarning: [Citation: Conformance] = [:]
 }

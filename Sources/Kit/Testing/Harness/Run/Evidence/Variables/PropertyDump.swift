@@ -11,6 +11,8 @@ struct PropertyDump {
     private typealias Opened = (value: Any, contents: Traversal.Contents, isElement: Bool)
 
     private let entry: LogEntry?
+    /// The keys whose rows to show even in a long table.
+    private let subjects: [String]
     /// A line for the server, and one for each of the solution's structures and objects in it, the outermost first.
     private(set) var lines: [String] = []
     private let traversal: Traversal
@@ -21,7 +23,11 @@ struct PropertyDump {
     /// Larger dictionaries and sets show only their size, because showing elements requires sorting them.
     private static let largestTable: Int = 200
 
-    init(of server: Any, named name: String, showing entry: LogEntry? = nil, length: Int = usualLength) {
+    init(
+        of server: Any, named name: String, showing entry: LogEntry? = nil, about subjects: [String] = [],
+        length: Int = usualLength
+    ) {
+        self.subjects = subjects
         self.entry = entry
         traversal = Traversal(of: server, budget: 1)
         guard case .fields(let properties, _) = traversal.open(server) else { return }
@@ -32,7 +38,7 @@ struct PropertyDump {
             let object = objects[next]
             var parts: [String] = []
             for (name, value) in object.all where room > 0 {
-                traversal.budget = 2000
+                traversal.budget = 5000
                 let opened: Opened = open(value)
                 if case .fields(let inner, isOwn: true) = opened.contents {
                     objects.append(("\(object.path).\(name)", inner))
@@ -132,18 +138,42 @@ struct PropertyDump {
         var rows: [(key: String, value: Any?)] = all.map { (element($0, level: level), $1) }
         // Shorter keys come first, so that numbers are in order.
         rows.sort { ($0.key.count, $0.key) < ($1.key.count, $1.key) }
-        return Self.shortened(count: rows.count) { index in
+        // An instance's name has its key in single quotes.
+        let keys: [String] = subjects.flatMap { $0.split(separator: "'") }.map { "\"\($0)\"" }
+        let wanted: [Int] = rows.indices.filter { index in keys.contains { rows[index].key.contains($0) } }
+        return Self.shortened(count: rows.count, keeping: wanted.suffix(3).reversed()) { index in
             rows[index].key + (rows[index].value.map { ": " + element($0, level: level) } ?? "")
         }
     }
 
-    /// All items if they are few and short, and otherwise the first and the last two.
-    private static func shortened(count: Int, item: (Int) -> String) -> String {
-        let indexes: [Int] = count > StoredProperties.mostElements ? [0, count - 2, count - 1] : Array(0..<count)
-        var items: [String] = indexes.map(item)
-        if count > 3, items.count < count || items.joined(separator: ", ").count > longestValue {
-            items = [items[0], "… \(count - 3) more …"] + items.suffix(2)
+    /// All items if they are few and short. Otherwise the wanted ones, or else those of a rare shape and the ends.
+    private static func shortened(count: Int, keeping wanted: [Int] = [], item: (Int) -> String) -> String {
+        let ends: [Int] = [count - 1, 0, count - 2].filter((0..<count).contains)
+        // The first to be read get the budget.
+        let read: [Int] = (wanted + ends + (0..<count).suffix(largestTable).reversed()).uniqued()
+        let items: [Int: String] = Dictionary(uniqueKeysWithValues: read.map { ($0, item($0)) })
+        func text(_ indexes: [Int]) -> String {
+            let parts: [[String?]] = zip([-1] + indexes.sorted(), indexes.sorted() + [count]).map { previous, index in
+                [index > previous + 1 ? "… \(index - previous - 1) more …" : nil, items[index]]
+            }
+            return "[\(parts.joined().compactMap(\.self).joined(separator: ", "))]"
         }
-        return "[\(items.joined(separator: ", "))]"
+        if count <= StoredProperties.mostElements, text(read).count <= longestValue { return text(read) }
+        let unusual: [Int] = Dictionary(grouping: read.filter { items[$0]?.hasSuffix("…") == false }) {
+            shape(of: items[$0] ?? "")
+        }.values
+            .filter { 2 * $0.count <= read.count }.sorted { ($0.count, $1[0]) < ($1.count, $0[0]) }.flatMap {
+                $0.prefix(3)
+            }
+        var shown: [Int] = (wanted.isEmpty ? unusual.prefix(4) + ends : wanted).uniqued()
+        while shown.count > 1, text(shown).count > longestValue { shown.removeLast() }
+        return text(shown)
+    }
+
+    /// The words of an item, such as its cases, flags and nils, without its numbers and texts.
+    private static func shape(of item: String) -> Set<Substring> {
+        let unquoted: [Substring] = item.split(omittingEmptySubsequences: false) { $0 == "\"" || $0 == "'" }
+            .enumerated().filter { $0.offset.isMultiple(of: 2) }.map(\.element)
+        return Set(unquoted.flatMap { $0.split { " ,:()[]".contains($0) } }.filter { $0.allSatisfy(\.isLetter) })
     }
 }

@@ -13,10 +13,11 @@ struct ServerVariables: Sendable {
 
     /// Call it between two steps. Nil if none of the servers runs in this process.
     init?(about failure: LabFailure?, in world: World) {
-        let servers: [Int] = Self.servers(involvedWith: failure?.nodes ?? [], in: world)
+        let servers: [Int] = Self.servers(involvedIn: failure, in: world)
         let length: Int = min(PropertyDump.usualLength, Self.totalLength / max(1, min(servers.count, Self.mostServers)))
         var lines: [String] = servers.prefix(Self.mostServers).flatMap {
-            Self.lines(of: $0, index: failure?.index, length: length, in: world)
+            Self.lines(
+                of: $0, index: failure?.index, subjects: failure?.evidence.subjects ?? [], length: length, in: world)
         }
         guard !lines.isEmpty else { return nil }
         let others: [String] = servers.dropFirst(Self.mostServers).sorted().map { world.names[$0] }
@@ -37,13 +38,17 @@ struct ServerVariables: Sendable {
     }
 
     /// Reading a property can crash, or run the solution's own `description`, so a copy of the process does it.
-    private static func lines(of machine: Int, index: Int?, length: Int, in world: World) -> [String] {
+    private static func lines(of machine: Int, index: Int?, subjects: [String] = [], length: Int, in world: World)
+        -> [String]
+    {
         guard let server = world.server(on: machine) else { return [] }
         let name: String = world.names[machine]
         let entry: PropertyDump.LogEntry? = index.flatMap { logEntry($0, of: machine, in: world) }
         let output: Data? = world.simulator.unwatched {
             ForkedCopy.output { descriptor in
-                let lines: [String] = PropertyDump(of: server, named: name, showing: entry, length: length).lines
+                let lines: [String] = PropertyDump(
+                    of: server, named: name, showing: entry, about: subjects, length: length
+                ).lines
                 try? FileHandle(fileDescriptor: descriptor).write(contentsOf: JSONEncoder().encode(lines))
             }
         }
@@ -63,14 +68,31 @@ struct ServerVariables: Sendable {
             snapshotIndex: recorder.value(of: "snapshotIndex", on: machine)?.number ?? 0)
     }
 
-    /// The servers in `machines`. Falls back to the servers that last replied to those machines, and then to all
-    /// servers.
-    private static func servers(involvedWith machines: [Int], in world: World) -> [Int] {
+    /// The servers that a failure names. Falls back to those that hold its clients' requests or gave their last
+    /// replies, and then to all servers.
+    private static func servers(involvedIn failure: LabFailure?, in world: World) -> [Int] {
         let events: [TraceEvent] = world.simulator.trace.events
+        let machines: [Int] = failure?.nodes ?? []
         var servers: [Int] = machines.filter(world.names.isServer)
         if servers.isEmpty {
+            let sent: [SentMessage] = world.recorder?.sent ?? []
             servers = machines.compactMap { client in
-                events.last { $0.kind.code == TraceKind.replyArrived.code && $0.subject == client }?.object
+                let reply: SentMessage? = sent.last { $0.receiver == client }
+                guard failure?.severity == .liveness else {
+                    return events.last { $0.kind.code == TraceKind.replyArrived.code && $0.subject == client }?.object
+                        ?? reply?.sender
+                }
+                let recent: [SentMessage] = sent.filter { $0.sender == client || $0.receiver == client }.suffix(20)
+                let waiting: SentMessage? = recent.last { request in
+                    world.server(on: request.receiver) != nil && !recent.contains { $0.request == request.number }
+                }
+                // A clerk goes round all servers, and only the leader can help it.
+                let leader: SentMessage? = recent.last {
+                    world.names.isServer($0.sender)
+                        && world.recorder?.value(of: "role", on: $0.sender)?.text == "leader"
+                }
+                let isHeld: Bool = waiting.map { world.now - $0.time > .milliseconds(100) } == true
+                return (isHeld ? waiting?.receiver : nil) ?? leader?.sender ?? reply?.sender
             }
         }
         if servers.isEmpty { servers = Array(world.names.numbers) }

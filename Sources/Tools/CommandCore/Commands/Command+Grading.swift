@@ -53,8 +53,8 @@ extension Command {
             Option("--allow-untested-compiler", "Accept a Swift version that Quorum was not tested with."),
         ],
         statuses: """
-            0 graded, 1 a test failed (with --strict), 2 wrong usage or a broken machine, 3 the submission does \
-            not build, 5 it was refused.
+            0 graded, 1 a point was lost or an extra test failed (with --strict), 2 wrong usage or a broken \
+            machine, 3 the submission does not build, 5 it was refused.
             """)
 
     private static let merge: Command = Command(

@@ -4,7 +4,7 @@ import GradePolicy
 import Grading
 
 /// `labs grade`: grades a submission or a class.
-/// - Returns: the exit status: 0 graded, 1 a test failed with `--strict`, 3 it does not build, 5 it was refused.
+/// - Returns: the exit status: 0 graded, 1 `--strict` rejects it, 3 it does not build, 5 it was refused.
 func grade(_ arguments: inout Arguments) throws -> Int32 {
     try withCommandErrors {
         let options = try GradeOptions(&arguments)

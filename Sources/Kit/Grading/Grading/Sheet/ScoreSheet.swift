@@ -156,36 +156,57 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         TestResult.Warning.merged(lines.flatMap { $0.verdict?.warnings ?? [] })
     }
 
-    /// How the lines of a reason begin that explain its failure.
-    enum Label: String, CaseIterable {
+    /// One statement in the reason for a test's result.
+    struct Statement: Hashable {
+        let label: Label
+        let text: String
+    }
+
+    enum Label: String {
+        case plain = ""
+        case test = "Test: "
         case requirement = "Requirement "
         case paper = "Paper: "
         case see = "See: "
         case check = "Check: "
         case afterwards = "Afterwards: "
+        case replay = "Replay: "
     }
 
     /// Why a test failed or lost its points; nil if it did neither.
     package func reason(for line: Line) -> String? {
-        if line.isPassed { return line.explanation }
+        let statements: [Statement] = statements(about: line)
+        return statements.isEmpty ? nil : statements.text
+    }
+
+    func statements(about line: Line) -> [Statement] {
+        func say(_ all: (Label, String?)...) -> [Statement] {
+            all.compactMap { label, text in text.map { Statement(label: label, text: $0) } }
+        }
+        if line.isPassed { return say((.plain, line.explanation)) }
         switch obstacle {
-        case .refused(let reasons): return "The submission was refused: \(reasons.first ?? "")".capped
-        case .doesNotBuild(let sentence, _): return "The submission was not run: \(sentence)".capped
+        case .refused(let reasons): return say((.plain, "The submission was refused: \(reasons.first ?? "")"))
+        case .doesNotBuild(let sentence, _): return say((.plain, "The submission was not run: \(sentence)"))
         case nil: break
         }
-        guard let verdict = line.verdict, let failure = verdict.failure else { return "The test has not run yet." }
-        var text = "\(failure.kind)\(failure.severity.map { " (\($0.rawValue))" } ?? ""): \(failure.message)"
-        if let description = descriptions?[line.test.name] { text += "\nTest: \(description)" }
-        func add(_ label: Label, _ value: String?) { if let value { text += "\n" + label.rawValue + value } }
-        add(.requirement, failure.requirement.map { "\($0): \(failure.requirementText ?? "")" })
-        add(failure.section?.hasPrefix("step") == true ? .see : .paper, failure.section)
-        add(.check, failure.question)
-        add(.afterwards, failure.afterwards)
-        if let explanation = line.explanation { text += "\n\(explanation)" }
-        guard showsReplay == true, !line.test.isHidden, let seed = verdict.seed else { return text.capped }
+        guard let failure = line.verdict?.failure else { return say((.plain, "The test has not run yet.")) }
+        let seed: UInt64? = showsReplay == true && !line.test.isHidden ? line.verdict?.seed : nil
+        return say(
+            (.plain, "\(failure.kind)\(failure.severity.map { " (\($0.rawValue))" } ?? ""): \(failure.message)"),
+            (.test, descriptions?[line.test.name]),
+            (.requirement, failure.requirement.map { "\($0): \(failure.requirementText ?? "")" }),
+            (failure.section?.hasPrefix("step") == true ? .see : .paper, failure.section),
+            (.check, failure.question), (.afterwards, failure.afterwards), (.plain, line.explanation),
+            (.replay, seed.map { command(running: line.test, with: "LAB_SEED=0x\(String($0, radix: 16))") }))
+    }
+}
+
+extension [ScoreSheet.Statement] {
+    var text: String {
+        let lines: [String] = map { $0.label.rawValue + $0.text }
+        guard last?.label == .replay, count > 1 else { return lines.joined(separator: "\n").capped }
         // Leave room for the command, so that a later truncation cannot cut it.
-        return String(text.capped.prefix(3000)) + "\nReplay: "
-            + command(running: line.test, with: "LAB_SEED=0x\(String(seed, radix: 16))")
+        return "\(lines.dropLast().joined(separator: "\n").capped.prefix(3000))\n\(lines[count - 1])"
     }
 }
 

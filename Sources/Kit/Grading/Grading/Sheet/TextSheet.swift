@@ -31,24 +31,24 @@ package enum TextSheet {
 
     /// Each failed test with its reason, without what an earlier test with the same failure has already said.
     private static func failures(of sheet: ScoreSheet) -> [String] {
-        let explanations: [String] = ScoreSheet.Label.allCases.map(\.rawValue)
-        // For each failure, the test that first showed each line of text.
-        var stated: [Citation: [Substring: String]] = [:]
+        let explanations: [ScoreSheet.Label] = [.requirement, .paper, .see, .check, .afterwards]
+        // For each failure, the test that first showed each statement.
+        var stated: [Citation: [ScoreSheet.Statement: String]] = [:]
         return sheet.failedLines.map { line in
             let name: String = "\(line.test.part) \(TestName(line.test.name).method)"
-            var reason: [Substring] = (sheet.reason(for: line) ?? "").split(separator: "\n")
+            var reason: [ScoreSheet.Statement] = sheet.statements(about: line)
             if let citation = line.verdict?.failure?.citation, let message = reason.first {
-                let earlier: [Substring: String] = stated[citation] ?? [:]
+                let earlier: [ScoreSheet.Statement: String] = stated[citation] ?? [:]
                 stated[citation] = earlier.merging(reason.map { ($0, name) }) { first, _ in first }
                 // Equal advice means an equal cause, even if the messages name other servers.
-                let cause: Substring = reason.first { $0.hasPrefix(ScoreSheet.Label.check.rawValue) } ?? message
-                reason.removeAll { earlier[$0] != nil && explanations.contains(where: $0.hasPrefix) }
+                let cause: ScoreSheet.Statement = reason.first { $0.label == .check } ?? message
+                reason.removeAll { earlier[$0] != nil && explanations.contains($0.label) }
                 // Hidden tests share one message, whatever their failures were.
                 if let first = earlier[cause] ?? earlier[message], !line.test.isHidden {
-                    reason[0] = "fails like \(first)."
+                    reason[0] = .init(label: .plain, text: "fails like \(first).")
                 }
             }
-            return "    \(name) (\(line.test.points)): \(indented(reason.joined(separator: "\n")))"
+            return "    \(name) (\(line.test.points)): \(indented(reason.text))"
         }
     }
 

@@ -93,6 +93,9 @@ holds "no requirement is cited" lacks Requirement:
 shows 'failed: testError \(a mistake in the test\)'
 holds "no step of the solution is blamed" lacks "violating step"
 
+expect 1 "Lab2A loses 2 points in 2 tests: 2A.2 (assertionFailed)" run CitedAssertions/
+holds "a cited assertion does not cap the lab" lacks "is capped"
+
 # The crash checks that a corrected score reaches the next process.
 for profile in 'standard 1' 'mit 4'; do
     LAB_PROFILE=$profile expect 1 "Lab2A: 0 of 5 points, 0 of 5 tests" run 'FalseAssertions/|RareFailures/'

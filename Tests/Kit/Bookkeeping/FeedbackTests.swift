@@ -97,4 +97,37 @@ final class FeedbackTests: ClassTestCase {
             try archive().keys.sorted(),
             ["Al Roe_8_assignsubmission_file_/feedback.txt", "Jo Doe_7_assignsubmission_file_/feedback.txt"])
     }
+
+    func testLostTestsComeFirstAndKeptOnesShareALine() throws {
+        let names = ["A", "B", "Stall", "Vote", "C", "D"]
+        let tests = names.map {
+            Exam.Test(name: "Lab2ATests.T/test\($0)", points: 2, isHidden: ["C", "D"].contains($0))
+        }
+        var sheet = ScoreSheet("al", exam: Exam(tests: tests), seeds: 1, notes: [])
+        for (name, test) in zip(names, tests) {
+            let failure = Ledger.Failure(
+                kind: name == "Stall" ? "noLeader" : "votedTwice", message: "In \(name).", question: "Why?",
+                section: nil, severity: name == "Stall" ? .liveness : .safety)
+            sheet.enter([
+                test.name: TestResult(passes: 0, seeds: 1, failure, seed: 7, harmless: name.count == 1 ? 1 : 0)
+            ])
+        }
+        let expected = """
+              Tests that lost points, most serious first
+                Lab2A testVote (2): votedTwice (safety): In Vote.
+                    Check: Why?
+                Lab2A testStall (2): noLeader (liveness): In Stall.
+                    Check: Why?
+              Failed tests that lost no points
+                Lab2A testA (2), testB (2): fails like Lab2A testVote.
+                Lab2A testC (2), testD (2): votedTwice (safety): A hidden test found this failure.
+              Grading used
+            """
+        output = [TextSheet.render(sheet.forStudents)]
+        assertSaid(expected, "/testVote$")
+        sheet.showsReplay = true
+        output = [TextSheet.render(sheet.forStudents)]
+        assertSaid("/testA$", "/testB$")
+        assertDidNotSay("/testC$")
+    }
 }

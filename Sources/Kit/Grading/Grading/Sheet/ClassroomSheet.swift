@@ -47,7 +47,7 @@ enum ClassroomSheet {
         // The format has no free-text field, so the profile, the cap and all reasons are added as zero-point tests.
         let totals = sheet.totals
         let failures = Dictionary(grouping: sheet.lines.compactMap { $0.verdict?.failure }, by: \.citation)
-        let losses: [String] = sheet.lines.filter { $0.points < $0.test.points }.map {
+        let losses: [String] = sheet.lines.filter(\.losesPoints).map {
             "\($0.test.name) loses \(counted($0.test.points - $0.points, "point")): \($0.outcome.cause ?? "")."
         }
         let problems = (sheet.obstacle?.sentences ?? losses) + totals.caps + failures.keys.sorted().map(\.line)

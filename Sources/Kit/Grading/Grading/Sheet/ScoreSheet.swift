@@ -22,6 +22,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         /// The points that were earned.
         package var points: Int { score.earned }
         package var outcome: TestOutcome { score.outcome }
+        var losesPoints: Bool { points < test.points }
         /// Whether no run failed. The test may still have missed its work.
         package var isPassed: Bool { verdict?.isPassed == true }
     }
@@ -141,11 +142,13 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         hasAllPoints && !failedLines.contains { $0.test.points == 0 && TestName.isExtra($0.test.name) }
     }
 
-    /// The tests that failed or lost points, in the order in which to fix them. Those without a failure come last.
+    /// The tests that lost points, and then the other failed ones. In each group, the most serious failure is first.
     package var failedLines: [Line] {
         let judged = lines.compactMap { line in line.verdict?.failure.map { (line, $0.citation) } }
-        return judged.sorted { $0.1 < $1.1 }.map(\.0)
+        let all: [Line] =
+            judged.sorted { $0.1 < $1.1 }.map(\.0)
             + lines.filter { $0.outcome != .earned && $0.verdict?.failure == nil }
+        return all.filter(\.losesPoints) + all.filter { !$0.losesPoints }
     }
 
     /// The severity of the most serious failure; nil if none is known.

@@ -2,6 +2,17 @@ import GradePolicy
 
 /// The default, plain-text format.
 package enum TextSheet {
+    /// A failed test, or several that fail alike and keep their points.
+    private struct Entry {
+        var lines: [ScoreSheet.Line]
+        let reason: [ScoreSheet.Statement]
+
+        func isShared(with line: ScoreSheet.Line, saying message: ScoreSheet.Statement?) -> Bool {
+            line.outcome == .kept && lines[0].outcome == .kept && line.test.part == lines[0].test.part
+                && line.verdict?.failure?.citation == lines[0].verdict?.failure?.citation && message == reason.first
+        }
+    }
+
     package static func render(_ sheet: ScoreSheet) -> String {
         var lines = ["\(sheet.name): \(sheet.headline)"]
         lines += (sheet.exclusionLines + sheet.adjustmentLines() + sheet.lateHoursLines).map { "  \(indented($0))" }
@@ -22,19 +33,25 @@ package enum TextSheet {
     private static func results(of sheet: ScoreSheet) -> [String] {
         let totals = sheet.totals
         let sums = totals.parts + [totals.mit].compactMap(\.self)
-        let failures: [String] = failures(of: sheet)
+        let entries: [Entry] = failures(of: sheet)
+        func section(_ heading: String, losesPoints: Bool) -> [String] {
+            let own: [Entry] = entries.filter { $0.lines[0].losesPoints == losesPoints }
+            return own.isEmpty ? [] : ["  \(heading)"] + own.map { text(of: $0, in: sheet) }
+        }
         let score: [String] = totals.scalings + totals.caps + sums.map(\.line) + totals.consequences
         return score.map { "  \(indented($0))" }
-            + (failures.isEmpty ? [] : ["  Failures, most serious first"]) + failures
+            + section("Tests that lost points, most serious first", losesPoints: true)
+            + section("Failed tests that lost no points", losesPoints: false)
             + (sheet.warningLines + sheet.seedAdvice + sheet.hiddenTestAdvice).map { "  \(indented($0))" }
     }
 
     /// Each failed test with its reason, without what an earlier test with the same failure has already said.
-    private static func failures(of sheet: ScoreSheet) -> [String] {
+    private static func failures(of sheet: ScoreSheet) -> [Entry] {
         let explanations: [ScoreSheet.Label] = [.requirement, .paper, .see, .check, .afterwards]
         // For each failure, the test that first showed each statement.
         var stated: [Citation: [ScoreSheet.Statement: String]] = [:]
-        return sheet.failedLines.map { line in
+        var entries: [Entry] = []
+        for line in sheet.failedLines {
             let name: String = "\(line.test.part) \(TestName(line.test.name).method)"
             var reason: [ScoreSheet.Statement] = sheet.statements(about: line)
             if let citation = line.verdict?.failure?.citation, let message = reason.first {
@@ -48,8 +65,23 @@ package enum TextSheet {
                     reason[0] = .init(label: .plain, text: "fails like \(first).")
                 }
             }
-            return "    \(name) (\(line.test.points)): \(indented(reason.text))"
+            if let index = entries.firstIndex(where: { $0.isShared(with: line, saying: reason.first) }) {
+                entries[index].lines.append(line)
+            } else {
+                entries.append(Entry(lines: [line], reason: reason))
+            }
         }
+        return entries
+    }
+
+    private static func text(of entry: Entry, in sheet: ScoreSheet) -> String {
+        let names: [String] = entry.lines.map { "\(TestName($0.test.name).method) (\($0.test.points))" }
+        let start: String = "    \(entry.lines[0].test.part) \(names.joined(separator: ", ")): "
+        guard names.count > 1 else { return start + indented(entry.reason.text) }
+        let common: [ScoreSheet.Statement] =
+            [entry.reason[0]] + entry.reason.filter { [.requirement, .paper, .see, .check].contains($0.label) }
+        let replays: [ScoreSheet.Statement] = entry.lines.flatMap(sheet.statements).filter { $0.label == .replay }
+        return start + indented(common.text) + replays.map { "\n        " + [$0].text }.joined()
     }
 
     private static func indented(_ text: String) -> String {

@@ -22,15 +22,17 @@ final class Assertions {
         }
         guard outside == nil else { return true }
         outside = failure
-        for (scorekeeper, verdicts) in scored { scorekeeper.revise(verdicts, to: verdicts.map(applied)) }
+        for (scorekeeper, verdicts) in scored {
+            scorekeeper.revise(verdicts, to: verdicts.map { applied(to: $0, by: scorekeeper.judge) })
+        }
         return true
     }
 
-    /// An assertion outside the scenario fails every run.
-    func applied(to verdict: RunVerdict) -> RunVerdict {
+    /// An assertion outside the scenario fails every run. One before it has seen no run, so it cites no requirement.
+    func applied(to verdict: RunVerdict, by judge: Judge = .strict) -> RunVerdict {
         var verdict: RunVerdict = verdict
-        if verdict.earnsPoints { verdict.restOfTest?.finding = outside.map(Judge.strict.cite) }
-        verdict.finding = verdict.finding ?? outside.map(Judge.strict.cite)
+        if verdict.earnsPoints { verdict.restOfTest?.finding = outside.map(judge.cite) }
+        verdict.finding = verdict.finding ?? outside.map(judge.cite)
         return verdict
     }
 
@@ -41,5 +43,5 @@ final class Assertions {
 
 extension LabFailure.Kind {
     /// One of XCTest's assertions failed.
-    fileprivate static let assertionFailed: Self = Self(rawValue: "assertionFailed")
+    static let assertionFailed: Self = Self(rawValue: "assertionFailed")
 }

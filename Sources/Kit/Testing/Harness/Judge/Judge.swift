@@ -113,8 +113,10 @@ package struct Judge: Sendable {
     /// Finds the requirement that a failure breaks.
     func cite(_ failure: LabFailure) -> Finding {
         if isAdded, failure.kind == .testError, failure.requirement == nil { return Finding(failure, breaking: nil) }
+        // An assertion has no requirement of its own.
+        let named: String? = failure.requirement ?? (failure.kind == .assertionFailed ? namedRequirements.first : nil)
         let requirement =
-            failure.requirement.flatMap { number in rubric.allRequirements.first { $0.number == number } }
+            named.flatMap { number in rubric.allRequirements.first { $0.number == number } }
             ?? rubric.requirement(brokenBy: failure.kind.rawValue, in: test, isInvariantViolation: failure.isOfRule)
         return Finding(failure, breaking: requirement)
     }

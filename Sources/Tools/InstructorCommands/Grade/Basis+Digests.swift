@@ -5,8 +5,9 @@ import Grading
 
 extension GradeRecord.Basis {
     /// Computes the digests that a whole class shares, and leaves `submission` empty.
-    /// - Parameter kit: the builder's copy of the kit, which has neither the course file nor the solutions.
-    init(_ options: GradeOptions, kit: String, compiler: String) throws {
+    init(_ options: GradeOptions, builder: SubmissionBuilder, compiler: String) throws {
+        // This copy has neither the course file nor the solutions.
+        let kit: String = builder.package
         let rules =
             [options.profile.label, options.scoring.rawValue] + (options.isolatedLab == nil ? [] : ["isolated"])
         let code =
@@ -14,7 +15,7 @@ extension GradeRecord.Basis {
                 Data(contentsOf: URL(fileURLWithPath: "\(kit)/Package.swift"))
             ]
         self.init(
-            submission: "", tests: Self.digest(try Self.code(in: kit, ["Tests"])),
+            submission: "", tests: Self.digest(try Self.code(in: kit, ["Tests"], besides: builder.unusedTests)),
             kit: Self.digest(code + [Data(compiler.utf8)]),
             seeds: Self.digest(options.seeds.map { Data("\($0)".utf8) }),
             limits: "\(options.buildSeconds) seconds, \(options.minutes) minutes",
@@ -27,10 +28,11 @@ extension GradeRecord.Basis {
 
     /// The names and contents of the source files in some folders. Documentation and editor backups are skipped,
     /// because they cannot affect results.
-    static func code(in kit: String, _ folders: [String]) throws -> [Data] {
+    static func code(in kit: String, _ folders: [String], besides unused: Set<String> = []) throws -> [Data] {
         try folders.flatMap { folder in
             try Fingerprint.paths(in: "\(kit)/\(folder)").flatMap { name -> [Data] in
                 guard [".swift", ".c", ".h", ".json"].contains(where: name.hasSuffix),
+                    !unused.contains("\(kit)/\(folder)/\(name)"),
                     let data = FileManager.default.contents(atPath: "\(kit)/\(folder)/\(name)")
                 else { return [] }
                 return [Data(name.utf8), data]

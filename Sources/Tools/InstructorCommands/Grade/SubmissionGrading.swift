@@ -67,7 +67,7 @@ final class SubmissionGrading: SheetMaker {
     var usualExam: Exam { builder.exam(of: options.profile) }
 
     func basis() throws -> GradeRecord.Basis {
-        try GradeRecord.Basis(options, kit: builder.package, compiler: Compiler.installed().name)
+        try GradeRecord.Basis(options, builder: builder, compiler: Compiler.installed().name)
     }
 
     private var scales: [String: Int] {

@@ -7,7 +7,7 @@ package struct GradeRecord: Codable, Equatable, Sendable {
     /// Digests of the inputs that can change whether a test passes. The tests' point values are not included.
     package struct Basis: Codable, Equatable, Sendable {
         package var submission: String
-        /// The code of the public and the hidden tests.
+        /// The code of the public tests, and of the hidden ones that can affect the assignment.
         let tests: String
         /// The rest of the kit's code, and the compiler.
         let kit: String

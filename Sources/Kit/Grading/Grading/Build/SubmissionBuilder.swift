@@ -99,6 +99,11 @@ package final class SubmissionBuilder {
             .unscoredTests(among: added, sources: files.compactMap { try? String(contentsOfFile: $0, encoding: .utf8) })
     }
 
+    /// The files of hidden tests that neither the build nor the static check reads. Call `prepare` first.
+    package var unusedTests: Set<String> {
+        UnusedTests.files(in: package, asked: asked).subtracting(screening.testsWithReservedNames)
+    }
+
     // MARK: - The kit
 
     /// Copies and builds the kit, unless it is up to date, and reads the exam from it. This waits for any other process

@@ -18,12 +18,17 @@ package struct SubmissionScreening {
     /// - Parameter allowed: the names whose use is permitted.
     /// - Throws: `Refusal` if the kit itself can't be read.
     package func screen(allowing allowed: Set<String>) throws -> Screen {
-        let exposed: [String] = exposedTests
-        let tests: [String] = testFolders.filter { folder in exposed.contains { $0.hasPrefix(folder + "/") } }
-            .flatMap { Disk.swiftFiles(in: $0) }
         let names: Set<String> = try Screen.names(
-            ofGraders: tests, importing: labs, besides: labs.flatMap { Disk.swiftFiles(in: "\(package)/Labs/\($0)") })
+            ofGraders: testsWithReservedNames, importing: labs,
+            besides: labs.flatMap { Disk.swiftFiles(in: "\(package)/Labs/\($0)") })
         return Screen(policy: ScreenPolicy(labs: labs, allowed: allowed), namesOfGraders: names)
+    }
+
+    /// The files of tests whose names a submission may not declare, whether they are built or not.
+    var testsWithReservedNames: [String] {
+        let exposed: [String] = exposedTests
+        return testFolders.filter { folder in exposed.contains { $0.hasPrefix(folder + "/") } }
+            .flatMap { Disk.swiftFiles(in: $0) }
     }
 
     /// The files of tests that seem to import a submission's own module, and so see all of its public names.

@@ -10,10 +10,6 @@ final class AdjustmentTests: ClassTestCase {
     private let course = "late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08 23:59\n"
     private let users = "Name,Username\nJo,jo\nAl,al\nEd,ed\n"
 
-    private func adjust(_ rows: String...) throws {
-        try put("Grades/adjustments.csv", (["student,assignment,kind,value,reason"] + rows).joined(separator: "\n"))
-    }
-
     private func attempts(_ times: [String: String]) -> [String: String] {
         Dictionary(uniqueKeysWithValues: times.map { ("Lab2A_\($0)_attempt_2027-02-\($1)_a.zip", "30") })
     }
@@ -166,5 +162,45 @@ final class AdjustmentTests: ClassTestCase {
         }
         try adjust("joe,2A,points,1,a", "al,2A,score,1,a", "al,2A,score,2,a")
         assertProblem(":2: \"joe\" is not on the roster", ":4: line 3 already") { try grade() }
+    }
+
+    func testATimeAppliesToTheTeamAndTheNarrowerRowWins() throws {
+        try useRoster("Name,Team\nJo,red\nAl,red\nEd,red\n")
+        try useCourse(course)
+        let late = "red,2A,submitted,2027-02-11,mail"
+        let cases: [[String]: [String]] = [
+            ["Jo,2A,submitted,2027-02-10,surgery"]: ["24", "24", "24"],
+            ["Jo,2A,submitted,2027-02-10,surgery", "Al,2A,submitted,2027-02-09,mail"]: ["24", "27", "27"],
+            [late, "Jo,2A,submitted,2027-02-09,surgery"]: ["27", "21", "21"],
+            [late, "Jo,all,extension,2 days,surgery", "Jo,2A,extension,1 day,flu"]: ["24", "21", "21"],
+            [late, "red,2A,extension,1 day,flu", "Al,2A,extension,2027-02-11,surgery"]: ["24", "30", "24"],
+        ]
+        for (rows, expected) in cases {
+            for order in [rows, rows.reversed()] {
+                try adjust(order.joined(separator: "\n"))
+                try grade(["red/a": "30"])
+                XCTAssertEqual(try ["Jo", "Al", "Ed"].map { try results()[$0] }, expected, "\(order)")
+                XCTAssertFalse(try text("Grades/reports/red.txt").contains("surgery"))
+            }
+        }
+        try adjust("Jo,all,extension,1 day,a", "Jo,2A,extension,2 days,b", "Jo,all,extension,3 days,c")
+        assertProblem(":4: line 2 already") { try grade() }
+    }
+
+    func testOneDateSettlesTheOrderOfItsFile() throws {
+        try useCourse(course)
+        for (order, jo, al) in [("month", "2/9/2027", "2/13/2027"), ("day", "09/02/2027", "13/02/2027")] {
+            for isInRoster in [false, true] {
+                try useRoster(isInRoster ? "Name,submission_timestamp\nJo,\(jo)\nAl,\(al)" : users)
+                try adjust(isInRoster ? "" : "jo,2A,submitted,\(jo) 8:00,a\nal,2A,submitted,\(al) 8:00,a")
+                try grade(["jo/a": "30", "al/a": "30"])
+                XCTAssertEqual(try results(), ["Jo": "27", "Al": "15"])
+                assertSaid("with the \(order) first, like \(al) in line 3")
+            }
+        }
+        try adjust("jo,2A,submitted,2/9/2027,a", "al,2A,submitted,2/13/2027,a", "al,2A,extension,14/2/2027,a")
+        assertProblem(":2: ", "both 14/2/2027 in line 4 and 2/13/2027 in line 3") { try grade() }
+        try adjust("jo,2A,submitted,2/9/2027,mail of 2/13/2027", "al,2A,submitted,2/2/2027,a")
+        assertProblem("2/9/2027 is ambiguous", "format the column as text") { try grade() }
     }
 }

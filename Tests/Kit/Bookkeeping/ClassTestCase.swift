@@ -39,6 +39,10 @@ class ClassTestCase: FolderTestCase {
         options.course = try Course(ofKit: "\(folder)/kit", override: nil)
     }
 
+    func adjust(_ rows: String...) throws {
+        try put("Grades/adjustments.csv", (["student,assignment,kind,value,reason"] + rows).joined(separator: "\n"))
+    }
+
     /// Replaces the class folder.
     /// - Parameter files: the contents of each file: `30`, `22` or `0` for the points that it earns, `broken` or
     ///   `refused`.
@@ -175,6 +179,13 @@ class ClassTestCase: FolderTestCase {
         for text in texts {
             XCTAssert(output.contains { $0.contains(text) }, "'\(text)' is not in \(output)", file: file, line: line)
         }
+    }
+
+    /// The last command's output from the heading `Needs attention:` on.
+    var attention: [String] { Array(output.drop { $0 != "Needs attention:" }) }
+
+    func assertNeedsAttention(_ text: String, file: StaticString = #filePath, line: UInt = #line) {
+        XCTAssert(attention.contains { $0.contains(text) }, "'\(text)' is not in \(attention)", file: file, line: line)
     }
 
     func assertDidNotSay(_ texts: String..., file: StaticString = #filePath, line: UInt = #line) {

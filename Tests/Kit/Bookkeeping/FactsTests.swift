@@ -114,7 +114,7 @@ final class FactsTests: ClassTestCase {
         try useRoster("Username\nal\n")
         part = "Lab2B"
         try grade()
-        assertSaid("unused in Lab2B: ", "has no row for the Lab2A of jo")
+        assertSaid(":3: \"jo\" is no longer on the roster", "has no row for the Lab2A of jo")
         try put("Grades/adjustments.csv", header + "joe,all,points,1,a")
         assertProblem("\"joe\" is not on the roster") { try grade() }
     }

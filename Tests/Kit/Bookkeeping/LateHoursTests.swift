@@ -19,10 +19,6 @@ final class LateHoursTests: ClassTestCase {
         options.roster = nil
     }
 
-    private func adjust(_ rows: String...) throws {
-        try put("Grades/adjustments.csv", (["student,assignment,kind,value,reason"] + rows).joined(separator: "\n"))
-    }
-
     private func table() throws -> [String] { try lines("Grades/late-hours.csv") }
 
     func testATimeThatContradictsTheCourseSystemGetsAWarning() throws {

@@ -9,10 +9,6 @@ final class OutdatedInputTests: ClassTestCase {
     private let course: String = "late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08\n"
     private var warnings: [String] { output.filter { $0.hasPrefix("check: ") } }
 
-    private func adjust(_ rows: String) throws {
-        try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\n" + rows)
-    }
-
     func testManualTimeWarnsWhenSubmissionChanges() throws {
         try useCourse(course)
         try useRoster(canvas())

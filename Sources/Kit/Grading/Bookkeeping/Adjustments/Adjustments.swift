@@ -16,7 +16,8 @@ struct Adjustments {
         case score(Double)
 
         var isExtension: Bool { uniqueName == Change.extended(0).uniqueName }
-        var isTime: Bool { if case .submitted = self { true } else { false } }
+        var time: Timestamp? { if case .submitted(let time) = self { time } else { nil } }
+        var isTime: Bool { time != nil }
         var replacesScore: Bool { if case .score = self { true } else { self == .excused } }
 
         /// The name of this kind of change if a student can have at most one; nil if several are allowed.
@@ -39,12 +40,23 @@ struct Adjustments {
         let reason: String
     }
 
+    /// The rows that concern one assignment.
+    struct Selection {
+        /// By the student's index in the roster.
+        var rows: [Int: [Row]] = [:]
+        /// An error message, by line, for each row that applies to all assignments and names an unknown student.
+        var unmatchedRows: [Int: String] = [:]
+        /// A line for each row whose student is only on other rosters.
+        var report: [String] = []
+    }
+
     static let fileName: String = "adjustments.csv"
     private static let titles: [[String]] = [
         ["student"], ["assignment", "lab"], ["kind", "type", "adjustment"], ["value"], ["reason"],
     ]
 
     let path: String
+    private let dates: DateOrder
     private(set) var rows: [Row] = []
 
     /// - Parameters:
@@ -58,12 +70,13 @@ struct Adjustments {
             path, kind: "the adjustments file", withoutHeader: advice, isKnown: Self.titles.joined().contains)
         let columns = try Self.titles.compactMap(table.column)
         guard columns.count == Self.titles.count else { throw Problem("\(path) has no header \(advice)") }
+        dates = DateOrder(of: table, columns: [columns[3]])
         var mistakes: [String] = []
         for row in table.rows {
             let cells = columns.map { CSV.unguarded(row.cells[$0]) }
             do {
                 let assignment = try Self.assignment(cells[1], among: names, others: others)
-                let change = try Self.change(cells[2], cells[3])
+                let change = try self.change(cells[2], cells[3])
                 if cells[0].isEmpty { throw Problem("the student is missing. Write an ID or a name.") }
                 if cells[4].isEmpty { throw Problem("the reason is missing. The student will see it.") }
                 rows.append(
@@ -86,7 +99,7 @@ struct Adjustments {
         throw Problem("\(other) is not in this course. Write \(advice).")
     }
 
-    private static func change(_ kind: String, _ value: String) throws -> Change {
+    private func change(_ kind: String, _ value: String) throws -> Change {
         func mistake(_ advice: String) -> Problem {
             Problem("\(value.debugDescription) is not a value for \(kind). \(advice)")
         }
@@ -95,12 +108,12 @@ struct Adjustments {
         switch kind.letters {
         case "extension":
             if let minutes = LatePolicy.minutes(value) { return .extended(minutes) }
-            guard let time = Timestamp(value) else {
-                throw mistake("\(Timestamp.advice(for: value)) Or write 2 days.")
+            guard let time = dates.timestamp(value) else {
+                throw mistake("\(dates.advice(for: value)) Or write 2 days.")
             }
             return .extendedTo(time)
         case "submitted":
-            guard let time = Timestamp(value) else { throw mistake(Timestamp.advice(for: value)) }
+            guard let time = dates.timestamp(value) else { throw mistake(dates.advice(for: value)) }
             return .submitted(time)
         case "excused", "excuse":
             guard ["", "yes", "ex", "true"].contains(value.letters) else { throw mistake("Leave it empty.") }
@@ -118,47 +131,65 @@ struct Adjustments {
         }
     }
 
-    /// A notice for each assignment that has rows in this file but is not graded with it.
-    func unused(by assignments: [Assignment]) -> [String] {
+    /// Says how dates were read, and which assignments have rows in this file but are not graded with it.
+    /// - Parameter graded: all assignments of the folder.
+    func notices(for assignments: [Assignment], among graded: [Assignment]) -> [String] {
         let titles = assignments.map(\.title).joined(separator: " and ") + (assignments.count == 1 ? " is" : " are")
         let unused = rows.filter { row in
             row.assignment.map { name in !assignments.contains { $0.isCalled(name) } } ?? false
         }
-        return Dictionary(grouping: unused) { $0.assignment ?? "" }.sorted { $0.key < $1.key }.map { name, rows in
-            "unused: \(path):\(rows.map { "\($0.line)" }.joined(separator: ",")): it is for \(name), but \(titles) "
-                + "graded with this file"
+        let lines: [String] = Dictionary(grouping: unused) { $0.assignment ?? "" }.sorted { $0.key < $1.key }.map {
+            name, rows in
+            let start: String = "\(path):\(rows.map { "\($0.line)" }.joined(separator: ",")): it is for \(name)"
+            let isAhead: Bool =
+                (LabName(name) != nil || name == Course.puzzlePart) && !graded.contains { $0.overlaps(name) }
+            return isAhead
+                ? "note: \(start), which is not graded yet" : "unused: \(start), but \(titles) graded with this file"
         }
+        return [dates.note].compactMap(\.self) + lines
     }
 
-    /// Each student's rows for an assignment. `unmatchedRows` has an error message, by line, for each row that applies
-    /// to all assignments and names a student who is not on this roster.
-    /// - Throws: `Problem` listing all other rows whose student is unknown or ambiguous.
-    func rows(of assignment: Assignment, in roster: Roster) throws -> (rows: [Int: [Row]], unmatchedRows: [Int: String])
-    {
-        var found: [Int: [Row]] = [:]
-        var unmatchedRows: [Int: String] = [:]
+    /// - Throws: `Problem` listing the rows that contradict each other, or whose student is unknown or ambiguous.
+    func rows(of assignment: Assignment, in roster: Roster, known: KnownStudents) throws -> Selection {
+        var selection: Selection = Selection()
+        var found: [Int: [(row: Row, rank: Int)]] = [:]
         var mistakes: [String] = []
         for row in rows where row.assignment.map(assignment.isCalled) ?? true {
             let place = "\(path):\(row.line): "
             do {
+                let rank: Int = Self.rank(of: row, in: roster)
                 for student in try roster.students(called: row.student) {
                     if let name = row.change.uniqueName,
-                        let other = found[student]?.first(where: { $0.change.uniqueName == name })
+                        let other = found[student]?.first(where: { $0.row.change.uniqueName == name && $0.rank == rank }
+                        )?.row
                     {
                         mistakes.append(
                             place + "line \(other.line) already gives \(roster.shown([student])) \(name). Keep one.")
                     }
-                    found[student, default: []].append(row)
+                    found[student, default: []].append((row, rank))
                 }
             } catch {
-                if row.assignment == nil, roster.candidates(for: row.student).isEmpty {
-                    unmatchedRows[row.line] = place + error.description
+                if let notice = known.notice(ofAbsent: row.student, at: place, from: roster, of: assignment) {
+                    selection.report.append(notice)
+                } else if row.assignment == nil, roster.candidates(for: row.student).isEmpty {
+                    selection.unmatchedRows[row.line] = place + error.description
                 } else {
                     mistakes.append(place + error.description)
                 }
             }
         }
         try Problem.check(mistakes)
-        return (found, unmatchedRows)
+        selection.rows = found.mapValues { own in
+            own.filter { row, rank in
+                !own.contains { $0.row.change.uniqueName == row.change.uniqueName && $0.rank > rank }
+            }.map(\.row)
+        }
+        return selection
+    }
+
+    /// Of a student's extensions or times, the highest rank wins: one assignment over all, then a person over a team.
+    private static func rank(of row: Row, in roster: Roster) -> Int {
+        guard row.change.isExtension || row.change.isTime else { return 0 }
+        return (row.assignment == nil ? 0 : 2) + (roster.team(row.student).members.isEmpty ? 1 : 0)
     }
 }

@@ -35,6 +35,8 @@ package struct ClassGrades {
         var adjustments: [String: Adjustments] = [:]
         var users: [String: [Assignment]] = [:]
         var unmatchedRows: [String: [[Int: String]]] = [:]
+        let known: KnownStudents = KnownStudents(
+            folder.facts.sorted { $0.key < $1.key }.flatMap(\.value.allRosters), latest: folder.state.roster)
         for (assignment, submissions, rules) in inSpendingOrder(assignments, download: download) {
             let facts = folder.facts(of: assignment)
             let paths = try paths(of: assignment, facts)
@@ -48,7 +50,7 @@ package struct ClassGrades {
             let grades = try AssignmentGrades(
                 assignment, name: folder.name(of: assignment), facts: facts,
                 roster: facts.roster == options.roster?.table ? options.roster : facts.roster.map(Roster.init),
-                submissions: submissions, rules: rules,
+                submissions: submissions, rules: rules, known: known,
                 matching: paths.matching.flatMap { matchings[$0] },
                 adjustments: paths.adjustments.flatMap { adjustments[$0] }, lateHours: lateHours)
             all.append(grades)
@@ -66,7 +68,8 @@ package struct ClassGrades {
         notes += folder.retirementNotices + overlaps + (download == nil ? folder.shardsWithoutRecords : [])
         notes += lateHours.notes + uncountedLateHours + unusedHiddenPoints + unreadAdjustments(besides: users.keys)
         for (path, users) in users.sorted(by: { $0.key < $1.key }) {
-            notes += (adjustments[path]?.unused(by: users) ?? []) + (matchings[path]?.unused(by: assignments) ?? [])
+            notes += adjustments[path]?.notices(for: users, among: assignments) ?? []
+            notes += matchings[path]?.unused(by: assignments) ?? []
             try check(unmatchedRows[path] ?? [], of: users)
         }
     }

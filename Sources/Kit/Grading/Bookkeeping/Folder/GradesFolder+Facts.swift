@@ -45,7 +45,7 @@ extension GradesFolder {
         var facts = facts(of: assignment)
         // Teams and times differ between assignments, so a command for several assignments keeps their stored rosters.
         if let table = options.roster?.table, count == 1 || !facts.hasRoster {
-            facts.roster = table
+            facts.setRoster(table)
             facts.earlier = nil
         } else if let table = options.roster?.table, facts.roster?.rows != table.rows, facts.earlier == nil {
             notices.append(

@@ -97,7 +97,7 @@ extension GradesFolder {
             rest.command = merged.command
             swap(&merged, &rest)
         }
-        merged.roster = merged.roster ?? rest.roster
+        merged.setRoster(merged.roster ?? rest.roster, remembering: rest.allRosters)
         merged.column = merged.column ?? rest.column
         merged.sharesWithTeams = merged.sharesWithTeams == true || rest.sharesWithTeams == true
         merged.times = (merged.times ?? [:]).merging(rest.times ?? [:]) { later, _ in later }

@@ -63,6 +63,13 @@ struct CSVTable: Codable, Equatable {
         return table
     }
 
+    /// The same table with only these rows.
+    func keeping(_ cells: Set<[String]>) -> CSVTable {
+        var table: CSVTable = self
+        table.rows.removeAll { !cells.contains($0.cells) }
+        return table
+    }
+
     /// The index of the column that has one of these titles.
     /// - Throws: `Problem` if there are several.
     func column(_ names: [String]) throws -> Int? {

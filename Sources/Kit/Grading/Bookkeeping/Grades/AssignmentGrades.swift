@@ -33,7 +33,7 @@ struct AssignmentGrades {
     /// - Throws: `Problem` if one of the instructor's files has a mistake.
     init(
         _ assignment: Assignment, name: String? = nil, facts: Facts, roster: Roster?, submissions: [Submitted],
-        rules: CourseRules,
+        rules: CourseRules, known: KnownStudents = KnownStudents(),
         matching: MatchingFile? = nil, adjustments: Adjustments? = nil, lateHours: LateHoursLedger = LateHoursLedger()
     ) throws {
         self.assignment = assignment
@@ -44,30 +44,32 @@ struct AssignmentGrades {
         self.lateHours = lateHours
         if let earlier = facts.earlier {
             match = RosterMatch(keeping: earlier.outcomes, submissions)
-        } else if let roster {
-            let corrections = try matching?.corrections(of: assignment, among: submissions, in: roster)
+        } else if let roster = roster.map(known.addingNames) {
+            let corrections = try matching?.corrections(of: assignment, among: submissions, in: roster, known: known)
             match = RosterMatch(
                 roster, submissions, title: assignment.title, corrections: corrections?.students ?? [:],
-                sharesWithTeams: facts.sharesWithTeams == true)
+                sharesWithTeams: facts.sharesWithTeams == true,
+                dropped: (facts.formerRosters ?? []).flatMap(\.students).filter(roster.lacks))
             report = roster.report + (corrections?.report ?? [])
         } else {
             match = RosterMatch(withoutRoster: submissions)
         }
-        times = SubmissionTimes(match, receipts: facts.times ?? [:], rules: rules)
+        let found: Adjustments.Selection =
+            try adjustments?.rows(of: assignment, in: match.roster, known: known) ?? .init()
+        times = SubmissionTimes(match, receipts: facts.times ?? [:], rules: rules, adjustments: found.rows)
         for submission in submissions {
             sheets[submission.name] = submission.record.map(rules.sheet)
             sheets[submission.name]?.outcomes = nil
             if let reason = match.exclusions[submission.name] { sheets[submission.name]?.exclusion = reason }
         }
-        let found = try adjustments?.rows(of: assignment, in: match.roster)
-        unmatchedRows = found?.unmatchedRows ?? [:]
+        unmatchedRows = found.unmatchedRows
         let maximum = maxima.last ?? 0
         var results: [String] = []
         self.lateHours.begin(assignment, roster: match.roster, rules: rules)
         for student in match.roster.students.indices {
-            results += try grade(student, rows: found?.rows[student] ?? [], maximum: maximum)
+            results += try grade(student, rows: found.rows[student] ?? [], maximum: maximum)
         }
-        report += times.report + match.report + results
+        report += found.report + times.report + match.report + results
     }
 
     /// The records as reports show them.

@@ -22,6 +22,8 @@ struct Facts: Codable, Equatable {
 
     /// Lists the students, their teams, and in some systems their submission times and extensions.
     var roster: CSVTable?
+    /// The rows of replaced rosters whose students have left, or have another name or ID now. Nil if there are none.
+    var formerRosters: [CSVTable]?
     /// The title of the gradebook's column; nil for the default.
     var column: String?
     var sharesWithTeams: Bool?
@@ -47,6 +49,20 @@ struct Facts: Codable, Equatable {
     var isWithdrawn: Bool? = false
 
     var hasRoster: Bool { earlier?.needsRoster ?? (roster != nil) }
+
+    var allRosters: [CSVTable] { [roster].compactMap(\.self) + (formerRosters ?? []) }
+
+    /// Sets the roster, and remembers the students who are only on the earlier ones or on `others`.
+    mutating func setRoster(_ new: CSVTable?, remembering others: [CSVTable] = []) {
+        let earlier: [CSVTable] = (allRosters + others).filter { $0 != new }
+        roster = new
+        guard !earlier.isEmpty else { return }
+        var seen: Set<Set<String>> = Set(new?.students.map(\.identity) ?? [])
+        let former: [CSVTable] = earlier.map { table in
+            table.keeping(Set(table.students.filter { seen.insert($0.identity).inserted }.map(\.cells)))
+        }.filter { !$0.rows.isEmpty }
+        formerRosters = former.isEmpty ? nil : former
+    }
 
     /// Whether the command would have graded a part, if the course had had tests of it; nil if that is not known.
     func wouldInclude(_ part: String) -> Bool? {

@@ -115,23 +115,20 @@ struct LateHoursLedger {
 
     // MARK: - Finding a student on another roster
 
-    /// The kinds of ID that last for a term. Moodle numbers the participants anew for each assignment.
-    private static let lasting: [Roster.Kind] = [.canvas, .number, .user, .email, .github]
-
     private static func rowsByID(of account: Account, in roster: Roster) -> [Int] {
         roster.row(of: account.student).map { [$0] } ?? []
     }
 
     private static func rowsByAnyID(of account: Account, in roster: Roster) -> [Int] {
         guard !account.isFromRoster || roster.table == nil else { return [] }
-        let ids: [String] = account.student.values.filter { lasting.contains($0.kind) }.map(\.text)
-        return ids.lazy.map { roster.find($0, as: lasting + [.mailbox]) }.first { $0.count == 1 } ?? []
+        let ids: [String] = account.student.lastingIDs.map(\.text)
+        return ids.lazy.map { roster.find($0, as: Roster.Kind.lasting + [.mailbox]) }.first { $0.count == 1 } ?? []
     }
 
     /// A name counts only if no ID shows that it belongs to somebody else.
     private static func rowsByName(of account: Account, in roster: Roster) -> [Int] {
         roster.find(account.student.name, as: [.name]).filter { row in
-            !lasting.contains { account.student.value($0) != nil && roster.students[row].value($0) != nil }
+            !Roster.Kind.lasting.contains { account.student.value($0) != nil && roster.students[row].value($0) != nil }
         }
     }
 }

@@ -11,11 +11,17 @@ struct SubmissionTimes {
     private let timeColumn, statusColumn, dueColumn: Int?
     /// Whether the roster gives some students another due date than the rest.
     private let hasOverrides: Bool
+    private let dates: DateOrder
+    /// The times that the adjustments give to each submission, through any student for whom it counts.
+    private var givenTimes: [String: [Timestamp]] = [:]
     private var lines: [String] = []
     private var withoutTime: Int = 0
     private var overridesRoster: Bool = false
 
-    init(_ match: RosterMatch, receipts: [String: [Facts.Receipt]], rules: CourseRules) {
+    init(
+        _ match: RosterMatch, receipts: [String: [Facts.Receipt]], rules: CourseRules,
+        adjustments: [Int: [Adjustments.Row]]
+    ) {
         self.match = match
         self.receipts = receipts
         self.rules = rules
@@ -25,6 +31,13 @@ struct SubmissionTimes {
         statusColumn = roster.system == .moodle ? roster.index(of: "status") : nil
         dueColumn = roster.system == .moodle ? roster.index(of: "duedate") : nil
         hasOverrides = dueColumn.map { column in Set(roster.students.map { $0.cells[column] }).count > 1 } ?? false
+        dates = DateOrder(of: roster.table, columns: [timeColumn, dueColumn].compactMap(\.self))
+        lines = [dates.note].compactMap(\.self)
+        for (student, rows) in adjustments.sorted(by: { $0.key < $1.key }) {
+            for submission in match.submissions[student] ?? [] {
+                givenTimes[submission.name, default: []] += rows.compactMap(\.change.time)
+            }
+        }
     }
 
     /// Warnings for the instructor.
@@ -48,9 +61,16 @@ struct SubmissionTimes {
     ) throws -> ScoreAdjuster {
         let student = match.roster.students[index]
         let status = statusColumn.map { student.cells[$0] } ?? ""
+        var rows = rows
+        if !rows.contains(where: \.change.isTime), let submission,
+            let time = earliest(givenTimes[submission.name] ?? [])
+        {
+            // The teammate's own reason may be private.
+            rows.append(
+                .init(line: 0, student: "", assignment: nil, change: .submitted(time), reason: "the team's time"))
+        }
         let isNeeded = rules.policy.deadline != nil && !rows.contains(where: \.change.isTime)
         let time = try submission.flatMap { try self.time(of: $0, isNeeded: isNeeded) }
-        var rows = rows
         if !rows.contains(where: \.change.isExtension) {
             rows += try granted(to: student, status: status, time: time)
         } else if rules.policy.deadline == nil {
@@ -134,10 +154,10 @@ struct SubmissionTimes {
 
     private func timestamp(_ cell: String, of student: Roster.Student, isNeeded: Bool) throws -> Timestamp? {
         guard cell.contains(where: \.isNumber) else { return nil }
-        let time = Timestamp(cell)
+        let time = dates.timestamp(cell)
         guard time == nil, isNeeded else { return time }
         throw Problem(
             "\(match.roster.path): the time \(cell.debugDescription) of \(student.shown) is ambiguous or "
-                + "not a time. Export the roster again, or correct it. \(Timestamp.advice(for: cell))")
+                + "not a time. Export the roster again, or correct it. \(dates.advice(for: cell))")
     }
 }

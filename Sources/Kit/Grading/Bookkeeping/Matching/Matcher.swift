@@ -156,7 +156,9 @@ struct Matcher {
         }
         let isAnonymous = kind == .moodle && ["participant", "participant\(number)"].contains(label.letters)
         let name = roster.students[owner].name
-        let agrees = namesakes.isEmpty ? PersonName(name).agrees(with: label) : namesakes.contains(owner)
+        let agrees: Bool = roster.students[owner].names.contains {
+            namesakes.isEmpty ? $0.agrees(with: label) : $0.spellings.contains(label.letters)
+        }
         // A Moodle ID might identify a group, so a name must confirm it.
         guard isAnonymous || agrees && (kind == .canvas || !name.isEmpty) else {
             let advice = namesakes.isEmpty ? ". \(Self.teamAdvice)" : ""
@@ -229,7 +231,7 @@ struct Matcher {
             let words = "but \(other.evidence) is that of \(roster.shown(other.students))"
             return conflict(first.evidence, owner, words, other.students)
         }
-        guard matches.count > 1 || PersonName(roster.students[owner].name).agrees(with: name) else {
+        guard matches.count > 1 || roster.students[owner].names.contains(where: { $0.agrees(with: name) }) else {
             return conflict(first.evidence, owner, "but the name is \(name.debugDescription)", [])
         }
         return Match(

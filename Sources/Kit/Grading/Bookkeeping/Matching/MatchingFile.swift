@@ -44,7 +44,7 @@ struct MatchingFile {
 
     /// The students that the instructor named for submissions, and a line for each correction that has no effect.
     /// - Throws: `Problem` listing every row that cannot be resolved.
-    func corrections(of assignment: Assignment, among all: [Submitted], in roster: Roster) throws
+    func corrections(of assignment: Assignment, among all: [Submitted], in roster: Roster, known: KnownStudents) throws
         -> (students: [String: [Int]], report: [String])
     {
         let names = Names(all)
@@ -59,7 +59,12 @@ struct MatchingFile {
             }
             do {
                 let named = row.student.letters == "nobody" ? [] : row.student.split(separator: ";").map(\.trimmed)
-                let own = Set(try named.filter { !$0.isEmpty }.flatMap(roster.students(called:))).sorted()
+                let absences: [String?] = named.map {
+                    known.notice(ofAbsent: $0, at: place, from: roster, of: assignment)
+                }
+                report += absences.compactMap(\.self)
+                let present: [String] = zip(named, absences).filter { !$0.isEmpty && $1 == nil }.map(\.0)
+                let own = Set(try present.flatMap(roster.students(called:))).sorted()
                 if students.updateValue(own, forKey: name) ?? own != own {
                     mistakes.append(place + "an earlier row names others for this submission. Use one row, with ';'.")
                 }

@@ -24,8 +24,10 @@ struct Mentions {
                     ids[key, default: []].append(index)
                 }
             }
-            let spellings = PersonName(student.name).spellings
-            if spellings.count > 1 { for name in spellings { names[name, default: []].append(index) } }
+            let others: [String] = student.otherNames.filter { roster.find($0, as: [.name]) == [index] }
+            for spellings in ([student.name] + others).map({ PersonName($0).spellings }) where spellings.count > 1 {
+                for name in spellings { names[name, default: []].append(index) }
+            }
         }
     }
 

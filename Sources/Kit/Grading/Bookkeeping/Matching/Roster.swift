@@ -14,17 +14,23 @@ package struct Roster {
 
         /// The identifiers after which a student's folder may be named.
         static let ids: [Kind] = [.number, .user, .email, .github, .mailbox]
+        /// The kinds of ID that last for a term. Moodle numbers the participants anew for each assignment.
+        static let lasting: [Kind] = [.canvas, .number, .user, .email, .github]
     }
 
     struct Student {
         /// One cell for each column of the header.
         var cells: [String] = []
         var name: String = ""
+        /// The names that other rosters give this student.
+        var otherNames: [String] = []
         /// The name and an ID, for reports.
         var shown: String
         /// The ID that reports show after the name. Empty if there is none; nil in legacy grades, which lack it.
         var id: String? = ""
         var values: [(kind: Kind, text: String)]
+
+        var names: [PersonName] { ([name] + otherNames).map(PersonName.init) }
 
         func value(_ kind: Kind) -> String? { values.first { $0.kind == kind }?.text }
     }
@@ -168,6 +174,14 @@ package struct Roster {
         students.append(student)
     }
 
+    /// - Parameter isUnique: whether the name can find the student. Otherwise it only confirms a match by ID.
+    mutating func addName(_ name: String, to student: Int, isUnique: Bool) {
+        students[student].otherNames.append(name)
+        for key in PersonName(name).spellings.map({ Key(kind: .name, text: $0) }) where isUnique && !key.text.isEmpty {
+            indices[key] = indices[key] ?? [student]
+        }
+    }
+
     // MARK: - Finding students
 
     /// - Parameter title: normalised by `letters`.
@@ -210,8 +224,7 @@ package struct Roster {
     func row(of other: Student) -> Int? {
         var found = find(other.shown, as: [.shown])
         if found.isEmpty {
-            let ids = other.values.filter { [.canvas, .number, .user, .email, .github].contains($0.kind) }
-            found = Array(Set(ids.flatMap { find($0.text, as: [$0.kind]) }))
+            found = Array(Set(other.lastingIDs.flatMap { find($0.text, as: [$0.kind]) }))
         }
         return found.count == 1 ? found[0] : nil
     }

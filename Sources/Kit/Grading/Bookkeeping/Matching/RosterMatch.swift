@@ -20,12 +20,18 @@ struct RosterMatch {
     /// - Parameters:
     ///   - corrections: the students that the instructor named for some submissions.
     ///   - sharesWithTeams: whether a student's submission also counts for the rest of the team.
-    init(_ roster: Roster, _ all: [Submitted], title: String, corrections: [String: [Int]], sharesWithTeams: Bool) {
+    ///   - dropped: the students who were on an earlier roster of this assignment only.
+    init(
+        _ roster: Roster, _ all: [Submitted], title: String, corrections: [String: [Int]], sharesWithTeams: Bool,
+        dropped: [Roster.Student]
+    ) {
         self.roster = roster
         let matcher = Matcher(roster, authors: all.map(\.author), title: title)
         matches = matcher.matches(of: all)
         doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
         var found: [Int: [Submitted]] = [:]
+        let former: [String: [Matcher.Match]] =
+            dropped.isEmpty ? [:] : Matcher(Roster(dropped), authors: all.map(\.author), title: title).matches(of: all)
         var doubted: Set<Int> = []
         var lines: [Matcher.Match.Status: [String]] = [:]
         for submission in all {
@@ -45,7 +51,15 @@ struct RosterMatch {
                 students = all
             }
             for student in Set(students) { found[student, default: []].append(submission) }
-            for match in own where match.status != .matched {
+            for (position, match) in own.enumerated() where match.status != .matched {
+                if match.status == .unknown,
+                    let index = former[submission.name]?.dropFirst(position).first?.students.first
+                {
+                    report.append(
+                        "dropped: \(dropped[index].shown) is no longer on the roster, and gets no grade for "
+                            + submission.name.debugDescription)
+                    continue
+                }
                 lines[match.status, default: []].append(line(for: match, of: submission.name, isOneOf: own.count))
                 if match.students.isEmpty { doubted.formUnion(match.candidates) }
             }

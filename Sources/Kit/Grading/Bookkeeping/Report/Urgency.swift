@@ -17,7 +17,8 @@ enum Urgency {
         case "late": self = line.contains("its time is unknown") ? .action : .detail
         case "duplicate": self = line.hasSuffix("the last attempt counts") ? .detail : .action
         case "kept": self = Self.unappliedInputs.contains(where: line.contains) ? .action : .information
-        case "changed", "would change", "graded again", "replaced", "scaled", "roster", "superseded", "withdrawn":
+        case "changed", "would change", "graded again", "replaced", "scaled", "roster", "superseded", "withdrawn",
+            "note", "dropped":
             self = .information
         default: self = .action
         }

@@ -1,0 +1,53 @@
+import XCTest
+
+@testable import Bookkeeping
+
+/// Students who leave, join or change their names.
+final class KnownStudentTests: ClassTestCase {
+    func testADroppedStudentsRowsAreNotesInEveryLaterCommand() throws {
+        try useRoster(canvas())
+        try adjust("aroe,Lab2A,points,-1,style", "Al Roe,all,points,-1,style")
+        try put("Grades/matching.csv", "submission,student\nx,aroe;epoe")
+        try grade(["doejo_12_1_a.zip": "30", "roeal_13_2_a.zip": "22", "x/a": "22"])
+        try useRoster(canvas().replacing(/"Roe.*\n/, with: ""))
+        for (sources, out) in [([], grades), ([], grades), ([grades], "\(folder)/Merged")] {
+            try merge(sources, to: out)
+            XCTAssertEqual(attention, [])
+            XCTAssertEqual(output.count { $0.hasPrefix("dropped: ") }, 4)
+            assertSaid("2 of 2 students", "; import")
+        }
+        try adjust("aro,Lab2A,points,-1,style")
+        assertProblem("\"aro\" is not on the roster") { try grade() }
+    }
+
+    func testARowOfAStudentWhoIsStillThereIsNeverOnlyANote() throws {
+        try useRoster("Name,Username\nJo Doe,jo\n")
+        try grade(["Jo Doe/a": "30"])
+        part = "Lab2B"
+        try useRoster("Name,Username\nJo Doe,jd\nAl Roe,al\n")
+        try grade()
+        options.roster = nil
+        try adjust("al,Lab2A,excused,,joined late")
+        try merge([], to: grades)
+        assertNeedsAttention("\"al\" is not on the roster of Lab2A")
+        try adjust("jo,Lab2B,points,1,bonus")
+        assertProblem("\"jo\" is not on the roster") { try grade() }
+    }
+
+    func testAnEarlierNameFindsOnlyTheStudentWithTheSameIDs() throws {
+        let cases: [(before: String, after: String, results: [String: String])] = [
+            ("Jo Doe,4711", "Max Poe,4711", ["Max": "30"]), ("Jo Doe,4711", "Max Poe,4712", [:]),
+            ("Jo Doe,1\nAl Doe,2", "Al Doe,1", [:]), ("Jo Doe,4711\nJo Doe,4712", "Max Poe,4711", [:]),
+        ]
+        for (before, after, expected) in cases {
+            for name in ["Jo Doe/a", "raft-jo-doe/a"] {
+                try shell("rm -rf Grades")
+                for rows in [before, after] {
+                    try useRoster("Name,ID\n" + rows)
+                    try grade([name: "30"])
+                }
+                XCTAssertEqual(try results(), expected, "\(name): \(before), then \(after)")
+            }
+        }
+    }
+}

@@ -13,7 +13,9 @@ struct ScoreAdjuster {
     private var minutesLate: Int?
     /// Nil if the course gives no late hours.
     private let lateHours: LateHoursLedger.Balance?
-    /// Whether there is a deadline, but no time to compare with it.
+    /// How many minutes the student's deadline is after the course's.
+    private(set) var extensionMinutes: Int = 0
+    /// Whether the grade depends on a deadline, but there is no time to compare with it.
     private(set) var lacksTime: Bool = false
     /// The line that reports late work to the instructor; nil if it was on time.
     private(set) var lateLine: String?
@@ -68,9 +70,14 @@ struct ScoreAdjuster {
             case .excused, .points, .score: break
             }
         }
+        if let usual = policy.deadline {
+            extensionMinutes = extraMinutes + (deadline?.minutes(after: usual, in: zone ?? .gmt) ?? 0)
+        }
         guard let deadline, let time else {
-            lacksTime = deadline != nil
-            let unknown = "; its time is unknown, so no penalty is applied until an adjustment gives one"
+            lacksTime = deadline != nil && !rows.contains(where: \.change.replacesScore)
+            let unknown =
+                "; its time is unknown, so no penalty is applied until \(Adjustments.fileName) gives one, "
+                + "with the kind submitted"
             if isMarkedLate { lateLine = "late: \(student)" + (lacksTime ? unknown : "") }
             return
         }
@@ -92,9 +99,11 @@ struct ScoreAdjuster {
         if let zone, time.isAcrossClockChange(from: deadline, in: zone) { lateLine? += " (the clocks have changed)" }
     }
 
+    var isOverLimit: Bool { minutesLate.map { $0 > policy.limit ?? .max } ?? false }
+
     /// The late hours that cover this work, and how many of them it spends. It spends none unless they save points.
     private func hours(earned: Int?, maximum: Int) -> (covering: Int, spent: Int) {
-        guard let lateHours, let minutesLate, let penalty = policy.penalty, minutesLate <= policy.limit ?? .max,
+        guard let lateHours, let minutesLate, let penalty = policy.penalty, !isOverLimit,
             !rows.contains(where: \.change.replacesScore)
         else { return (0, 0) }
         func loss(with hours: Int) -> Double {
@@ -132,7 +141,7 @@ struct ScoreAdjuster {
                 outcome.steps.append(.init(text: text, reason: nil))
                 text = "Still late by \(LatePolicy.text(minutes: max(0, minutes)))"
             }
-            if let limit = policy.limit, total > limit {
+            if isOverLimit {
                 add(-Double(earned), "\(text), which is over the limit", nil)
             } else if let penalty = policy.penalty, minutes > 0 {
                 add(-penalty.points(minutesLate: minutes, maximum: maximum), "\(text), at \(penalty)", nil)

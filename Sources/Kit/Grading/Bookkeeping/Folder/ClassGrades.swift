@@ -66,6 +66,11 @@ package struct ClassGrades {
         }
         all.sort { $0.assignment.key < $1.assignment.key }
         notes += folder.retirementNotices + overlaps + (download == nil ? folder.shardsWithoutRecords : [])
+        if chosenGrades.contains(where: \.times.reliesOnCanvas) {
+            notes.append(
+                "note: work that Canvas did not mark LATE counts as on time, so Canvas must have the due date of "
+                    + Course.fileName)
+        }
         notes += lateHours.notes + uncountedLateHours + unusedHiddenPoints + unreadAdjustments(besides: users.keys)
         for (path, users) in users.sorted(by: { $0.key < $1.key }) {
             notes += adjustments[path]?.notices(for: users, among: assignments) ?? []
@@ -89,6 +94,12 @@ package struct ClassGrades {
         changes[grades.assignment.key] = last.map {
             list.changes(since: $0, cause: isRestored ? "the assignment is no longer superseded" : nil)
         }
+        let fallen: Int = changes[grades.assignment.key]?.count(where: \.falls) ?? 0
+        guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
+        notes.append(
+            "check: \(counted(fallen, "grade")) of \(grades.name) fell without \(tests.joined(separator: " and ")). "
+                + "To lower nobody, make up each loss in \(Adjustments.fileName), with the kind points. Or keep the test, "
+                + "and give its points to those who failed it.")
     }
 
     var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }

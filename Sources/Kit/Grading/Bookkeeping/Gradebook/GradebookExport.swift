@@ -69,8 +69,8 @@ struct GradebookExport {
     /// How many students have a grade in each column.
     var summary: String {
         columns.enumerated().map { index, own in
-            "\(own.cells.count)\(index == 0 ? " of \(roster.students.count) students have a grade" : "") in "
-                + own.column.shown
+            (index == 0 ? "\(roster.share(of: own.cells.keys)) have a grade" : "\(roster.count(of: own.cells.keys))")
+                + " in \(own.column.shown)"
         }.joined(separator: ", ")
     }
 

@@ -148,7 +148,7 @@ struct AssignmentGrades {
         var lines: [String] = []
         if own.contains(where: \.isWaiting) {
             lines.append("not graded yet: \(student)")
-        } else if facts.hasRoster, outcomes[index] == nil, !isPending, let sheet {
+        } else if facts.hasRoster, outcomes[index] == nil, !isPending, index != match.roster.testStudent, let sheet {
             let duplicates = "the duplicates have different scores, so remove all but one"
             lines.append("no grade: \(student): \(ungraded == nil ? duplicates : sheet.status.rawValue)")
         }

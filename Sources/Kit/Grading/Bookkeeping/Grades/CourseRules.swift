@@ -66,6 +66,15 @@ struct CourseRules: Codable, Equatable {
         !isDue(before: other.policy.deadline) && !other.isDue(before: policy.deadline)
     }
 
+    /// The tests that had points under earlier rules, and have none now although their part is still graded.
+    func testsSwitchedOff(since earlier: CourseRules) -> [String] {
+        guard points != earlier.points else { return [] }
+        let parts: Set<String> = Set(points.keys.map { TestName($0).coursePart })
+        let paying: [String] = points.filter { ($0.value ?? 0) > 0 }.map(\.key)
+        return earlier.points.filter { ($0.value ?? 0) > 0 && !paying.contains($0.key) }.keys.map(TestName.init)
+            .filter { parts.contains($0.coursePart) }.map { String($0.method) }.sorted()
+    }
+
     /// The tests that count, but that a sheet lacks.
     func testsMissing(from sheet: ScoreSheet) -> Set<String> {
         Set(points.filter { $0.value != nil }.keys).subtracting(sheet.lines.map(\.test.name))

@@ -8,6 +8,8 @@ struct GradeList: Codable {
         /// The old and the new grade in the gradebook's units.
         let cells: [String]
         let isScaled: Bool
+        /// Whether the grade is a smaller share of its maximum than before.
+        let falls: Bool
     }
 
     var grades: [ListedGrade]
@@ -74,11 +76,14 @@ struct GradeList: Codable {
         return pairs.compactMap { old, new -> Change? in
             let cells: [String?] = [old?.cell(worth: oldWorth), new?.cell(worth: worth)]
             guard old?.value != new?.value || cells[0] != cells[1], new?.isPending != true else { return nil }
+            // The margin keeps equal shares equal after division.
+            let falls: Bool = (new?.share ?? .infinity) + 1e-9 < (old?.share ?? 0)
             return Change(
                 student: (new ?? old)?.student ?? "",
                 submission: (new ?? old)?.submissions.joined(separator: " and ") ?? "", old: old?.shown ?? "no grade",
                 new: new?.shown ?? "no grade", cause: cause ?? Self.cause(old, new, common: common),
-                cells: cells.map { $0 ?? "no grade" }, isScaled: cells != [old, new].map { $0?.cell(worth: nil) })
+                cells: cells.map { $0 ?? "no grade" }, isScaled: cells != [old, new].map { $0?.cell(worth: nil) },
+                falls: falls)
         }.sorted { ($0.student, $0.submission) < ($1.student, $1.submission) }
     }
 

@@ -52,6 +52,9 @@ struct ListedGrade: Codable, Equatable {
 
     var result: Double? { numbers.first }
 
+    /// The result as a fraction of the maximum.
+    var share: Double? { maximum.map { numbers[0] / $0 } }
+
     /// `text`, with the maximum score appended if it is missing.
     var shown: String { text + (maximum.flatMap { text.contains(" of ") ? nil : " of \(decimalText($0))" } ?? "") }
 

@@ -5,6 +5,9 @@ import Grading
 struct SubmissionTimes {
     /// The stored receipts and the new ones from the roster, by submission name.
     private(set) var receipts: [String: [Facts.Receipt]]
+    /// Whether some work counts as punctual only because Canvas did not mark it `LATE`.
+    private(set) var reliesOnCanvas: Bool = false
+    private var checks: DeadlineChecks
     private let match: RosterMatch
     private let rules: CourseRules
     private let students: Set<String>
@@ -25,6 +28,7 @@ struct SubmissionTimes {
         self.match = match
         self.receipts = receipts
         self.rules = rules
+        checks = DeadlineChecks(match, rules: rules)
         let roster = match.roster
         students = Set(roster.students.map(\.shown))
         timeColumn = ["lastmodifiedsubmission", "submissiontimestamp"].compactMap(roster.index).first
@@ -50,7 +54,7 @@ struct SubmissionTimes {
             "check: the exports disagree about unchanged work, so the earlier time counts. If an earlier export was "
             + "wrong, repeat this command with --reset-times. If the work was only handed in again, do nothing, or "
             + "settle its time in \(Adjustments.fileName), with the kind submitted."
-        let distinct: [String] = lines.filter { seen.insert($0).inserted }
+        let distinct: [String] = (lines + checks.report).filter { seen.insert($0).inserted }
         return distinct + (overridesRoster ? [doubt] : []) + (withoutTime > 0 ? [advice] : [])
     }
 
@@ -80,7 +84,15 @@ struct SubmissionTimes {
         let adjuster = try ScoreAdjuster(
             student.shown, rows: rows, time: time, isMarkedLate: isMarkedLate, policy: rules.policy, zone: rules.zone,
             lateHours: lateHours)
-        if submission != nil, adjuster.lacksTime { withoutTime += 1 }
+        guard index != match.roster.testStudent else { return adjuster }
+        if let submission { try checks.add(submission, of: index, rows: rows, adjuster: adjuster) }
+        // Work that is marked late gets a line of its own.
+        if let submission, adjuster.lacksTime, !isMarkedLate {
+            // A name that was matched by its words fits Canvas's pattern only by chance.
+            let isFromCanvas: Bool =
+                submission.author.system == .canvas && match.matches[submission.name]?.first?.status != .byWords
+            if isFromCanvas { reliesOnCanvas = true } else { withoutTime += 1 }
+        }
         if let line = adjuster.lateLine, match.roster.table != nil || rules.policy.deadline != nil {
             lines.append(line)
         }

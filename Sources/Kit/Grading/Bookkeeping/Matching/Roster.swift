@@ -50,6 +50,8 @@ package struct Roster {
     private(set) var pointsPossible: [String]?
     /// The kinds of identifier that at least one student has.
     private(set) var kinds: Set<Kind> = []
+    /// The index of the account that Canvas adds for an instructor's Student View.
+    private(set) var testStudent: Int?
     private var indices: [Key: [Int]] = [:]
 
     var path: String { table?.path ?? "" }
@@ -100,6 +102,18 @@ package struct Roster {
         if system == .moodle, let column = index(of: "identifier") { kinds[column] = .moodle }
         for row in table.rows { try add(row, kinds: kinds) }
         guard !students.isEmpty else { throw Problem("\(path) has a header, but no students.") }
+        // If several rows look like it, they are real students with such logins.
+        let suspects: [Int] = system == .canvas ? students.indices.filter { Self.isLikeTestStudent(students[$0]) } : []
+        testStudent = suspects.count == 1 ? suspects[0] : nil
+    }
+
+    /// Canvas translates the name, so it counts only in an export without logins.
+    private static func isLikeTestStudent(_ student: Student) -> Bool {
+        guard student.value(.number) == nil else { return false }
+        guard let login = student.value(.user) else {
+            return ["studenttest", "teststudent"].contains(student.name.letters)
+        }
+        return login.count >= 32 && login.allSatisfy(\.isHexDigit)
     }
 
     /// Creates a placeholder for when the instructor has passed no roster.
@@ -246,6 +260,13 @@ package struct Roster {
         }
         throw Problem("\(text.debugDescription) fits \(shown(all)). Write one of them as it is shown here.")
     }
+
+    /// Such as `3 of 5 students`, without the test student.
+    func share(of chosen: some Sequence<Int>) -> String {
+        "\(count(of: chosen)) of \(count(of: students.indices)) students"
+    }
+
+    func count(of students: some Sequence<Int>) -> Int { students.count { $0 != testStudent } }
 
     func shown(_ students: [Int]) -> String { students.map { self.students[$0].shown }.joined(separator: " and ") }
 

@@ -6,6 +6,8 @@ struct RosterMatch {
     let roster: Roster
     /// For each student's index in the roster, the submissions that count. Several count if their order is unknown.
     private(set) var submissions: [Int: [Submitted]] = [:]
+    /// For each student with several submissions, all of them, oldest first if their order is known.
+    private(set) var attempts: [Int: [Submitted]] = [:]
     /// The evidence for each submission, before the instructor's corrections.
     private(set) var matches: [String: [Matcher.Match]] = [:]
     /// The students who handed in each submission, without their teammates.
@@ -15,7 +17,7 @@ struct RosterMatch {
     /// Warnings for the instructor.
     private(set) var report: [String] = []
 
-    var summary: String { "\(submissions.count) of \(roster.students.count) students on the roster have a submission" }
+    var summary: String { "\(roster.share(of: submissions.keys)) on the roster have a submission" }
 
     /// - Parameters:
     ///   - corrections: the students that the instructor named for some submissions.
@@ -70,7 +72,7 @@ struct RosterMatch {
             report += isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
         }
         choose(among: found)
-        for index in roster.students.indices where found[index] == nil {
+        for index in roster.students.indices where found[index] == nil && index != roster.testStudent {
             report.append(absence(of: index, isDoubted: doubted.contains(index)))
         }
         report.sort()
@@ -178,6 +180,7 @@ struct RosterMatch {
         for (student, own) in found {
             submissions[student] = Self.lastAttempt(among: own)
             guard own.count > 1 else { continue }
+            attempts[student] = own.sorted { ($0.author.attempt ?? "") < ($1.author.attempt ?? "") }
             let names = own.map(\.name.debugDescription).joined(separator: " and ")
             report.append(
                 "duplicate: \(roster.shown([student])) submitted \(names)"

@@ -1,0 +1,75 @@
+import XCTest
+
+@testable import Bookkeeping
+
+/// What needs attention, and that its remedy ends that.
+final class AttentionTests: ClassTestCase {
+    private let course: String = "late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08\nlate-limit = 2 days\n"
+
+    func testOnlyCanvassTestStudentNeedNotSubmit() throws {
+        let login = String(repeating: "a1", count: 20)
+        let absences = [
+            "Testteilnehmer,9,,\(login)": 0, "Test Student,9,,": 0, "Test Student,9,,tstudent": 1,
+            "Max,9,s9,\(login)": 1, "Max,9,,\(login)\nEve,8,,\(login)b": 2,
+        ]
+        for (rows, count) in absences {
+            try useRoster(canvas() + "\n" + rows)
+            try preview(["doejo_12_1_a.zip": "30", "roeal_13_2_a.zip": "30", "poeed_14_3_a.zip": "30"])
+            XCTAssertEqual(attention.dropFirst().count, count, rows)
+            assertSaid("3 of \(3 + count) students")
+        }
+    }
+
+    func testWorkWithoutATimeOutsideCanvas() throws {
+        try useCourse(course)
+        try useRoster("Username\nalice\nbob\n")
+        try grade(["lab_2_4711_alice.zip": "30", "bob/a": "30"])
+        assertNeedsAttention("does not say when 2 students submitted")
+    }
+
+    func testAnAttemptPastTheLimitThatReplacesAnAcceptedOne() throws {
+        try useCourse(course)
+        try useRoster("Username\njo\n")
+        let names = ["07", "12", "13"].map { "Lab2A_jo_attempt_2027-02-\($0)-10-00-00_a" }
+        try grade(names.dropFirst().reduce(into: [:]) { $0["\($1).zip"] = "30" })
+        XCTAssertEqual(attention, [])
+        try grade(names.reduce(into: [:]) { $0["\($1).zip"] = "30" })
+        XCTAssertEqual(try results(), ["jo": "0"])
+        assertNeedsAttention("give \"\(names[1])\" and \"\(names[2])\" to nobody")
+        try adjust("jo,2A,score,0,too late")
+        try grade()
+        XCTAssertEqual(attention, [])
+        try adjust()
+        try put("Grades/matching.csv", "submission,student\n\(names[1]),nobody\n\(names[2]),nobody")
+        try grade()
+        XCTAssertEqual(try results(), ["jo": "30"])
+        XCTAssertEqual(attention, [])
+    }
+
+    func testATeamWithDifferentDeadlines() throws {
+        try useCourse(course)
+        try useRoster("Username,Team\njo,red\nal,red\n")
+        let rows = "red,2A,submitted,2027-02-09,mail\njo,2A,extension,1 day,flu"
+        try adjust(rows)
+        try grade(["red/a": "30"])
+        assertNeedsAttention("jo and al have different deadlines")
+        for value in ["2027-02-09", "0 days"] {
+            try adjust(rows, "al,2A,extension,\(value),as agreed")
+            try grade()
+            XCTAssertEqual(attention, [], value)
+        }
+    }
+
+    func testGradesThatFallWhenATestIsSwitchedOff() throws {
+        for runsTests in [false, true] {
+            try useCourse("seeds = 1")
+            try adjust("ed,2A,points,-3,style")
+            try grade(["jo/a": "30", "al/a": "22", "ed/a": "30"])
+            assertDidNotSay(" fell ")
+            try put("kit/Tests/Hidden/Lab2AExam/T.swift", "class T {\n    func testSecret() {}\n}")
+            try useCourse("[hidden points]\ntestSecret = off")
+            if runsTests { try grade() } else { try merge([], to: grades) }
+            assertNeedsAttention("1 grade of Lab2A fell without testSecret")
+        }
+    }
+}

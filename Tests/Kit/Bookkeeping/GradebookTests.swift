@@ -179,4 +179,19 @@ final class GradebookTests: ClassTestCase {
         try grade()
         assertSaid("to enter 24, pass --overwrite [Lab2A]")
     }
+
+    func testNoImportIsAdvisedIfAChangedGradeMissesItsCell() throws {
+        for (cell, work, option) in [("25", "30", " --overwrite"), ("EX", "30", ""), ("22", "broken", "")] {
+            try shell("rm -rf Grades")
+            options.overwrites = false
+            _ = try export(canvas(), ["doejo_12_1_a.zip": "22"])
+            _ = try export(canvas([cell, "", ""]), ["doejo_12_1_a.zip": work])
+            assertDidNotSay("; import")
+            XCTAssertEqual(output.last?.hasSuffix("--to \(grades) --assignment Lab2A\(option)"), true, "\(output)")
+            assertNeedsAttention(option.isEmpty ? "by hand: the file cannot set Lab2A of Doe" : "to enter 30")
+            (options.roster, options.overwrites) = (nil, !option.isEmpty)
+            try merge([], to: grades, assignment: "Lab2A")
+            assertSaid("\(option.isEmpty ? 0 : 1) of 3 students", "; import")
+        }
+    }
 }

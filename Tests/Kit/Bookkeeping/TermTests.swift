@@ -90,10 +90,27 @@ final class TermTests: ClassTestCase {
             guard new == real, output.count(where: { $0.hasPrefix("changed: ") }) == real.count else {
                 throw Mismatch(description: "changes: \(new), not \(real)")
             }
+            try checkLastLine(after: rows.dropFirst(1 + listed))
             listed += new.count
             before = after
         }
         return listed
+    }
+
+    /// An import is advised exactly if the file holds every change.
+    /// - Parameter changes: the new rows of `changes.csv`.
+    private func checkLastLine(after changes: ArraySlice<[String]>) throws {
+        let file = CSV.rows(in: FileManager.default.contents(atPath: "\(grades)/gradebook.csv") ?? Data())
+        let isComplete: Bool = changes.allSatisfy { change in
+            let cell: String? = file[0].firstIndex(of: change[1]).flatMap { column in
+                file.first { $0[0] == change[6] }?[column]
+            }
+            return (cell ?? "") == (change[8] == "no grade" ? "" : change[8])
+        }
+        let last: String = output.last ?? ""
+        guard last.contains("; import") == isComplete, last.contains("run labs merge") != isComplete else {
+            throw Mismatch(description: "\(last), with \(changes) and \(file)")
+        }
     }
 
     private func checkVersions(of all: ClassGrades, andHours used: [String: Int]) throws {

@@ -85,19 +85,11 @@ extension ClassGrades {
 
     /// The assignments whose changes each exported file lacks. A change stays here until it is exported.
     private func staleExports(after exports: ClassExports) -> [String: [String]] {
-        func outdated(_ file: String) -> [String] {
-            guard folder.ownFile(file) != nil else { return [] }
-            return all.map(\.assignment.key).filter {
-                changes[$0]?.isEmpty == false || folder.state.stale?[file]?.contains($0) == true
-            }
-        }
-        let exported: [String] = exports.gradebook?.columns.map(\.grades.assignment.key) ?? []
-        return [
-            "gradebook.csv": outdated("gradebook.csv").filter { !exported.contains($0) },
-            "feedback.zip": outdated("feedback.zip").filter {
-                exports.feedback == nil && folder.state.contents["feedback.zip"] == $0
-            },
-        ]
+        let file: String = "feedback.zip"
+        let isOld: Bool = exports.feedback == nil && folder.ownFile(file) != nil
+        let outdated: [String] = all.map(\.assignment.key).filter { isOld && folder.state.contents[file] == $0 }
+            .filter { changes[$0]?.isEmpty == false || folder.state.stale?[file]?.contains($0) == true }
+        return ["gradebook.csv": exports.advice.pending, file: outdated]
     }
 
     private func logChanges() throws {

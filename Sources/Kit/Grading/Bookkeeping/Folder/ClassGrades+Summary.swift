@@ -30,7 +30,9 @@ extension ClassGrades {
 
     /// The output of `publish`. Call it after the files are written, because writing them can add notices.
     func summary(of exports: ClassExports) -> [String] {
-        let general: [String] = noteLines + changeLines("changed") + (exports.gradebook?.report ?? []) + staleLines
+        let general: [String] =
+            noteLines + changeLines("changed") + (exports.gradebook?.report ?? []) + staleLines
+            + exports.advice.warnings
         var lines: [(text: String, urgency: Urgency)] = general.map { ($0, Urgency(of: $0)) }
         for grades in chosenGrades {
             var own: [String] = grades.report + (exports.notices[grades.assignment.key] ?? [])
@@ -49,7 +51,7 @@ extension ClassGrades {
             lines.append(("shard: run labs merge on the folders of all shards before you use these results", .action))
         }
         let table: [String] = ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init)
-        let rest: [String] = overview + Urgency.arrange(lines) + [exports.gradebook].compactMap { $0.map(conclusion) }
+        let rest: [String] = overview + Urgency.arrange(lines) + [exports.advice.conclusion].compactMap(\.self)
         return table + rest.map { $0.capped.replacing("\n", with: " ") }
     }
 
@@ -62,27 +64,16 @@ extension ClassGrades {
             + (unchanged.isEmpty ? [] : ["no earlier grade of \(unchanged.joined(separator: " or ")) changed"])
     }
 
-    /// Says how many students have a grade, and whether to import the gradebook.
-    private func conclusion(_ gradebook: Gradebook) -> String {
-        let file: String = "\(folder.path)/gradebook.csv"
-        let isReady: Bool = unfinished.isDisjoint(with: gradebook.columns.map(\.grades.assignment.key))
-        return gradebook.summary
-            + (isReady ? "; import \(file)" : "; \(file) is not ready, because grading is unfinished")
-    }
-
-    /// A warning for each exported file that lacks the latest changes.
+    /// A warning for each exported file that is out of date. `ImportAdvice` covers changes that the gradebook lacks.
     private var staleLines: [String] {
         var others: [String] = folder.retiredExports
         if changes.values.contains(where: { !$0.isEmpty }), let page = folder.ownFile("class.html") {
             others.append("stale: \(page) lacks these changes; run labs report \(folder.path.shellQuoted)")
         }
         return others
-            + all.map(\.assignment).flatMap { assignment in
-                [("gradebook.csv", "--roster"), ("feedback.zip", "--feedback-archive")]
-                    .filter { folder.state.stale?[$0.0]?.contains(assignment.key) == true }.map { name, option in
-                        "stale: \(folder.path)/\(name) lacks the changes of \(assignment.title); run labs merge with "
-                            + "--assignment \(assignment.key) and \(option)"
-                    }
+            + all.map(\.assignment).filter { folder.state.stale?["feedback.zip"]?.contains($0.key) == true }.map {
+                "stale: \(folder.path)/feedback.zip lacks the changes of \($0.title); run labs merge with "
+                    + "--assignment \($0.key) and --feedback-archive"
             }
     }
 }

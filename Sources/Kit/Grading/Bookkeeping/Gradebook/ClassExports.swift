@@ -5,6 +5,7 @@ import Grading
 /// The files to upload to a course system. They are made in memory first, so that an error leaves nothing written.
 struct ClassExports {
     let gradebook: Gradebook?
+    let advice: ImportAdvice
     /// The folder's log, with the grades of this gradebook added.
     let log: ExportLog
     /// The contents of `feedback.zip`; nil unless it was requested.
@@ -19,6 +20,7 @@ struct ClassExports {
         notices = try gradebook?.fill(log: &log, overwriting: all.options.overwrites ? all.chosen : []) ?? [:]
         self.gradebook = gradebook
         self.log = log
+        advice = ImportAdvice(all, gradebook: gradebook)
         guard all.options.writesFeedbackArchive else { return }
         for grades in all.chosenGrades {
             let system: CourseSystem = try Self.feedbackSystem(of: grades)

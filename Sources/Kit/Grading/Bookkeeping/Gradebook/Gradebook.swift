@@ -8,10 +8,19 @@ struct Gradebook {
         let column: GradeColumn
     }
 
+    /// A grade that this command changed, but that its column does not hold.
+    struct Gap {
+        let grades: AssignmentGrades
+        /// False if no option can put it into the file.
+        let needsOverwrite: Bool
+    }
+
     let columns: [Column]
+    private(set) var gaps: [Gap] = []
     /// Warnings for the instructor, except those about individual cells.
     private(set) var report: [String] = []
-    private let roster: Roster
+    let roster: Roster
+    private let changes: [String: [GradeList.Change]]
     private let renaming: Renaming
     private var export: GradebookExport
 
@@ -56,6 +65,7 @@ struct Gradebook {
         self.columns = columns.sorted { $0.grades.assignment.key < $1.grades.assignment.key }
         renaming = Renaming(to: roster, from: grades.folder.earlierRosters)
         export = GradebookExport(roster)
+        changes = grades.changes
     }
 
     /// The warnings of a dry run about a column.
@@ -86,24 +96,48 @@ struct Gradebook {
                         + "share a column: grade all of them with the same course file and tests.")
             }
             var outcomes: [Int: Outcome] = [:]
-            var absent: [String] = []
+            var absent: [Int] = []
             for (index, outcome) in own.grades.outcomes.sorted(by: { $0.key < $1.key }) {
                 if let row = row(of: index, in: own.grades), outcomes[row] == nil {
                     outcomes[row] = outcome
                 } else {
-                    absent.append(outcome.student)
+                    absent.append(index)
                 }
             }
             if !absent.isEmpty {
-                let names = absent.joined(separator: "; ")
-                report.append("left out: \(roster.path) has no row for the \(own.grades.name) of \(names)")
+                let students: [Roster.Student] = absent.map { own.grades.match.roster.students[$0] }
+                let names: String = students.map(\.shown).joined(separator: "; ")
+                // If most are absent, the roster is more likely to be the wrong one.
+                let label: String =
+                    absent.count <= outcomes.count && students.allSatisfy(roster.lacks) ? "dropped" : "left out"
+                report.append("\(label): \(roster.path) has no row for the \(own.grades.name) of \(names)")
             }
             log.apply(renaming, in: own.column.name)
             lines[assignment.key] = export.fill(
                 own.column, with: outcomes, maximum: maxima.first ?? 0, log: &log,
                 overwrites: overwriting.contains(assignment))
         }
+        for (own, filled) in zip(columns, export.columns) { findGaps(of: own.grades, in: filled) }
         return lines
+    }
+
+    private mutating func findGaps(of grades: AssignmentGrades, in filled: GradebookExport.Filled) {
+        for change in changes[grades.assignment.key] ?? [] {
+            // A student who has left has neither a grade nor a cell, and one who waits for a shard will get a grade.
+            guard let student = grades.match.roster.find(change.student, as: [.shown]).first,
+                grades.match.submissions[student]?.contains(where: \.isWaiting) != true
+            else { continue }
+            let row: Int? = row(of: student, in: grades)
+            let isHeld: Bool =
+                row.map { filled.cells[$0] != nil || filled.blank.contains($0) } ?? (grades.outcomes[student] == nil)
+            guard !isHeld else { continue }
+            let needsOverwrite: Bool = row.map(filled.protected.contains) ?? false
+            gaps.append(Gap(grades: grades, needsOverwrite: needsOverwrite))
+            guard !needsOverwrite else { continue }
+            report.append(
+                "by hand: the file cannot set \(grades.name) of \(change.student) to \(change.cells[1]). If the gradebook "
+                    + "should show that, change it there, and pass the new export with --roster.")
+        }
     }
 
     /// Maps a student's index in the assignment's roster to the index in the gradebook's roster.

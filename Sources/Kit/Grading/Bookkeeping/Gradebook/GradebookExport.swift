@@ -4,15 +4,19 @@ import Grading
 
 /// Writes grades in the import format of the course system that the roster came from.
 struct GradebookExport {
-    private struct Filled {
+    struct Filled {
         let column: GradeColumn
         let maximum: Int
         /// By the student's index in the roster.
         var cells: [Int: String] = [:]
+        /// The students whose cells `--overwrite` would fill.
+        var protected: Set<Int> = []
+        /// The students who have no grade, and whose cells in the file are empty.
+        var blank: Set<Int> = []
     }
 
     private let roster: Roster
-    private var columns: [Filled] = []
+    private(set) var columns: [Filled] = []
 
     init(_ roster: Roster) {
         self.roster = roster
@@ -33,6 +37,7 @@ struct GradebookExport {
         for (index, student) in roster.students.enumerated() {
             let cell = column.cell(of: student, log: &log)
             guard let outcome = outcomes[index] else {
+                if roster.system == .plain, cell.text == nil { filled.blank.insert(index) }
                 if let old = cell.text, cell.isOwn {
                     report.append("stale: \(student.shown) has \(old) from an earlier import, but no grade now")
                 }
@@ -45,6 +50,7 @@ struct GradebookExport {
             let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
             if let old = cell.text, old != new {
                 guard cell.mayBeReplaced(overwriting: overwrites) else {
+                    if cell.isNumber { filled.protected.insert(index) }
                     let remedy = cell.isNumber ? "pass --overwrite" : "clear the cell"
                     report.append(
                         "kept: \(student.shown) has \(old) in the gradebook, which labs did not write; to enter "

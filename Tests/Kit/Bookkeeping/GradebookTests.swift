@@ -194,4 +194,18 @@ final class GradebookTests: ClassTestCase {
             assertSaid("\(option.isEmpty ? 0 : 1) of 3 students", "; import")
         }
     }
+
+    func testOneCommandOverwritesTheCellsOfSeveralAssignments() throws {
+        for name in ["Lab2A", "Lab2B"] {
+            part = name
+            _ = try export("Username,Lab2A,Lab2B\njo,1,2\n", ["jo/a": "22"])
+        }
+        options.roster = nil
+        try adjust("jo,all,points,1,bonus")
+        try merge([], to: grades)
+        assertSaid("lacks 2 changed grades", "--to \(grades) --overwrite")
+        options.overwrites = true
+        try merge([], to: grades)
+        XCTAssertEqual(try lines("Grades/gradebook.csv").last, "jo,23,23")
+    }
 }

@@ -22,7 +22,7 @@ extension TermTests {
     }
 
     func testFollowingTheLastLineBringsEveryGradeIntoCanvas() throws {
-        try useCourse("late-penalty = 10%\n[Lab2]\ndeadline = 2027-03-01\n")
+        try useCourse("late-hours = 9\nlate-penalty = 10%\n[Lab2]\ndeadline = 2027-03-01\n")
         var commands: Int = 0
         for seed: UInt64 in 1...sampleSize(4, of: 20) {
             state = seed
@@ -50,6 +50,8 @@ extension TermTests {
                 }
                 XCTAssertEqual(attention, [], place)
                 XCTAssertEqual(output.count { $0.contains("did not mark LATE") }, 1, place)
+                XCTAssertFalse(try text("Grades/late-hours.csv").contains("(99)"), place)
+                assertDidNotSay("the gradebook of Lab2A-Lab2B")
                 commands += try followLastLines(into: &canvas, place)
                 for lab in downloads.keys {
                     for id in canvas.names.keys {

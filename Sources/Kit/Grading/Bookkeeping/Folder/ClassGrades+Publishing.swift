@@ -33,11 +33,12 @@ extension ClassGrades {
             try folder.writeTable(lateHours.csv, as: LateHoursLedger.tableName)
         }
         if let gradebook = exports.gradebook {
-            try setAside("gradebook", ".csv", for: Data(gradebook.csv.utf8))
+            let held: [Assignment] = gradebook.columns.map(\.grades.assignment).filter(isChosen)
+            try setAside("gradebook", ".csv", for: Data(gradebook.csv.utf8), of: held)
             try folder.writeTable(gradebook.csv, as: "gradebook")
         }
         if let feedback = exports.feedback {
-            try setAside("feedback", ".zip", for: feedback)
+            try setAside("feedback", ".zip", for: feedback, of: chosen)
             try GradesFolder.write(feedback, to: "\(folder.path)/feedback.zip")
         }
         folder.state.stale = staleExports(after: exports)
@@ -121,8 +122,8 @@ extension ClassGrades {
     }
 
     /// Archives the existing export if it is for other assignments, because it may not have been uploaded yet.
-    private func setAside(_ name: String, _ suffix: String, for new: Data) throws {
-        let keys = chosen.map(\.key).joined(separator: "-")
+    private func setAside(_ name: String, _ suffix: String, for new: Data, of assignments: [Assignment]) throws {
+        let keys = assignments.map(\.key).joined(separator: "-")
         guard let earlier = folder.state.contents.updateValue(keys, forKey: name + suffix), earlier != keys,
             let data = FileManager.default.contents(atPath: "\(folder.path)/\(name)\(suffix)"), data != new
         else { return }

@@ -38,7 +38,7 @@ struct ImportAdvice {
             conclusion = start + lack(missing[index])
             warnings.remove(at: index)
         } else if let gradebook, !gradebook.gaps.isEmpty {
-            conclusion = "\(start)\(file) lacks \(remedy(forGapsIn: gradebook))"
+            conclusion = "\(start)\(file) lacks \(remedy(forGapsIn: gradebook, of: grades))"
         } else if gradebook != nil {
             conclusion = "\(start)import \(file)" + (missing.first.map { ", and then run \(command(for: $0))" } ?? "")
             pending = missing.map(\.assignment.key)
@@ -50,14 +50,17 @@ struct ImportAdvice {
             + (grades.facts.roster == nil ? " --roster FILE" : "")
     }
 
-    private func remedy(forGapsIn gradebook: Gradebook) -> String {
+    private func remedy(forGapsIn gradebook: Gradebook, of grades: ClassGrades) -> String {
         let gaps: [Gradebook.Gap] = gradebook.gaps
         let first: AssignmentGrades = gaps[0].grades
         // The command must fill in the same roster, or it would not see what others have entered.
         let isStored: Bool = gradebook.roster.system == .plain || gradebook.roster.table == first.facts.roster
-        let again: String =
-            isStored && gaps.allSatisfy { $0.grades.assignment == first.assignment }
-            ? command(for: first) : "\(merge) --roster \(gradebook.roster.path.shellQuoted)"
+        var again: String = merge
+        if isStored, gaps.allSatisfy({ $0.grades.assignment == first.assignment }) {
+            again = command(for: first)
+        } else if grades.options.roster != nil || grades.all.contains(where: { $0.facts.roster == nil }) {
+            again += " --roster \(gradebook.roster.path.shellQuoted)"
+        }
         var steps: [String] = []
         if gaps.contains(where: { !$0.needsOverwrite }) { steps.append("settle each line \"by hand\" above, and then") }
         let overwrites: Bool = gaps.contains(where: \.needsOverwrite)

@@ -65,7 +65,7 @@ struct LateHoursLedger {
         }
         missing = unmatched.filter { accounts[$0].used > 0 }.map { accounts[$0].student.shown }
         firstNew = accounts.count
-        for (row, student) in roster.students.enumerated() {
+        for (row, student) in roster.students.enumerated() where row != roster.testStudent {
             var account: Account = Account(student: student, isFromRoster: roster.table != nil)
             guard let index = current[row] else {
                 current[row] = accounts.count

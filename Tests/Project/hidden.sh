@@ -93,8 +93,9 @@ holds "no requirement is cited" lacks Requirement:
 shows 'failed: testError \(a mistake in the test\)'
 holds "no step of the solution is blamed" lacks "violating step"
 
-expect 1 "Lab2A loses 2 points in 2 tests: 2A.2 (assertionFailed)" run CitedAssertions/
-holds "a cited assertion does not cap the lab" lacks "is capped"
+expect 1 "0 of 2 points" run CitedAssertions/
+holds "an assertion cites the requirement from isAbout, and is still no violation of safety" \
+    test "$(grep '"requirement":"2A.2"' "$LAB_RESULTS" | grep -c '"severity":"liveness"')" -eq 2
 
 # The crash checks that a corrected score reaches the next process.
 for profile in 'standard 1' 'mit 4'; do

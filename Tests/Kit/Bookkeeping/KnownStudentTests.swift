@@ -32,6 +32,9 @@ final class KnownStudentTests: ClassTestCase {
         assertNeedsAttention("\"al\" is not on the roster of Lab2A")
         try adjust("jo,Lab2B,points,1,bonus")
         assertProblem("\"jo\" is not on the roster") { try grade() }
+        // This roster has nothing by which to tell who has left.
+        try useRoster("ID\n4711\n")
+        assertProblem("\"jo\" is not on the roster") { try grade() }
     }
 
     func testAnEarlierNameFindsOnlyTheStudentWithTheSameIDs() throws {

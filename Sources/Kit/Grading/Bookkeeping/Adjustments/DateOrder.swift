@@ -38,7 +38,8 @@ struct DateOrder {
         }
         guard let table, isNeeded, isSettled, let example = dayFirst ?? monthFirst else { return }
         note =
-            "note: the dates in \(table.path) are read with the \(dayFirst == nil ? "month" : "day") first, like \(example)"
+            "note: the dates in \(table.path) are read with the \(dayFirst == nil ? "month" : "day") first, "
+            + "like \(example)"
     }
 
     private var isSettled: Bool { (dayFirst == nil) != (monthFirst == nil) }

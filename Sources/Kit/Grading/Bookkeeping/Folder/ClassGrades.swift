@@ -98,8 +98,8 @@ package struct ClassGrades {
         guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
         notes.append(
             "check: \(counted(fallen, "grade")) of \(grades.name) fell without \(tests.joined(separator: " and ")). "
-                + "To lower nobody, make up each loss in \(Adjustments.fileName), with the kind points. Or keep the test, "
-                + "and give its points to those who failed it.")
+                + "To lower nobody, make up each loss in \(Adjustments.fileName), with the kind points. Or keep "
+                + "the test, and give its points to those who failed it.")
     }
 
     var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }

@@ -135,8 +135,8 @@ struct Gradebook {
             gaps.append(Gap(grades: grades, needsOverwrite: needsOverwrite))
             guard !needsOverwrite else { continue }
             report.append(
-                "by hand: the file cannot set \(grades.name) of \(change.student) to \(change.cells[1]). If the gradebook "
-                    + "should show that, change it there, and pass the new export with --roster.")
+                "by hand: the file cannot set \(grades.name) of \(change.student) to \(change.cells[1]). If the "
+                    + "gradebook should show that, change it there, and pass the new export with --roster.")
         }
     }
 

@@ -16,8 +16,9 @@ struct DeadlineChecks {
     var report: [String] {
         replacedAttempts
             + extensions.values.filter { Set($0.values).count > 1 }.map { team in
-                "check: the teammates \(match.roster.shown(team.keys.sorted())) have different deadlines. Give them the same "
-                    + "extension in \(Adjustments.fileName), or give 0 days to those who keep the usual deadline."
+                "check: the teammates \(match.roster.shown(team.keys.sorted())) have different deadlines. Give "
+                    + "them the same extension in \(Adjustments.fileName), or give 0 days to those who keep the "
+                    + "usual deadline."
             }.sorted()
     }
 
@@ -46,7 +47,7 @@ struct DeadlineChecks {
             : "give \(later) to nobody in \(MatchingFile.name)"
         replacedAttempts.append(
             "check: the last attempt of \(name) is past the late limit and earns nothing, but it replaces "
-                + "\(attempts[accepted].name.debugDescription). To count that one, \(remedy). To keep the zero, set a score "
-                + "of 0 in \(Adjustments.fileName).")
+                + "\(attempts[accepted].name.debugDescription). To count that one, \(remedy). To keep the zero, "
+                + "set a score of 0 in \(Adjustments.fileName).")
     }
 }

@@ -1,5 +1,5 @@
-/// Everybody who is or was on the roster of one of a folder's assignments. It tells a student who has left, or has a new
-/// name, from a typing mistake.
+/// Everybody who is or was on the roster of one of a folder's assignments. It tells a student who has left, or has a
+/// new name, from a typing mistake.
 struct KnownStudents {
     /// A student has one entry for each name and set of IDs.
     private let everybody: Roster
@@ -37,8 +37,8 @@ struct KnownStudents {
         guard !students.isEmpty, students.allSatisfy(roster.lacks) else { return nil }
         if let latest, !students.allSatisfy(latest.lacks) {
             return
-                "unused: \(place)\(text.debugDescription) is not on the roster of \(assignment.title). To apply the row, "
-                + "run labs merge with --assignment \(assignment.key) and a newer --roster."
+                "unused: \(place)\(text.debugDescription) is not on the roster of \(assignment.title). To apply "
+                + "the row, run labs merge with --assignment \(assignment.key) and a newer --roster."
         }
         return "dropped: \(place)\(text.debugDescription) is no longer on the roster, so the row is unused"
     }
@@ -52,7 +52,9 @@ extension CSVTable {
 extension Roster {
     /// Whether nobody here can be this student from another roster.
     func lacks(_ other: Student) -> Bool {
-        other.lastingIDs.allSatisfy { find($0.text, as: [$0.kind]).isEmpty }
+        let isComparable: Bool =
+            other.lastingIDs.contains { kinds.contains($0.kind) } || kinds.contains(.name) && !other.name.isEmpty
+        return isComparable && other.lastingIDs.allSatisfy { find($0.text, as: [$0.kind]).isEmpty }
             && find(other.name, as: [.name]).allSatisfy { row in
                 // If only one ID differs, it may have been corrected.
                 let kinds: [Kind] = students[row].kindsOfID(sharedWith: other)

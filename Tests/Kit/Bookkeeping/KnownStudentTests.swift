@@ -9,6 +9,8 @@ final class KnownStudentTests: ClassTestCase {
         try adjust("aroe,Lab2A,points,-1,style", "Al Roe,all,points,-1,style")
         try put("Grades/matching.csv", "submission,student\nx,aroe;epoe")
         try grade(["doejo_12_1_a.zip": "30", "roeal_13_2_a.zip": "22", "x/a": "22"])
+        try useRoster(canvas().replacing("Roe, Al", with: "Roe, Max"))
+        try grade()
         try useRoster(canvas().replacing(/"Roe.*\n/, with: ""))
         for (sources, out) in [([], grades), ([], grades), ([grades], "\(folder)/Merged")] {
             try merge(sources, to: out)

@@ -54,8 +54,9 @@ struct RosterMatch {
             }
             for student in Set(students) { found[student, default: []].append(submission) }
             for (position, match) in own.enumerated() where match.status != .matched {
+                // Any candidate will do, because a student who had two names is there twice.
                 if match.status == .unknown,
-                    let index = former[submission.name]?.dropFirst(position).first?.students.first
+                    let index = former[submission.name]?.dropFirst(position).first?.candidates.first
                 {
                     report.append(
                         "dropped: \(dropped[index].shown) is no longer on the roster, and gets no grade for "

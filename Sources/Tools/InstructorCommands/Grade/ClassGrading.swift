@@ -61,9 +61,9 @@ struct ClassGrading {
         let lines: [String] = try ClassGrades(folder, about: [assignment], options: options.forClass).publish()
         let reports = folder.reportsPath(of: assignment)
         note("\(graded) graded, \(entries.count - graded) unchanged; see \(out)/scores.csv and \(reports)")
-        for line in lines { print(line) }
-        fflush(nil)
+        // The last line says what to do next, so nothing may follow it.
         grading.warnOfHiddenTests(on: folder.records(of: assignment).map(\.sheet))
+        for line in lines { print(line) }
         return haveAllPassed
     }
 }

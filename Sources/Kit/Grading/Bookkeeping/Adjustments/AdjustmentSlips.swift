@@ -3,6 +3,8 @@ import GradePolicy
 extension AssignmentGrades {
     /// A submission time that is further than this from the deadline probably has the wrong year.
     private static let longestDistance: Int = 180 * 24 * 60
+    /// Swapping day and month moves a date by about four weeks or more.
+    private static let longestAmbiguousDistance: Int = 21 * 24 * 60
 
     /// A warning for each adjustment that is valid, but probably a mistake.
     /// - Parameter path: the adjustments file.
@@ -34,9 +36,11 @@ extension AssignmentGrades {
             return "the result of \(decimalText(result)) is above the maximum of \(decimalText(maximum))"
         case .submitted(let time), .extendedTo(let time):
             guard let deadline = rules.policy.deadline,
-                let minutes = time.minutes(after: deadline, in: rules.zone ?? .gmt), abs(minutes) > Self.longestDistance
+                let minutes = time.minutes(after: deadline, in: rules.zone ?? .gmt),
+                abs(minutes) > (row.hasAmbiguousDate ? Self.longestAmbiguousDistance : Self.longestDistance)
             else { return nil }
             return "\(time) is \(abs(minutes) / (24 * 60)) days \(minutes < 0 ? "before" : "after") the deadline"
+                + (row.hasAmbiguousDate ? ", so day and month may be swapped. Write it as year-month-day" : "")
         case .extended, .excused: return nil
         }
     }

@@ -38,12 +38,20 @@ struct Adjustments {
         let assignment: String?
         let change: Change
         let reason: String
+        /// Whether another row has settled the order of its day and month.
+        var hasAmbiguousDate: Bool = false
+
+        var isTeammatesTime: Bool { line == 0 && change.isTime }
+
+        func isPersonal(in roster: Roster) -> Bool { roster.team(student).members.isEmpty }
     }
 
     /// The rows that concern one assignment.
     struct Selection {
         /// By the student's index in the roster.
         var rows: [Int: [Row]] = [:]
+        /// Each student's own extension for all assignments, even if another row overrides it.
+        var standingExtensions: [Int: Row] = [:]
         /// An error message, by line, for each row that applies to all assignments and names an unknown student.
         var unmatchedRows: [Int: String] = [:]
         /// A line for each row whose student is only on other rosters.
@@ -80,7 +88,9 @@ struct Adjustments {
                 if cells[0].isEmpty { throw Problem("the student is missing. Write an ID or a name.") }
                 if cells[4].isEmpty { throw Problem("the reason is missing. The student will see it.") }
                 rows.append(
-                    Row(line: row.line, student: cells[0], assignment: assignment, change: change, reason: cells[4]))
+                    Row(
+                        line: row.line, student: cells[0], assignment: assignment, change: change, reason: cells[4],
+                        hasAmbiguousDate: DateOrder.isAmbiguous(cells[3])))
             } catch let problem as Problem {
                 mistakes.append("\(path):\(row.line): \(problem.description)")
             }
@@ -167,6 +177,9 @@ struct Adjustments {
                             place + "line \(other.line) already gives \(roster.shown([student])) \(name). Keep one.")
                     }
                     found[student, default: []].append((row, rank))
+                    if row.change.isExtension, row.assignment == nil, row.isPersonal(in: roster) {
+                        selection.standingExtensions[student] = row
+                    }
                 }
             } catch {
                 if let notice = known.notice(ofAbsent: row.student, at: place, from: roster, of: assignment) {
@@ -190,6 +203,6 @@ struct Adjustments {
     /// Of a student's extensions or times, the highest rank wins: one assignment over all, then a person over a team.
     private static func rank(of row: Row, in roster: Roster) -> Int {
         guard row.change.isExtension || row.change.isTime else { return 0 }
-        return (row.assignment == nil ? 0 : 2) + (roster.team(row.student).members.isEmpty ? 1 : 0)
+        return (row.assignment == nil ? 0 : 2) + (row.isPersonal(in: roster) ? 1 : 0)
     }
 }

@@ -44,13 +44,15 @@ struct DateOrder {
 
     private var isSettled: Bool { (dayFirst == nil) != (monthFirst == nil) }
 
+    static func isAmbiguous(_ cell: String) -> Bool { SlashDate(in: cell)?.isAmbiguous == true }
+
     func timestamp(_ cell: String) -> Timestamp? { Timestamp(unambiguous(cell)) }
 
     /// Why a cell cannot be read, and what to write instead.
     func advice(for cell: String) -> String {
         let text: String = unambiguous(cell)
         var advice: String = Timestamp.advice(for: text)
-        if let dayFirst, let monthFirst, SlashDate(in: text)?.isAmbiguous == true {
+        if let dayFirst, let monthFirst, Self.isAmbiguous(text) {
             advice = "The file has both \(dayFirst) and \(monthFirst). \(advice)"
         }
         let mayBeConverted: Bool = text.drop(while: \.isNumber).hasPrefix("/")

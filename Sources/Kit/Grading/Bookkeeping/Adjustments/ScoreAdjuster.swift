@@ -10,7 +10,7 @@ struct ScoreAdjuster {
     /// The extension and the submission time, which change no points by themselves.
     private var steps: [Outcome.Step] = []
     /// Nil if the submission was on time, or its time is unknown.
-    private var minutesLate: Int?
+    private(set) var minutesLate: Int?
     /// Nil if the course gives no late hours.
     private let lateHours: LateHoursLedger.Balance?
     /// How many minutes the student's deadline is after the course's.
@@ -24,6 +24,7 @@ struct ScoreAdjuster {
     /// The inputs of the result other than the score. They are compared to explain why a grade changed.
     let inputs: [String: String]
     static let adjustmentsInput: String = "the adjustments"
+    static let teamTimeInput: String = "the team's time"
 
     /// - Parameters:
     ///   - time: when it was submitted; nil if neither the download nor the roster says.
@@ -40,11 +41,12 @@ struct ScoreAdjuster {
         self.lateHours = lateHours
         let terms = [policy.deadline?.description, policy.penalty?.description, zone?.identifier]
         var inputs: [String: String] = [
-            Self.adjustmentsInput: rows.map { "\($0.change)" }.joined(separator: ", "),
+            Self.adjustmentsInput: rows.filter { !$0.isTeammatesTime }.map { "\($0.change)" }.joined(separator: ", "),
             "the deadline or the late policy": (terms + [policy.grace, policy.limit].map { $0?.description })
                 .map { $0 ?? "-" }.joined(separator: ", ") + (lateHours.map { ", \($0.hours.budget) late hours" } ?? "")
                 ,
         ]
+        inputs[Self.teamTimeInput] = rows.first(where: \.isTeammatesTime)?.change.time?.description
         inputs["the submission time"] = time?.description
         inputs["the late hours used on earlier assignments"] = lateHours.map { "\($0.hours.usedBefore - $0.prepaid)" }
         self.inputs = inputs
@@ -53,6 +55,7 @@ struct ScoreAdjuster {
         var extraMinutes: Int = 0
         for row in rows {
             switch row.change {
+            case .extended(0): break
             case .extended(let minutes):
                 extraMinutes = minutes
                 steps.append(.init(text: "Extension of \(LatePolicy.text(minutes: minutes))", reason: row.reason))
@@ -60,7 +63,8 @@ struct ScoreAdjuster {
                 if let usual = policy.deadline, date.minutes(after: usual, in: zone) ?? 0 < 0 {
                     throw Problem(
                         "the extension of \(student) until \(date) ends before the deadline \(usual). "
-                            + "Correct its date.")
+                            + "Correct line \(row.line) of the adjustments"
+                            + (row.assignment == nil ? ": name one assignment, or give a length of time." : "."))
                 }
                 deadline = date
                 steps.append(.init(text: "Extension until \(date)", reason: row.reason))
@@ -149,7 +153,8 @@ struct ScoreAdjuster {
         }
         for row in rows {
             guard case .score(let score) = row.change else { continue }
-            outcome.steps.append(.init(text: "Score set to \(decimalText(score))", reason: row.reason))
+            let instead: String = outcome.steps.contains { $0.points != nil } ? ", without that penalty" : ""
+            outcome.steps.append(.init(text: "Score set to \(decimalText(score))\(instead)", reason: row.reason))
             outcome.result = score
         }
         for row in rows { if case .points(let points) = row.change { add(points, "Points", row.reason) } }

@@ -68,8 +68,8 @@ package struct ClassGrades {
         notes += folder.retirementNotices + overlaps + (download == nil ? folder.shardsWithoutRecords : [])
         if chosenGrades.contains(where: \.times.reliesOnCanvas) {
             notes.append(
-                "note: work that Canvas did not mark LATE counts as on time, so Canvas must have the due date of "
-                    + Course.fileName)
+                "note: work that Canvas did not mark LATE counts as on time, so check that the due date in Canvas "
+                    + "matches \(Course.fileName)")
         }
         notes += lateHours.notes + uncountedLateHours + unusedHiddenPoints + unreadAdjustments(besides: users.keys)
         for (path, users) in users.sorted(by: { $0.key < $1.key }) {
@@ -97,7 +97,8 @@ package struct ClassGrades {
         let fallen: Int = changes[grades.assignment.key]?.count(where: \.falls) ?? 0
         guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
         notes.append(
-            "check: \(counted(fallen, "grade")) of \(grades.name) fell without \(tests.joined(separator: " and ")). "
+            "check: \(counted(fallen, "grade")) of \(grades.name) fell because \(tests.joined(separator: " and ")) "
+                + "no longer \(tests.count == 1 ? "earns" : "earn") points. "
                 + "To lower nobody, make up each loss in \(Adjustments.fileName), with the kind points. Or keep "
                 + "the test, and give its points to those who failed it.")
     }

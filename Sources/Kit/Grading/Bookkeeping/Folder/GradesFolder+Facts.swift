@@ -47,10 +47,11 @@ extension GradesFolder {
         if let table = options.roster?.table, count == 1 || !facts.hasRoster {
             facts.setRoster(table)
             facts.earlier = nil
-        } else if let table = options.roster?.table, facts.roster?.rows != table.rows, facts.earlier == nil {
+        } else if let new = options.roster, let old = facts.roster, old.rows != new.table?.rows {
+            let label: String = try new.hasNews(since: Roster(old)) ? "kept" : "note"
             notices.append(
-                "kept: \(assignment.title) keeps the roster with which it was graded. To replace it, pass --assignment "
-                    + assignment.key)
+                "\(label): \(assignment.title) keeps the roster with which it was graded. To replace it, pass "
+                    + "--assignment \(assignment.key)")
         }
         // Discard the legacy grades once they can be recomputed. Late penalties, which are the steps without a reason,
         // need the course file for that.

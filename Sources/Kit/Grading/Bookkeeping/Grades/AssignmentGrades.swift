@@ -56,7 +56,7 @@ struct AssignmentGrades {
         }
         let found: Adjustments.Selection =
             try adjustments?.rows(of: assignment, in: match.roster, known: known) ?? .init()
-        times = SubmissionTimes(match, receipts: facts.times ?? [:], rules: rules, adjustments: found.rows)
+        times = SubmissionTimes(match, receipts: facts.times ?? [:], rules: rules, adjustments: found)
         for submission in submissions {
             sheets[submission.name] = submission.record.map(rules.sheet)
             sheets[submission.name]?.outcomes = nil
@@ -69,7 +69,7 @@ struct AssignmentGrades {
         for student in match.roster.students.indices {
             results += try grade(student, rows: found.rows[student] ?? [], maximum: maximum)
         }
-        report += found.report + times.report + match.report + results
+        report += found.report + times.report + match.report + match.absences(besides: outcomes.keys) + results
     }
 
     /// The records as reports show them.

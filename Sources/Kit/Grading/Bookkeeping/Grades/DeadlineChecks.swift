@@ -2,33 +2,69 @@ import GradePolicy
 
 /// Finds grades that follow the late policy, but that the instructor may not intend.
 struct DeadlineChecks {
+    private struct Member {
+        let student, extensionMinutes: Int
+        let hasOwnExtension, isLate: Bool
+        let ownTime: Timestamp?
+    }
+
     private let match: RosterMatch
     private let rules: CourseRules
-    /// For each submission, the minutes by which each of its students' deadlines is extended.
-    private var extensions: [String: [Int: Int]] = [:]
-    private var replacedAttempts: [String] = []
+    private let standingExtensions: [Int: Adjustments.Row]
+    /// By the submission's name.
+    private var teams: [String: [Member]] = [:]
+    private var lines: [String] = []
 
-    init(_ match: RosterMatch, rules: CourseRules) {
+    init(_ match: RosterMatch, rules: CourseRules, standingExtensions: [Int: Adjustments.Row]) {
         self.match = match
         self.rules = rules
+        self.standingExtensions = standingExtensions
     }
 
-    var report: [String] {
-        replacedAttempts
-            + extensions.values.filter { Set($0.values).count > 1 }.map { team in
-                "check: the teammates \(match.roster.shown(team.keys.sorted())) have different deadlines. Give "
-                    + "them the same extension in \(Adjustments.fileName), or give 0 days to those who keep the "
-                    + "usual deadline."
-            }.sorted()
-    }
+    var report: [String] { lines + teams.values.flatMap(differences).sorted() }
 
     mutating func add(_ submission: Submitted, of student: Int, rows: [Adjustments.Row], adjuster: ScoreAdjuster) throws
     {
         guard !rows.contains(where: \.change.replacesScore) else { return }
-        if !rows.contains(where: { $0.change == .extended(0) }) {
-            extensions[submission.name, default: [:]][student] = adjuster.extensionMinutes
+        let own: [Adjustments.Change] = rows.filter { $0.isPersonal(in: match.roster) }.map(\.change)
+        let member: Member = Member(
+            student: student, extensionMinutes: adjuster.extensionMinutes,
+            hasOwnExtension: own.contains(where: \.isExtension), isLate: adjuster.minutesLate != nil,
+            ownTime: own.compactMap(\.time).first)
+        teams[submission.name, default: []].append(member)
+        checkStandingExtension(of: member)
+        if adjuster.isOverLimit { try checkAttempts(of: student, rows: rows) }
+    }
+
+    private func differences(in team: [Member]) -> [String] {
+        let start: String = "check: the teammates \(match.roster.shown(team.map(\.student))) have different"
+        var lines: [String] = []
+        if Set(team.map(\.extensionMinutes)).count > 1, !team.allSatisfy(\.hasOwnExtension) {
+            lines.append(
+                "\(start) deadlines. Give them the same extension in \(Adjustments.fileName). If you intend the "
+                    + "difference, give each member a row, with 0 days for the usual deadline.")
         }
-        guard adjuster.isOverLimit, let attempts = match.attempts[student] else { return }
+        if Set(team.compactMap(\.ownTime?.description)).count > 1, team.contains(where: \.isLate) {
+            lines.append(
+                "\(start) times for one submission. Keep one of them in \(Adjustments.fileName). To spare a "
+                    + "member the penalty, give an extension.")
+        }
+        return lines
+    }
+
+    private mutating func checkStandingExtension(of member: Member) {
+        guard member.isLate, !member.hasOwnExtension, let row = standingExtensions[member.student],
+            let standing = try? ScoreAdjuster(
+                "", rows: [row], time: nil, isMarkedLate: false, policy: rules.policy, zone: rules.zone, lateHours: nil),
+            standing.extensionMinutes > member.extensionMinutes
+        else { return }
+        lines.append(
+            "check: the team's extension overrides the longer one of \(match.roster.shown([member.student])) in line "
+                + "\(row.line) of \(Adjustments.fileName). To choose, give that student a row for this assignment.")
+    }
+
+    private mutating func checkAttempts(of student: Int, rows: [Adjustments.Row]) throws {
+        guard let attempts = match.attempts[student] else { return }
         let name: String = match.roster.shown([student])
         let accepted: Int? = try attempts.lastIndex { attempt in
             guard match.submissions[student]?.contains(where: { $0.name == attempt.name }) == false else {
@@ -45,7 +81,7 @@ struct DeadlineChecks {
             match.roster.table == nil
             ? "remove \(later) from the class folder and grade again"
             : "give \(later) to nobody in \(MatchingFile.name)"
-        replacedAttempts.append(
+        lines.append(
             "check: the last attempt of \(name) is past the late limit and earns nothing, but it replaces "
                 + "\(attempts[accepted].name.debugDescription). To count that one, \(remedy). To keep the zero, "
                 + "set a score of 0 in \(Adjustments.fileName).")

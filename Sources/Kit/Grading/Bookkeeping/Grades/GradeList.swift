@@ -102,7 +102,10 @@ struct GradeList: Codable {
         guard let old, let new else { return "the adjustments or the roster changed" }
         if old.value == new.value { return "the gradebook's maximum changed" }
         if old.earned == ScoreSheet.Status.incomplete.rawValue { return "its grading has finished" }
-        let changed = new.inputs.filter { old.inputs[$0.key] ?? $0.value != $0.value }.keys.sorted()
+        var changed: [String] = new.inputs.filter { old.inputs[$0.key] ?? $0.value != $0.value }.keys.sorted()
+        let shared: String = ScoreAdjuster.teamTimeInput
+        if changed.isEmpty, old.inputs[shared] == nil, new.inputs[shared] != nil { return "\(shared) now applies" }
+        if (old.inputs[shared] == nil) != (new.inputs[shared] == nil) { changed.append(shared) }
         if changed.isEmpty, new.submissions.isEmpty { return "the points changed" }
         // With the same inputs and the same earned score, only an earlier kit's count of the time can differ.
         if changed.isEmpty, old.earned == new.earned { return "lateness is now counted in elapsed hours" }

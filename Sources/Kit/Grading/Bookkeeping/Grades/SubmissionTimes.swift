@@ -18,26 +18,26 @@ struct SubmissionTimes {
     /// The times that the adjustments give to each submission, through any student for whom it counts.
     private var givenTimes: [String: [Timestamp]] = [:]
     private var lines: [String] = []
-    private var withoutTime: Int = 0
+    private var withoutTime: Set<Int> = []
     private var overridesRoster: Bool = false
 
     init(
         _ match: RosterMatch, receipts: [String: [Facts.Receipt]], rules: CourseRules,
-        adjustments: [Int: [Adjustments.Row]]
+        adjustments: Adjustments.Selection
     ) {
         self.match = match
         self.receipts = receipts
         self.rules = rules
-        checks = DeadlineChecks(match, rules: rules)
+        checks = DeadlineChecks(match, rules: rules, standingExtensions: adjustments.standingExtensions)
         let roster = match.roster
         students = Set(roster.students.map(\.shown))
-        timeColumn = ["lastmodifiedsubmission", "submissiontimestamp"].compactMap(roster.index).first
+        timeColumn = roster.timeColumn
         statusColumn = roster.system == .moodle ? roster.index(of: "status") : nil
         dueColumn = roster.system == .moodle ? roster.index(of: "duedate") : nil
         hasOverrides = dueColumn.map { column in Set(roster.students.map { $0.cells[column] }).count > 1 } ?? false
         dates = DateOrder(of: roster.table, columns: [timeColumn, dueColumn].compactMap(\.self))
         lines = [dates.note].compactMap(\.self)
-        for (student, rows) in adjustments.sorted(by: { $0.key < $1.key }) {
+        for (student, rows) in adjustments.rows.sorted(by: { $0.key < $1.key }) {
             for submission in match.submissions[student] ?? [] {
                 givenTimes[submission.name, default: []] += rows.compactMap(\.change.time)
             }
@@ -47,15 +47,23 @@ struct SubmissionTimes {
     /// Warnings for the instructor.
     var report: [String] {
         var seen: Set<String> = []
-        let advice =
-            "no time: the download does not say when \(counted(withoutTime, "student")) submitted, so the deadline is "
-            + "not applied to them. Give the time of late work in \(Adjustments.fileName), with the kind submitted."
         let doubt: String =
             "check: the exports disagree about unchanged work, so the earlier time counts. If an earlier export was "
             + "wrong, repeat this command with --reset-times. If the work was only handed in again, do nothing, or "
             + "settle its time in \(Adjustments.fileName), with the kind submitted."
         let distinct: [String] = (lines + checks.report).filter { seen.insert($0).inserted }
-        return distinct + (overridesRoster ? [doubt] : []) + (withoutTime > 0 ? [advice] : [])
+        return distinct + (overridesRoster ? [doubt] : []) + (withoutTime.isEmpty ? [] : [missingTimes])
+    }
+
+    /// A missing time needs attention only where times are usually given.
+    private var missingTimes: String {
+        let remedy: String = "in \(Adjustments.fileName), with the kind submitted"
+        guard timeColumn != nil || match.submissions.values.joined().contains(where: { $0.author.time != nil }) else {
+            return "note: the download does not say when \(counted(withoutTime.count, "student")) submitted, so their "
+                + "work counts as on time. Give the time of late work \(remedy)."
+        }
+        return "no time: the deadline is not applied until you give a time \(remedy), for "
+            + match.roster.shown(withoutTime.sorted())
     }
 
     /// - Parameter rows: the student's adjustments, which win over the roster.
@@ -91,7 +99,7 @@ struct SubmissionTimes {
             // A name that was matched by its words fits Canvas's pattern only by chance.
             let isFromCanvas: Bool =
                 submission.author.system == .canvas && match.matches[submission.name]?.first?.status != .byWords
-            if isFromCanvas { reliesOnCanvas = true } else { withoutTime += 1 }
+            if isFromCanvas { reliesOnCanvas = true } else { withoutTime.insert(index) }
         }
         if let line = adjuster.lateLine, match.roster.table != nil || rules.policy.deadline != nil {
             lines.append(line)

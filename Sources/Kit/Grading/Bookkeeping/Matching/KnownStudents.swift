@@ -50,6 +50,15 @@ extension CSVTable {
 }
 
 extension Roster {
+    /// Whether it has a student, an ID, a team or a time that an earlier roster lacks.
+    func hasNews(since old: Roster) -> Bool {
+        students.contains { student in
+            guard let earlier = old.row(of: student).map({ old.students[$0] }) else { return true }
+            return Set(student.values.map(\.text)) != Set(earlier.values.map(\.text))
+                || timeColumn.map { student.cells[$0] } != old.timeColumn.map { earlier.cells[$0] }
+        }
+    }
+
     /// Whether nobody here can be this student from another roster.
     func lacks(_ other: Student) -> Bool {
         let isComparable: Bool =

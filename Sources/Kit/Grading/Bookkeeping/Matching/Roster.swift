@@ -57,6 +57,7 @@ package struct Roster {
     var path: String { table?.path ?? "" }
     var header: [String] { table?.header ?? [] }
     var titles: [String] { table?.titles ?? [] }
+    var timeColumn: Int? { ["lastmodifiedsubmission", "submissiontimestamp"].compactMap(index).first }
 
     /// The titles of ID columns, for messages.
     static let idTitles: String = "ID, Student ID, Student Number, Username, Login, NetID, Email or GitHub"

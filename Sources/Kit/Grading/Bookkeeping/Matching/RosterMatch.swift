@@ -16,6 +16,8 @@ struct RosterMatch {
     private(set) var exclusions: [String: String] = [:]
     /// Warnings for the instructor.
     private(set) var report: [String] = []
+    /// The possible authors of the submissions whose match is in doubt.
+    private var doubted: Set<Int> = []
 
     var summary: String { "\(roster.share(of: submissions.keys)) on the roster have a submission" }
 
@@ -34,7 +36,6 @@ struct RosterMatch {
         var found: [Int: [Submitted]] = [:]
         let former: [String: [Matcher.Match]] =
             dropped.isEmpty ? [:] : Matcher(Roster(dropped), authors: all.map(\.author), title: title).matches(of: all)
-        var doubted: Set<Int> = []
         var lines: [Matcher.Match.Status: [String]] = [:]
         for submission in all {
             let corrected = corrections[submission.name].map {
@@ -73,9 +74,6 @@ struct RosterMatch {
             report += isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
         }
         choose(among: found)
-        for index in roster.students.indices where found[index] == nil && index != roster.testStudent {
-            report.append(absence(of: index, isDoubted: doubted.contains(index)))
-        }
         report.sort()
         if found.isEmpty, !all.isEmpty, corrections.isEmpty {
             report.append("nobody matches: \(matcher.likelyCause(authors: all.map(\.author)))")
@@ -159,9 +157,18 @@ struct RosterMatch {
         }
     }
 
-    private func absence(of student: Int, isDoubted: Bool) -> String {
+    /// A line for each student without a submission, unless an adjustment has given them a grade.
+    func absences(besides graded: some Sequence<Int>) -> [String] {
+        guard roster.table != nil else { return [] }
+        return Set(roster.students.indices).subtracting(submissions.keys).subtracting(graded)
+            .filter { $0 != roster.testStudent }.map(absence).sorted()
+    }
+
+    private func absence(of student: Int) -> String {
         let shown = roster.students[student].shown
-        if isDoubted { return "unclear: \(shown) may have a submission; settle it in \(MatchingFile.name)" }
+        if doubted.contains(student) {
+            return "unclear: \(shown) may have a submission; settle it in \(MatchingFile.name)"
+        }
         guard let mate = teammates(of: student).first(where: { submissions[$0] != nil }) else {
             return "no submission: \(shown)"
         }

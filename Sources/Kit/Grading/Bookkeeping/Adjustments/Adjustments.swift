@@ -54,7 +54,9 @@ struct Adjustments {
         var standingExtensions: [Int: Row] = [:]
         /// An error message, by line, for each row that applies to all assignments and names an unknown student.
         var unmatchedRows: [Int: String] = [:]
-        /// A line for each row whose student is only on other rosters.
+        /// The rows whose students are only on other rosters.
+        var absentRows: [Row] = []
+        /// A line for each of them.
         var report: [String] = []
     }
 
@@ -168,7 +170,7 @@ struct Adjustments {
             let place = "\(path):\(row.line): "
             do {
                 let rank: Int = Self.rank(of: row, in: roster)
-                for student in try roster.students(called: row.student) {
+                for student in try roster.students(called: known.label(for: row.student, in: roster)) {
                     if let name = row.change.uniqueName,
                         let other = found[student]?.first(where: { $0.row.change.uniqueName == name && $0.rank == rank }
                         )?.row
@@ -182,7 +184,8 @@ struct Adjustments {
                     }
                 }
             } catch {
-                if let notice = known.notice(ofAbsent: row.student, at: place, from: roster, of: assignment) {
+                if let notice = known.notice(ofAbsent: row.student, at: place, from: roster, of: assignment, row: row) {
+                    selection.absentRows.append(row)
                     selection.report.append(notice)
                 } else if row.assignment == nil, roster.candidates(for: row.student).isEmpty {
                     selection.unmatchedRows[row.line] = place + error.description

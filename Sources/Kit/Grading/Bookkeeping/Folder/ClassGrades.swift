@@ -94,6 +94,7 @@ package struct ClassGrades {
         changes[grades.assignment.key] = last.map {
             list.changes(since: $0, cause: isRestored ? "the assignment is no longer superseded" : nil)
         }
+        notes += grades.questions + changesByDeparture(in: grades, since: last)
         let fallen: Int = changes[grades.assignment.key]?.count(where: \.falls) ?? 0
         guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
         notes.append(
@@ -101,6 +102,19 @@ package struct ClassGrades {
                 + "no longer \(tests.count == 1 ? "earns" : "earn") points. "
                 + "To lower nobody, make up each loss in \(Adjustments.fileName), with the kind points. Or keep "
                 + "the test, and give its points to those who failed it.")
+    }
+
+    /// A warning for each grade that changes just as a teammate leaves the roster.
+    private func changesByDeparture(in grades: AssignmentGrades, since last: GradeList?) -> [String] {
+        guard let last, last.hasRoster, grades.facts.formerRosters != nil, grades.questions.isEmpty else { return [] }
+        let left: [ListedGrade] = last.grades.filter { grades.match.roster.find($0.student, as: [.shown]).isEmpty }
+        let shared: Set<String> = Set(left.flatMap(\.submissions))
+        let rest: [String] = last.grades.filter { !left.contains($0) && !shared.isDisjoint(with: $0.submissions) }
+            .map(\.student)
+        return (changes[grades.assignment.key] ?? []).filter { rest.contains($0.student) }.map {
+            "check: \(grades.name) of \($0.student) changed as a teammate left the roster. If it should not, give "
+                + "the team's time in \(Adjustments.fileName), or its submission in \(MatchingFile.name)."
+        }
     }
 
     var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }

@@ -72,6 +72,12 @@ struct AssignmentGrades {
         report += found.report + times.report + match.report + match.absences(besides: outcomes.keys) + results
     }
 
+    /// What the instructor must decide before these grades are imported.
+    var questions: [String] {
+        match.departures.questions(about: match, sharesWithTeams: facts.sharesWithTeams == true)
+            .map { "undecided: \(name): \($0)" }
+    }
+
     /// The records as reports show them.
     var records: [GradeRecord] {
         submissions.compactMap { submission in

@@ -37,6 +37,10 @@ struct SubmissionTimes {
         hasOverrides = dueColumn.map { column in Set(roster.students.map { $0.cells[column] }).count > 1 } ?? false
         dates = DateOrder(of: roster.table, columns: [timeColumn, dueColumn].compactMap(\.self))
         lines = [dates.note].compactMap(\.self)
+        // The time belongs to the submission, so it outlasts the member whose row gives it.
+        givenTimes = match.departures.members.mapValues { former in
+            adjustments.absentRows.filter { !former.candidates(for: $0.student).isEmpty }.compactMap(\.change.time)
+        }
         for (student, rows) in adjustments.rows.sorted(by: { $0.key < $1.key }) {
             for submission in match.submissions[student] ?? [] {
                 givenTimes[submission.name, default: []] += rows.compactMap(\.change.time)

@@ -15,32 +15,50 @@ struct KnownStudents {
     /// The roster, with the other names that its students have had.
     func addingNames(to roster: Roster) -> Roster {
         var result: Roster = roster
-        func row(_ student: Roster.Student) -> Int? {
-            roster.row(of: student).flatMap { roster.students[$0].hasSameIDs(as: student) ? $0 : nil }
-        }
         for student in everybody.students
         where !student.name.isEmpty && roster.find(student.shown, as: [.shown]).isEmpty {
-            guard let index = row(student), roster.students[index].name != student.name else { continue }
+            guard let index = roster.row(withIDsOf: student), roster.students[index].name != student.name else {
+                continue
+            }
             let isUnique: Bool =
                 roster.candidates(for: student.name).isEmpty
-                && everybody.find(student.name, as: [.name]).allSatisfy { row(everybody.students[$0]) == index }
+                && everybody.find(student.name, as: [.name]).allSatisfy {
+                    roster.row(withIDsOf: everybody.students[$0]) == index
+                }
             result.addName(student.name, to: index, isUnique: isUnique)
         }
         return result
     }
 
+    /// What this roster calls the student whom another roster knows by this text; otherwise the text itself.
+    func label(for text: String, in roster: Roster) -> String {
+        guard roster.table != nil, roster.candidates(for: text).isEmpty else { return text }
+        let rows: Set<Int?> = Set(
+            everybody.find(text, as: Roster.Kind.ids).map { roster.row(withIDsOf: everybody.students[$0]) })
+        guard rows.count == 1, case let row?? = rows.first else { return text }
+        return roster.students[row].shown
+    }
+
     /// The notice for a row of the instructor's that names a known student whom this roster lacks; nil for other rows.
-    /// - Parameter place: the row's file and line.
-    func notice(ofAbsent text: String, at place: String, from roster: Roster, of assignment: Assignment) -> String? {
+    /// - Parameters:
+    ///   - place: the row's file and line.
+    ///   - row: the row, if it is an adjustment.
+    func notice(
+        ofAbsent text: String, at place: String, from roster: Roster, of assignment: Assignment,
+        row: Adjustments.Row? = nil
+    ) -> String? {
         guard roster.table != nil, roster.candidates(for: text).isEmpty else { return nil }
         let students: [Roster.Student] = everybody.candidates(for: text).map { everybody.students[$0] }
         guard !students.isEmpty, students.allSatisfy(roster.lacks) else { return nil }
         if let latest, !students.allSatisfy(latest.lacks) {
+            // A late joiner's row for all assignments is not meant for the earlier ones.
+            let label: String = row != nil && row?.assignment == nil ? "note" : "unused"
             return
-                "unused: \(place)\(text.debugDescription) is not on the roster of \(assignment.title). To apply "
+                "\(label): \(place)\(text.debugDescription) is not on the roster of \(assignment.title). To apply "
                 + "the row, run labs merge with --assignment \(assignment.key) and a newer --roster."
         }
-        return "dropped: \(place)\(text.debugDescription) is no longer on the roster, so the row is unused"
+        let effect: String = row?.change.isTime == true ? "counts only for any teammates" : "is unused"
+        return "dropped: \(place)\(text.debugDescription) is no longer on the roster, so the row \(effect)"
     }
 }
 
@@ -50,6 +68,10 @@ extension CSVTable {
 }
 
 extension Roster {
+    fileprivate func row(withIDsOf other: Student) -> Int? {
+        row(of: other).flatMap { students[$0].hasSameIDs(as: other) ? $0 : nil }
+    }
+
     /// Whether it has a student, an ID, a team or a time that an earlier roster lacks.
     func hasNews(since old: Roster) -> Bool {
         students.contains { student in

@@ -63,7 +63,8 @@ struct MatchingFile {
                     known.notice(ofAbsent: $0, at: place, from: roster, of: assignment)
                 }
                 report += absences.compactMap(\.self)
-                let present: [String] = zip(named, absences).filter { !$0.isEmpty && $1 == nil }.map(\.0)
+                let present: [String] = zip(named, absences).filter { !$0.isEmpty && $1 == nil }
+                    .map { known.label(for: $0.0, in: roster) }
                 let own = Set(try present.flatMap(roster.students(called:))).sorted()
                 if students.updateValue(own, forKey: name) ?? own != own {
                     mistakes.append(place + "an earlier row names others for this submission. Use one row, with ';'.")

@@ -16,6 +16,7 @@ struct RosterMatch {
     private(set) var exclusions: [String: String] = [:]
     /// Warnings for the instructor.
     private(set) var report: [String] = []
+    private(set) var departures: Departures = Departures()
     /// The possible authors of the submissions whose match is in doubt.
     private var doubted: Set<Int> = []
 
@@ -34,8 +35,7 @@ struct RosterMatch {
         matches = matcher.matches(of: all)
         doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
         var found: [Int: [Submitted]] = [:]
-        let former: [String: [Matcher.Match]] =
-            dropped.isEmpty ? [:] : Matcher(Roster(dropped), authors: all.map(\.author), title: title).matches(of: all)
+        departures = Departures(dropped, among: all, title: title)
         var lines: [Matcher.Match.Status: [String]] = [:]
         for submission in all {
             let corrected = corrections[submission.name].map {
@@ -54,13 +54,13 @@ struct RosterMatch {
                 students = all
             }
             for student in Set(students) { found[student, default: []].append(submission) }
+            departures.add(
+                submission.name, teams: sharesWithTeams ? students.compactMap { roster.students[$0].value(.team) } : [],
+                isUnknown: own.allSatisfy { $0.status == .unknown })
             for (position, match) in own.enumerated() where match.status != .matched {
-                // Any candidate will do, because a student who had two names is there twice.
-                if match.status == .unknown,
-                    let index = former[submission.name]?.dropFirst(position).first?.candidates.first
-                {
+                if match.status == .unknown, let author = departures.author(of: submission.name, at: position) {
                     report.append(
-                        "dropped: \(dropped[index].shown) is no longer on the roster, and gets no grade for "
+                        "dropped: \(author.shown) is no longer on the roster, and gets no grade for "
                             + submission.name.debugDescription)
                     continue
                 }

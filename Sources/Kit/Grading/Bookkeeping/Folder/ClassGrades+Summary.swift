@@ -9,9 +9,10 @@ extension ClassGrades {
         var lines = noteLines + changeLines("would change") + chosenGrades.flatMap(\.report)
         if options.writesFeedbackArchive { _ = try chosenGrades.map(ClassExports.feedbackSystem) }
         var totals: [String] = []
-        if let gradebook = try Gradebook(self) {
+        let view: GradebookView = try GradebookView(self)
+        if let gradebook = try Gradebook(self, view: view) {
             for column in gradebook.columns where isChosen(column.grades.assignment) {
-                lines += gradebook.preview(column, log: folder.state.exports, overwrites: options.overwrites)
+                lines += gradebook.preview(column, log: view.log, overwrites: options.overwrites)
                 let worth: String = column.column.worth.map { ", which is worth \(decimalText($0)) points" } ?? ""
                 totals += ["the grades go into \(column.column.shown)\(worth)", column.grades.match.summary]
             }
@@ -43,8 +44,10 @@ extension ClassGrades {
                 .filter { chosen.count == 1 || $1 != .detail }
         }
         // A hand-made gradebook also has the other assignments' columns, where a changed grade may not be entered.
-        for grades in all where !isChosen(grades.assignment) && changes[grades.assignment.key]?.isEmpty == false {
-            lines += (exports.notices[grades.assignment.key] ?? []).filter { Urgency(of: $0) == .action }
+        for grades in all where !isChosen(grades.assignment) {
+            let key: String = grades.assignment.key
+            guard changes[key]?.isEmpty == false || exports.advice.pending.contains(key) else { continue }
+            lines += (exports.notices[key] ?? []).filter { Urgency(of: $0) == .action }
                 .map { ("\($0) [\(grades.name)]", .action) }
         }
         if !options.isWholeClass {

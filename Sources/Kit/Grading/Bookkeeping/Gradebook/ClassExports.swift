@@ -15,12 +15,13 @@ struct ClassExports {
 
     /// - Throws: `Problem` if the gradebook or the feedback cannot be made.
     init(_ all: ClassGrades) throws {
-        var gradebook: Gradebook? = try Gradebook(all)
-        var log: ExportLog = all.folder.state.exports
+        let view: GradebookView = try GradebookView(all)
+        var gradebook: Gradebook? = try Gradebook(all, view: view)
+        var log: ExportLog = view.log
         notices = try gradebook?.fill(log: &log, overwriting: all.options.overwrites ? all.chosen : []) ?? [:]
         self.gradebook = gradebook
+        advice = ImportAdvice(all, gradebook: gradebook, view: view, log: &log)
         self.log = log
-        advice = ImportAdvice(all, gradebook: gradebook)
         guard all.options.writesFeedbackArchive else { return }
         for grades in all.chosenGrades {
             let system: CourseSystem = try Self.feedbackSystem(of: grades)

@@ -1,7 +1,32 @@
-/// The grades that `labs` has written for import. Any other value in a gradebook was entered by somebody else.
+/// The grades that `labs` has written for import, and what the course system holds as far as `labs` knows.
 struct ExportLog: Codable {
+    struct Entry: Codable {
+        enum Change: String, Codable {
+            case open
+            /// A last line has asked the instructor to enter it.
+            case requested
+        }
+
+        /// From the newest roster, or from a file whose import was advised after that.
+        var cell: GradeColumn.Cell = GradeColumn.Cell()
+        /// Set while a change of the grade has not reached the course system.
+        var change: Change?
+    }
+
+    /// Keyed like `values`. Nil in older folders.
+    private var entries: [String: [String: Entry]]?
     /// The exported values, oldest first, keyed by column name and then by student.
     private var values: [String: [String: [String]]] = [:]
+
+    subscript(student: String, in column: String) -> Entry? {
+        get { entries?[column]?[student] }
+        set {
+            if entries == nil { entries = [:] }
+            entries?[column, default: [:]][student] = newValue
+        }
+    }
+
+    func lastValue(of student: String, in column: String) -> String? { values[column]?[student]?.last }
 
     /// Whether a cell holds a value that `labs` exported. If so, earlier exports are forgotten, so that an earlier
     /// value that reappears later counts as a manual edit.
@@ -20,9 +45,13 @@ struct ExportLog: Codable {
         let renamed: [(String, [String])] = values[column, default: [:]].sorted { $0.key < $1.key }
             .map { (renaming.label(for: $0.key), $0.value) }
         values[column] = Dictionary(renamed, uniquingKeysWith: +)
+        let known: [(String, Entry)] = (entries?[column] ?? [:]).sorted { $0.key < $1.key }
+            .map { (renaming.label(for: $0.key), $0.value) }
+        entries?[column] = Dictionary(known) { $1.cell.isManual ? $1 : $0 }
     }
 
     mutating func merge(_ other: ExportLog) {
         values.merge(other.values) { $0.merging($1) { own, other in other.filter { !own.contains($0) } + own } }
+        entries = (entries ?? [:]).merging(other.entries ?? [:]) { $0.merging($1) { own, _ in own } }
     }
 }

@@ -5,12 +5,14 @@ import KitSupport
 /// The column of a gradebook that gets an assignment's grades.
 struct GradeColumn {
     /// One student's entry in the column.
-    struct Cell {
+    struct Cell: Codable {
         /// Nil if there is no grade.
         var text: String?
         var isNumber: Bool = false
         /// Whether `labs` wrote it.
         var isOwn: Bool = false
+
+        var isManual: Bool { text != nil && !isOwn }
 
         /// A word that somebody else entered, such as EX, is never replaced.
         func mayBeReplaced(overwriting: Bool) -> Bool { isOwn || overwriting && isNumber }
@@ -59,12 +61,22 @@ struct GradeColumn {
     }
 
     func cell(of student: Roster.Student, log: inout ExportLog) -> Cell {
+        var cell: Cell = cell(of: student)
+        if let text = cell.text { cell.isOwn = log.recognises(text, of: student.shown, in: name) }
+        return cell
+    }
+
+    /// What to write into a cell so that it has this value; nil if the roster's own text does.
+    func text(keeping value: String?, of student: Roster.Student) -> String? {
+        cell(of: student).text == value ? nil : value ?? ""
+    }
+
+    private func cell(of student: Roster.Student) -> Cell {
         guard let raw = index.map({ student.cells[$0] }), !Self.placeholders.contains(raw.letters) else {
             return Cell()
         }
-        let number = Self.number(raw, from: system).map(decimalText)
-        let text = number ?? raw
-        return Cell(text: text, isNumber: number != nil, isOwn: log.recognises(text, of: student.shown, in: name))
+        let number: String? = Self.number(raw, from: system).map(decimalText)
+        return Cell(text: number ?? raw, isNumber: number != nil)
     }
 
     /// The letters of a title, without what a system appends: Canvas " (ID)", Blackboard " [Total Pts: 10 Score] |ID"

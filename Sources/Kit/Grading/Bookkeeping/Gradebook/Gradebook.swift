@@ -8,11 +8,12 @@ struct Gradebook {
         let column: GradeColumn
     }
 
-    /// A grade that this command changed, but that its column does not hold.
+    /// A changed grade that the file cannot enter.
     struct Gap {
-        let grades: AssignmentGrades
-        /// False if no option can put it into the file.
-        let needsOverwrite: Bool
+        let column: Column
+        let student, grade: String
+        /// Whether `--overwrite` would enter it.
+        let isProtected: Bool
     }
 
     let columns: [Column]
@@ -20,16 +21,15 @@ struct Gradebook {
     /// Warnings for the instructor, except those about individual cells.
     private(set) var report: [String] = []
     let roster: Roster
-    private let changes: [String: [GradeList.Change]]
     private let renaming: Renaming
-    private var export: GradebookExport
+    private(set) var export: GradebookExport
 
     var csv: String { export.csv }
-    var summary: String { export.summary }
+    var summary: String { export.summary + (roster.system == .moodle ? " of \(columns[0].grades.name)" : "") }
 
     /// - Returns: nil if no chosen assignment has a roster.
     /// - Throws: `Problem` if a column is not clear.
-    init?(_ grades: ClassGrades) throws {
+    init?(_ grades: ClassGrades, view: GradebookView) throws {
         var chosen = grades.all.filter { grades.isChosen($0.assignment) && $0.facts.hasRoster }
         guard !chosen.isEmpty else { return nil }
         if let passed = grades.options.roster {
@@ -63,9 +63,8 @@ struct Gradebook {
             }
         }
         self.columns = columns.sorted { $0.grades.assignment.key < $1.grades.assignment.key }
-        renaming = Renaming(to: roster, from: grades.folder.earlierRosters)
+        renaming = Renaming(to: roster, from: view.rosters)
         export = GradebookExport(roster)
-        changes = grades.changes
     }
 
     /// The warnings of a dry run about a column.
@@ -75,8 +74,9 @@ struct Gradebook {
         let match = own.grades.match
         let kept = match.submissions.keys.sorted().compactMap { index -> String? in
             guard let student = row(of: index, in: own.grades).map({ roster.students[$0] }) else { return nil }
-            let cell = own.column.cell(of: student, log: &log)
-            guard let text = cell.text, !cell.mayBeReplaced(overwriting: overwrites) else { return nil }
+            guard let cell = log[student.shown, in: own.column.name]?.cell, let text = cell.text,
+                !cell.mayBeReplaced(overwriting: overwrites)
+            else { return nil }
             return "kept: \(student.shown) has \(text) in the gradebook, which labs did not write"
         }
         return report + kept
@@ -113,31 +113,27 @@ struct Gradebook {
                 report.append("\(label): \(roster.path) has no row for the \(own.grades.name) of \(names)")
             }
             log.apply(renaming, in: own.column.name)
+            let match: RosterMatch = own.grades.match
+            let ungraded: [Int] = match.roster.students.indices.filter {
+                own.grades.outcomes[$0] == nil && match.submissions[$0]?.contains(where: \.isWaiting) != true
+            }
             lines[assignment.key] = export.fill(
-                own.column, with: outcomes, maximum: maxima.first ?? 0, log: &log,
-                overwrites: overwriting.contains(assignment))
+                own.column, with: outcomes, ungraded: Set(ungraded.compactMap { row(of: $0, in: own.grades) }),
+                maximum: maxima.first ?? 0, log: &log, overwrites: overwriting.contains(assignment))
+            for outcome in absent.compactMap({ own.grades.outcomes[$0] })
+            where log[outcome.student, in: own.column.name]?.change != nil {
+                let grade: String = outcome.resultText + (outcome.isExcused ? "" : " of \(maxima.first ?? 0)")
+                gaps.append(Gap(column: own, student: outcome.student, grade: grade, isProtected: false))
+            }
         }
-        for (own, filled) in zip(columns, export.columns) { findGaps(of: own.grades, in: filled) }
+        for (own, filled) in zip(columns, export.columns) {
+            gaps += filled.gaps.sorted { $0.key < $1.key }.map {
+                Gap(
+                    column: own, student: roster.students[$0].shown, grade: $1,
+                    isProtected: filled.protected.contains($0))
+            }
+        }
         return lines
-    }
-
-    private mutating func findGaps(of grades: AssignmentGrades, in filled: GradebookExport.Filled) {
-        for change in changes[grades.assignment.key] ?? [] {
-            // A student who has left has neither a grade nor a cell, and one who waits for a shard will get a grade.
-            guard let student = grades.match.roster.find(change.student, as: [.shown]).first,
-                grades.match.submissions[student]?.contains(where: \.isWaiting) != true
-            else { continue }
-            let row: Int? = row(of: student, in: grades)
-            let isHeld: Bool =
-                row.map { filled.cells[$0] != nil || filled.blank.contains($0) } ?? (grades.outcomes[student] == nil)
-            guard !isHeld else { continue }
-            let needsOverwrite: Bool = row.map(filled.protected.contains) ?? false
-            gaps.append(Gap(grades: grades, needsOverwrite: needsOverwrite))
-            guard !needsOverwrite else { continue }
-            report.append(
-                "by hand: the file cannot set \(grades.name) of \(change.student) to \(change.cells[1]). If the "
-                    + "gradebook should show that, change it there, and pass the new export with --roster.")
-        }
     }
 
     /// Maps a student's index in the assignment's roster to the index in the gradebook's roster.

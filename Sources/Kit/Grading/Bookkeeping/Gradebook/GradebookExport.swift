@@ -11,8 +11,10 @@ struct GradebookExport {
         var cells: [Int: String] = [:]
         /// The students whose cells `--overwrite` would fill.
         var protected: Set<Int> = []
-        /// The students who have no grade, and whose cells in the file are empty.
-        var blank: Set<Int> = []
+        /// What the course system holds in the cells that get no grade.
+        var kept: [Int: String] = [:]
+        /// The changed grades that the file cannot enter.
+        var gaps: [Int: String] = [:]
     }
 
     private let roster: Roster
@@ -25,25 +27,43 @@ struct GradebookExport {
     /// Adds an assignment's grades. A cell that somebody else has filled keeps its value.
     /// - Parameters:
     ///   - outcomes: by the index on the roster.
+    ///   - ungraded: the students who have no grade, and wait for none.
     ///   - maximum: what the assignment is worth here.
     ///   - overwrites: whether numbers that somebody else entered are replaced.
     /// - Returns: warnings for the instructor.
     mutating func fill(
-        _ column: GradeColumn, with outcomes: [Int: Outcome], maximum: Int, log: inout ExportLog, overwrites: Bool
+        _ column: GradeColumn, with outcomes: [Int: Outcome], ungraded: Set<Int>, maximum: Int, log: inout ExportLog,
+        overwrites: Bool
     ) -> [String] {
         var filled = Filled(column: column, maximum: maximum)
         var report = [String]()
         let scale = maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1
         for (index, student) in roster.students.enumerated() {
-            let cell = column.cell(of: student, log: &log)
+            let entry: ExportLog.Entry = log[student.shown, in: column.name] ?? ExportLog.Entry()
+            let cell: GradeColumn.Cell = entry.cell
+            let hasChanged: Bool = entry.change != nil
+            filled.kept[index] = cell.text
             guard let outcome = outcomes[index] else {
-                if roster.system == .plain, cell.text == nil { filled.blank.insert(index) }
-                if let old = cell.text, cell.isOwn {
-                    report.append("stale: \(student.shown) has \(old) from an earlier import, but no grade now")
+                guard let old = cell.text else { continue }
+                // A course system ignores an empty cell, but the instructor's own table is replaced as a whole.
+                if cell.isOwn, roster.system == .plain, ungraded.contains(index) || column.index == nil {
+                    filled.kept[index] = nil
+                    report.append("replaced: \(student.shown): \(old) will become no grade")
+                    continue
+                }
+                if ungraded.contains(index), cell.isOwn || hasChanged { filled.gaps[index] = "no grade" }
+                if cell.isOwn {
+                    let remedy: String =
+                        ungraded.contains(index)
+                        ? "to keep it, set a score in \(Adjustments.fileName)"
+                        : "grade the whole class with this roster"
+                    report.append(
+                        "stale: \(student.shown) has \(old) from an earlier import, but no grade now; \(remedy)")
                 }
                 continue
             }
             guard !outcome.isExcused || [.canvas, .plain].contains(roster.system) else {
+                if hasChanged { filled.gaps[index] = "excused" }
                 report.append("excused: \(student.shown); \(roster.system.name) cannot import that, so enter it there")
                 continue
             }
@@ -51,10 +71,11 @@ struct GradebookExport {
             if let old = cell.text, old != new {
                 guard cell.mayBeReplaced(overwriting: overwrites) else {
                     if cell.isNumber { filled.protected.insert(index) }
+                    if hasChanged { filled.gaps[index] = new }
                     let remedy = cell.isNumber ? "pass --overwrite" : "clear the cell"
                     report.append(
-                        "kept: \(student.shown) has \(old) in the gradebook, which labs did not write; to enter "
-                            + "\(new), \(remedy)")
+                        "kept: \(student.shown) has \(old) in the gradebook, which labs did not write; to accept it, "
+                            + "give that grade in \(Adjustments.fileName); to enter \(new), \(remedy)")
                     continue
                 }
                 report.append("replaced: \(student.shown): \(old) will become \(new)")
@@ -70,6 +91,19 @@ struct GradebookExport {
         }
         columns.append(filled)
         return report
+    }
+
+    /// Records what the course system holds once it has imported the file.
+    func recordImport(in log: inout ExportLog) {
+        for filled in columns {
+            for (index, student) in roster.students.enumerated() {
+                log[student.shown, in: filled.column.name]?.change = nil
+                let text: String? = filled.cells[index]
+                guard text != nil || filled.kept[index] == nil else { continue }
+                log[student.shown, in: filled.column.name] = ExportLog.Entry(
+                    cell: .init(text: text, isOwn: text != nil))
+            }
+        }
     }
 
     /// How many students have a grade in each column.
@@ -101,7 +135,7 @@ struct GradebookExport {
         }
         for (index, student) in roster.students.enumerated()
         where roster.system == .plain || columns.contains(where: { $0.cells[index] != nil }) {
-            rows.append(row(student.cells) { $0.cells[index] })
+            rows.append(row(student.cells) { $0.cells[index] ?? $0.column.text(keeping: $0.kept[index], of: student) })
         }
         // Excel needs a byte order mark to recognise UTF-8.
         return ([.plain, .blackboard].contains(roster.system) ? "\u{feff}" : "") + CSV.text(of: rows)

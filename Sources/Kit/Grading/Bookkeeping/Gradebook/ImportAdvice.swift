@@ -5,42 +5,53 @@ import Grading
 struct ImportAdvice {
     /// The keys of the assignments that have grades whose import has not been advised yet.
     private(set) var pending: [String] = []
-    /// A warning for each of them that the file lacks.
+    /// Warnings about the grades that the file or the course system lacks.
     private(set) var warnings: [String] = []
     /// The command's last line; nil if there is nothing to say about a gradebook.
     private(set) var conclusion: String?
     private let merge: String
 
-    /// - Parameter gradebook: the file that this command writes, with its grades entered.
-    init(_ grades: ClassGrades, gradebook: Gradebook?) {
+    /// - Parameters:
+    ///   - gradebook: the file that this command writes, with its grades entered.
+    ///   - log: records what the last line asks for.
+    init(_ grades: ClassGrades, gradebook: Gradebook?, view: GradebookView, log: inout ExportLog) {
         let folder: GradesFolder = grades.folder
         let file: String = "\(folder.path)/gradebook.csv"
         merge = "labs merge \(folder.path.shellQuoted) --to \(folder.path.shellQuoted)"
         guard gradebook != nil || folder.ownFile("gradebook.csv") != nil else { return }
         func hasChanged(_ own: AssignmentGrades) -> Bool {
-            grades.changes[own.assignment.key].map { !$0.isEmpty } ?? own.facts.hasRoster
+            grades.changes[own.assignment.key]?.isEmpty != true
         }
         let exported: [String] = gradebook?.columns.map(\.grades.assignment.key) ?? []
-        let due: [AssignmentGrades] = grades.all.filter {
-            hasChanged($0) || folder.state.stale?["gradebook.csv"]?.contains($0.assignment.key) == true
+        let due: [AssignmentGrades] = grades.all.filter(\.facts.hasRoster).filter {
+            hasChanged($0) || view.unimported.contains($0.assignment.key)
+                || folder.state.stale?["gradebook.csv"]?.contains($0.assignment.key) == true
         }
         let missing: [AssignmentGrades] = due.filter { !exported.contains($0.assignment.key) }
         func lack(_ own: AssignmentGrades) -> String {
             "\(file) lacks the changes of \(own.name); run \(command(for: own))"
         }
-        warnings = missing.map { "stale: \(lack($0))" }
+        warnings = missing.map { "stale: \(lack($0))" } + view.report
         // The next command replaces the file, so its own columns stay pending unless it is imported now.
         pending = due.map(\.assignment.key)
         let start: String = gradebook.map { "\($0.summary); " } ?? ""
         if !grades.unfinished.isDisjoint(with: exported) {
             conclusion = "\(start)\(file) is not ready, because grading is unfinished"
+        } else if gradebook?.columns.contains(where: { !$0.grades.questions.isEmpty }) == true {
+            conclusion = "\(start)\(file) is not ready; settle each line \"undecided\" above, and repeat this command"
         } else if let index = missing.firstIndex(where: { hasChanged($0) || grades.isChosen($0.assignment) }) {
             conclusion = start + lack(missing[index])
             warnings.remove(at: index)
         } else if let gradebook, !gradebook.gaps.isEmpty {
-            conclusion = "\(start)\(file) lacks \(remedy(forGapsIn: gradebook, of: grades))"
-        } else if gradebook != nil {
-            conclusion = "\(start)import \(file)" + (missing.first.map { ", and then run \(command(for: $0))" } ?? "")
+            let remedy: String = remedy(forGapsIn: gradebook, of: grades, log: &log)
+            conclusion = "\(start)\(file) lacks \(counted(gradebook.gaps.count, "changed grade")); \(remedy)"
+            pending = Set(pending + gradebook.gaps.map(\.column.grades.assignment.key)).sorted()
+        } else if let gradebook {
+            let risk: String =
+                view.isFresh ? "" : " (it undoes edits since your last export, unless you pass a new --roster)"
+            let next: String = missing.first.map { ", and then run \(command(for: $0))" } ?? ""
+            conclusion = "\(start)import \(file)\(risk)\(next)"
+            gradebook.export.recordImport(in: &log)
             pending = missing.map(\.assignment.key)
         }
     }
@@ -50,22 +61,35 @@ struct ImportAdvice {
             + (grades.facts.roster == nil ? " --roster FILE" : "")
     }
 
-    private func remedy(forGapsIn gradebook: Gradebook, of grades: ClassGrades) -> String {
-        let gaps: [Gradebook.Gap] = gradebook.gaps
-        let first: AssignmentGrades = gaps[0].grades
-        // The command must fill in the same roster, or it would not see what others have entered.
-        let isStored: Bool = gradebook.roster.system == .plain || gradebook.roster.table == first.facts.roster
-        var again: String = merge
-        if isStored, gaps.allSatisfy({ $0.grades.assignment == first.assignment }) {
-            again = command(for: first)
-        } else if grades.options.roster != nil || grades.all.contains(where: { $0.facts.roster == nil }) {
-            again += " --roster \(gradebook.roster.path.shellQuoted)"
+    /// The command that fills the first gaps with `--overwrite`; nil if that would leave one, or replace other cells.
+    private func overwritingCommand(for gradebook: Gradebook, of grades: ClassGrades) -> String? {
+        let first: AssignmentGrades = gradebook.gaps[0].column.grades
+        // The instructor's own table has all columns, so one command must fill them all.
+        let isForAll: Bool =
+            gradebook.roster.system == .plain
+            && gradebook.gaps.contains { $0.column.grades.assignment != first.assignment }
+        let replaced: Int = gradebook.export.columns.filter { isForAll || !$0.gaps.isEmpty }.flatMap(\.protected).count
+        guard gradebook.gaps.allSatisfy(\.isProtected), replaced == gradebook.gaps.count,
+            (isForAll ? grades.all : [first]).allSatisfy({ $0.facts.roster != nil })
+        else { return nil }
+        return "\(isForAll ? merge : command(for: first)) --overwrite"
+    }
+
+    private mutating func remedy(forGapsIn gradebook: Gradebook, of grades: ClassGrades, log: inout ExportLog) -> String
+    {
+        if let command = overwritingCommand(for: gradebook, of: grades) {
+            return "to replace the numbers that labs did not write, run \(command)"
         }
-        var steps: [String] = []
-        if gaps.contains(where: { !$0.needsOverwrite }) { steps.append("settle each line \"by hand\" above, and then") }
-        let overwrites: Bool = gaps.contains(where: \.needsOverwrite)
-        if overwrites { steps.append("to replace the numbers that labs did not write,") }
-        steps.append("run \(again)\(overwrites ? " --overwrite" : "")")
-        return "\(counted(gaps.count, "changed grade")); \(steps.joined(separator: " "))"
+        for gap in gradebook.gaps {
+            log[gap.student, in: gap.column.column.name]?.change = .requested
+            warnings.append(
+                "by hand: the file cannot set \(gap.column.grades.name) of \(gap.student) to \(gap.grade). If the "
+                    + "gradebook should show that, change it there.")
+        }
+        // With --assignment, today's teams would replace those with which the work was graded.
+        let needsAssignment: Bool = gradebook.roster.system == .moodle || !grades.all.allSatisfy(\.facts.hasRoster)
+        let key: String = gradebook.gaps[0].column.grades.assignment.key
+        return "settle each line \"by hand\" above, export the gradebook as FILE, and run \(merge)"
+            + (needsAssignment ? " --assignment \(key.shellQuoted)" : "") + " --roster FILE"
     }
 }

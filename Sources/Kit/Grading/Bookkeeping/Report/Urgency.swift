@@ -18,7 +18,7 @@ enum Urgency {
         case "duplicate": self = line.hasSuffix("the last attempt counts") ? .detail : .action
         case "kept": self = Self.unappliedInputs.contains(where: line.contains) ? .action : .information
         case "changed", "would change", "graded again", "replaced", "scaled", "roster", "superseded", "withdrawn",
-            "note", "dropped", "feedback":
+            "note", "dropped", "excused", "feedback":
             self = .information
         default: self = .action
         }

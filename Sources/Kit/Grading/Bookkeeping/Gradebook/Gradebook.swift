@@ -120,8 +120,9 @@ struct Gradebook {
             lines[assignment.key] = export.fill(
                 own.column, with: outcomes, ungraded: Set(ungraded.compactMap { row(of: $0, in: own.grades) }),
                 maximum: maxima.first ?? 0, log: &log, overwrites: overwriting.contains(assignment))
+            // A student without a row has probably left, so one request is enough.
             for outcome in absent.compactMap({ own.grades.outcomes[$0] })
-            where log[outcome.student, in: own.column.name]?.change != nil {
+            where log[outcome.student, in: own.column.name]?.change == .open {
                 let grade: String = outcome.resultText + (outcome.isExcused ? "" : " of \(maxima.first ?? 0)")
                 gaps.append(Gap(column: own, student: outcome.student, grade: grade, isProtected: false))
             }

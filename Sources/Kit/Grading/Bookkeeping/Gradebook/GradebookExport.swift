@@ -78,7 +78,9 @@ struct GradebookExport {
                             + "give that grade in \(Adjustments.fileName); to enter \(new), \(remedy)")
                     continue
                 }
-                report.append("replaced: \(student.shown): \(old) will become \(new)")
+                if column.index != nil || cell.isManual {
+                    report.append("replaced: \(student.shown): \(old) will become \(new)")
+                }
             }
             filled.cells[index] = new
             log.add(new, of: student.shown, in: column.name)

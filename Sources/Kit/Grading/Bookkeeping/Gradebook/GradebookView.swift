@@ -31,6 +31,8 @@ struct GradebookView {
             for student in grades.match.roster.students
             where isPassed && log[student.shown, in: column.name]?.change == .requested {
                 log[student.shown, in: column.name]?.change = nil
+                // A student who has left has no cell to correct.
+                if newest?.lacks(student) == true { log[student.shown, in: column.name] = ExportLog.Entry() }
             }
             // A first grade is no change, but most systems need an excuse entered by hand.
             let excused: [String] = grades.outcomes.values.filter(\.isExcused).map(\.student)
@@ -68,7 +70,7 @@ struct GradebookView {
             isEmpty = isEmpty && cell.text == nil
             // A repeated command passes its old roster again, which must not erase what has been learned since.
             guard let known = log[student.shown, in: column.name],
-                isFresh || known.change == .requested || cell.text != nil && !known.cell.isManual
+                isFresh || known.change == .requested || cell.isOwn && !known.cell.isManual
             else { continue }
             log[student.shown, in: column.name]?.cell = cell
             guard isFresh, graded.contains(row), !cell.isManual, cell.text != known.cell.text else { continue }

@@ -55,7 +55,8 @@ struct DeadlineChecks {
     private mutating func checkStandingExtension(of member: Member) {
         guard member.isLate, !member.hasOwnExtension, let row = standingExtensions[member.student],
             let standing = try? ScoreAdjuster(
-                "", rows: [row], time: nil, isMarkedLate: false, policy: rules.policy, zone: rules.zone, lateHours: nil),
+                "", rows: [row], time: nil, isMarkedLate: false, policy: rules.policy, zone: rules.zone,
+                lateHours: nil),
             standing.extensionMinutes > member.extensionMinutes
         else { return }
         lines.append(

@@ -34,8 +34,9 @@ struct Departures {
     /// A line for each loss of grades that the instructor must confirm or undo.
     func questions(about match: RosterMatch, sharesWithTeams: Bool) -> [String] {
         let count: Int = Set(orphans.map(\.author.shown)).count
+        let others: Int = Set(match.submissions.values.joined().map(\.name)).count
         // Few students leave after they have submitted, so this is more likely the roster of one section.
-        if count > 1, count * 10 > count + match.submissions.count {
+        if count > 1, count * 10 > count + others {
             return [
                 "\(match.roster.path) lacks \(count) students who submitted. Pass the whole class's --roster. If "
                     + "they have left, give their submissions to nobody in \(MatchingFile.name)."

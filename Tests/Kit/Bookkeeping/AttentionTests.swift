@@ -24,7 +24,13 @@ final class AttentionTests: ClassTestCase {
         try useCourse(course)
         try useRoster("Username\nalice\nbob\n")
         try grade(["lab_2_4711_alice.zip": "30", "bob/a": "30"])
-        assertNeedsAttention("does not say when 2 students submitted")
+        assertSaid("note: the download does not say when 2 students submitted")
+        try useRoster("Username,submission_timestamp\nalice,2027-02-07\nbob,\n")
+        try grade(["alice/a": "30", "bob/a": "30"])
+        assertNeedsAttention("with the kind submitted, for bob")
+        try adjust("bob,2A,submitted,2027-02-07,mail")
+        try grade()
+        XCTAssertEqual(attention, [])
     }
 
     func testAnAttemptPastTheLimitThatReplacesAnAcceptedOne() throws {
@@ -53,10 +59,11 @@ final class AttentionTests: ClassTestCase {
         try adjust(rows)
         try grade(["red/a": "30"])
         assertNeedsAttention("jo and al have different deadlines")
-        for value in ["2027-02-09", "0 days"] {
+        for value in ["2027-02-09", "0 days", "2 days"] {
             try adjust(rows, "al,2A,extension,\(value),as agreed")
             try grade()
             XCTAssertEqual(attention, [], value)
+            assertDidNotSay("Extension of 0")
         }
     }
 
@@ -69,7 +76,28 @@ final class AttentionTests: ClassTestCase {
             try put("kit/Tests/Hidden/Lab2AExam/T.swift", "class T {\n    func testSecret() {}\n}")
             try useCourse("[hidden points]\ntestSecret = off")
             if runsTests { try grade() } else { try merge([], to: grades) }
-            assertNeedsAttention("1 grade of Lab2A fell without testSecret")
+            assertNeedsAttention("1 grade of Lab2A fell because testSecret no longer earns points")
+        }
+    }
+
+    func testDoubtfulRowsNeedAttentionUntilTheirRemedy() throws {
+        try useCourse(course)
+        try useRoster("Username,Team\njo,red\nal,red\n")
+        let late: String = "jo,2A,submitted,2/13/2027,a\n"
+        let both: String = late + "jo,all,extension,5 days,a\nred,2A,extension,1 day,a\n"
+        let cases: [(rows: String, notice: String, remedy: String)] = [
+            (late + "al,2A,submitted,2027-02-07,a", "different times", late),
+            (both, "the longer one of jo in line 3", both + "jo,2A,extension,1 day,a"),
+            (late + "red,2A,extension,10/2/2027,a", "may be swapped", late + "red,2A,extension,2027-02-10,a"),
+            (late + "red,2A,extension,3/4/2027,a", "may be swapped", late + "red,2A,extension,2027-03-04,a"),
+        ]
+        for (rows, notice, remedy) in cases {
+            try adjust(rows)
+            try grade(["red/a": "30"])
+            assertNeedsAttention(notice)
+            try adjust(remedy)
+            try grade()
+            XCTAssertEqual(attention, [], notice)
         }
     }
 }

@@ -170,7 +170,7 @@ final class GradebookTests: ClassTestCase {
             try grade(["jo/a": "22"])
         }
         let header = "student,assignment,kind,value,reason\n"
-        try useRoster("Username,Lab2A\nal,\njo,5\n")
+        try useRoster("Username,Lab2A\nal,\ned,\njo,5\n")
         try put("Grades/adjustments.csv", header + "al,Lab2A,points,2,bonus")
         try merge([], to: grades)
         output = Array(output.drop { $0 != "Needs attention:" })
@@ -187,9 +187,14 @@ final class GradebookTests: ClassTestCase {
             _ = try export(canvas(), ["doejo_12_1_a.zip": "22"])
             _ = try export(canvas([cell, "", ""]), ["doejo_12_1_a.zip": work])
             assertDidNotSay("; import")
-            XCTAssertEqual(output.last?.hasSuffix("--to \(grades) --assignment Lab2A\(option)"), true, "\(output)")
+            let end: String = option.isEmpty ? "--roster FILE" : "--assignment Lab2A --overwrite"
+            XCTAssertEqual(output.last?.hasSuffix("--to \(grades) \(end)"), true, "\(output)")
             assertNeedsAttention(option.isEmpty ? "by hand: the file cannot set Lab2A of Doe" : "to enter 30")
-            (options.roster, options.overwrites) = (nil, !option.isEmpty)
+            options.roster = nil
+            try merge([], to: grades)
+            assertDidNotSay("; import")
+            options.overwrites = !option.isEmpty
+            if option.isEmpty { try useRoster(canvas([cell == "EX" ? cell : "", "", ""])) }
             try merge([], to: grades, assignment: "Lab2A")
             assertSaid("\(option.isEmpty ? 0 : 1) of 3 students", "; import")
         }
@@ -207,5 +212,48 @@ final class GradebookTests: ClassTestCase {
         options.overwrites = true
         try merge([], to: grades)
         XCTAssertEqual(try lines("Grades/gradebook.csv").last, "jo,23,23")
+    }
+
+    func testARepeatedRosterDoesNotHideAWithdrawnGrade() throws {
+        _ = try export(canvas(), all)
+        try grade(["doejo_12_1_a.zip": "30"])
+        assertSaid("lacks 2 changed grades")
+    }
+
+    func testAClearedCellIsNotFilledUnannounced() throws {
+        _ = try export(canvas(), all)
+        _ = try export(canvas(["30", "", "30"]), all)
+        assertNeedsAttention("lacks 1 exported grade of Lab2A")
+        _ = try export(canvas(["30", "22", "30"]), all)
+        XCTAssertEqual(attention, [])
+    }
+
+    func testAnExcuseInMoodleIsRequestedOnce() throws {
+        try adjust("Jo Doe,2A,excused,,ill", "Al Roe,2A,score,0,absent")
+        _ = try export(moodle(), ["Ed Poe_9_assignsubmission_file/a": "22"])
+        assertNeedsAttention("Jo Doe (Participant 7) to excused")
+        try merge([], to: grades, assignment: "Lab2A")
+        XCTAssertEqual(attention, [])
+        assertSaid("\"Grade\" of Lab2A; import")
+    }
+
+    func testNeitherAPracticeLabNorANewExportNeedsAttention() throws {
+        try grade(all)
+        part = "Lab2B"
+        _ = try export(canvas(), all)
+        try adjust("12,2A,points,-1,style")
+        try grade()
+        assertDidNotSay("run labs merge")
+        try adjust()
+        try useRoster(canvas().replacing("4.00", with: "5.00"))
+        try merge([], to: grades)
+        XCTAssertEqual(attention, [])
+    }
+
+    func testARepeatedRosterDoesNotUndoOverwriting() throws {
+        for overwrites in [true, false] {
+            options.overwrites = overwrites
+            XCTAssertEqual(try export("Username,Lab2A\njo,10\n", ["jo/a": "22"]).last, "jo,22")
+        }
     }
 }

@@ -55,4 +55,65 @@ final class KnownStudentTests: ClassTestCase {
             }
         }
     }
+
+    func testATeamKeepsTheTimeOfAMemberWhoLeaves() throws {
+        try useCourse("late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08\n")
+        options.sharesWithTeams = true
+        for name in ["red", "al", "jo", "x"] {
+            try shell("rm -rf Grades")
+            if name == "x" { try put("Grades/matching.csv", "submission,student\nx,jo;al") }
+            try useRoster("Username,Team\njo,red\nal,red\n")
+            try grade(["\(name)/a": "30"])
+            try adjust("jo,2A,submitted,2027-02-09,mail")
+            try grade()
+            assertSaid("the team's time now applies")
+            try useRoster("Username,Team\nal,red\n")
+            try grade()
+            if name == "jo" {
+                assertNeedsAttention("Give it to red or to nobody")
+                assertDidNotSay("; import")
+                try put("Grades/matching.csv", "submission,student\njo,red")
+                try grade()
+            }
+            XCTAssertEqual(try results(), ["al": "27"], name)
+            XCTAssertEqual(attention, [], name)
+        }
+    }
+
+    func testAGradeThatChangesAsAPartnerLeavesNeedsAttention() throws {
+        for rows in ["jo\nal", "al"] {
+            try useRoster("Username\n" + rows)
+            try grade(["jo+al/a": "30"])
+        }
+        assertNeedsAttention("Lab2A of al changed as a teammate left")
+    }
+
+    func testARosterOfOneSectionHoldsUpTheImport() throws {
+        try useRoster("Username\nal\nbo\ncy\ndi\ned\n")
+        try grade(["al/a": "30", "bo/a": "30", "cy/a": "30", "di/a": "30", "ed/a": "30"])
+        try useRoster("Username\nal\nbo\ncy\n")
+        for _ in 1...2 {
+            try grade()
+            assertNeedsAttention("lacks 2 students who submitted")
+            assertDidNotSay("; import")
+        }
+        try put("Grades/matching.csv", "submission,student\ndi,nobody\ned,nobody")
+        try grade()
+        XCTAssertEqual(attention, [])
+    }
+
+    func testRowsFollowANewLoginAndSpareEarlierLabs() throws {
+        let work: [String: String] = ["doejo_12_1_a.zip": "30", "poeed_14_3_a.zip": "30"]
+        try useRoster(canvas().replacing(/"Roe.*\n/, with: ""))
+        try grade(work)
+        part = "Lab2B"
+        try useRoster(canvas().replacing("jdoe", with: "jsmith"))
+        try adjust("jdoe,all,points,-1,style", "aroe,all,excused,,leave")
+        try grade(work)
+        XCTAssertEqual(try results()["Doe"], "29")
+        try merge([], to: grades, assignment: "Lab2B")
+        options.roster = nil
+        try merge([], to: grades)
+        assertDidNotSay("unused")
+    }
 }

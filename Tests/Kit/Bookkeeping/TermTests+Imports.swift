@@ -30,6 +30,7 @@ extension TermTests {
             var canvas = Canvas()
             var downloads: [String: [String: String]] = [:]
             var rows: [String] = []
+            var matching: String = "assignment,submission,student\n"
             for step in 0..<8 {
                 let place = "seed \(seed), step \(step)"
                 let id = pick(canvas.names.keys.sorted())
@@ -44,6 +45,16 @@ extension TermTests {
                     }
                     downloads[part] = downloads[part] ?? new
                     try useRoster(canvas.export)
+                    let gone: [String] = downloads[part, default: [:]].keys.map { String($0.dropLast(4)) }
+                        .filter { canvas.names[$0.components(separatedBy: "_")[1]] == nil }
+                        .map { "\(part),\($0),nobody\n" }.filter { !matching.contains($0) }
+                    // That is half of this class, so the instructor must confirm it.
+                    if gone.count > 1 {
+                        try preview(downloads[part])
+                        assertNeedsAttention("lacks \(gone.count) students who submitted")
+                        matching += gone.joined()
+                        try put("Grades/matching.csv", matching)
+                    }
                     try grade(downloads[part])
                 } else {
                     try merge([], to: grades)

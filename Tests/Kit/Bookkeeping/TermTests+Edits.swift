@@ -1,0 +1,120 @@
+import Foundation
+import Sampling
+import XCTest
+
+@testable import Bookkeeping
+
+/// Terms in which grades are withdrawn, imports are forgotten, and an assistant edits the gradebook.
+extension TermTests {
+    /// Canvas, or the instructor's own table.
+    private struct Book {
+        static let labs: [String] = ["Lab2A", "Lab2B"]
+        static let students: [String] = ["ann", "bob", "cy"]
+
+        let isCanvas: Bool
+        /// By the lab and the student, as in `Lab2A of ann`.
+        var cells: [String: String] = [:]
+        var hasUnseenEdits: Bool = false
+        var exports: Int = 0
+
+        var csv: String {
+            let header: String =
+                isCanvas ? "Student,ID,Section,Lab2A,Lab2B\nPoints Possible,,,30,30\n" : "Name,ID,Room,Lab2A,Lab2B\n"
+            let rows: [[String]] = Self.students.enumerated().map { number, name in
+                [name, "\(number + 1000)", "A"] + Self.labs.map { cells["\($0) of \(name)"] ?? "" }
+            }
+            return header + CSV.text(of: rows)
+        }
+
+        mutating func enter(_ rows: [[String]]) {
+            for row in rows.dropFirst(isCanvas ? 2 : 1) {
+                for (lab, cell) in zip(rows[0], row).dropFirst(3) where !isCanvas || !cell.isEmpty {
+                    cells["\(lab) of \(row[0])"] = cell.isEmpty ? nil : cell
+                }
+            }
+        }
+    }
+
+    func testFollowingTheLastLineEntersEveryChangeAndKeepsOtherEdits() throws {
+        var lastLines: [String] = []
+        for seed: UInt64 in 1...sampleSize(8, of: 30) {
+            state = seed
+            try shell("rm -rf Grades")
+            lastLines += try playEdits(in: Book(isCanvas: seed % 3 != 0), "seed \(seed)")
+        }
+        for advice in ["by hand", "--overwrite", "and then run", "lacks the changes", "undoes edits"] {
+            XCTAssert(lastLines.contains { $0.contains(advice) }, "No term reached \(advice).")
+        }
+    }
+
+    private func playEdits(in empty: Book, _ place: String) throws -> [String] {
+        var book: Book = empty
+        var expected: [String: String] = [:]
+        var lastLines: [String] = []
+        for lab in Book.labs {
+            part = lab
+            try export(&book)
+            try grade(["ann/a": "22", "bob/a": "22"])
+            lastLines += try follow(into: &book)
+            for name in ["ann", "bob"] { expected["\(lab) of \(name)"] = "22" }
+        }
+        var rows: [String: String] = [:]
+        var hasForgotten: Bool = false
+        for step in 1...10 {
+            if pick([true, false]) {
+                let key: String = "\(pick(Book.labs)) of \(pick(Book.students))"
+                book.cells[key] = pick(["\(step).25", "\(step).75", "EX"])
+                expected[key] = book.cells[key]
+                book.hasUnseenEdits = true
+            }
+            for lab in pick([["Lab2A"], ["Lab2B"], Book.labs, []]) {
+                let name: String = pick(Book.students)
+                let key: String = "\(lab) of \(name)"
+                rows[key] = rows[key] == nil ? "\(name),\(lab),score,\(step),appeal" : nil
+                expected[key] = rows[key] != nil ? "\(step)" : name == "cy" ? nil : "22"
+            }
+            try adjust(rows.values.sorted().joined(separator: "\n"))
+            // An edit that labs has not seen is safe only if the last line warns of that, which `follow` checks.
+            if hasForgotten || pick([true, false]) || book.hasUnseenEdits { try export(&book) }
+            try merge([], to: grades, assignment: pick(["Lab2A", "Lab2B", nil]))
+            hasForgotten =
+                output.last?.hasSuffix("; import \(grades)/gradebook.csv") == true && pick([true, false, false])
+            if hasForgotten { continue }
+            lastLines += try follow(into: &book)
+            XCTAssertEqual(book.cells, expected, "\(place), step \(step): \(lastLines.suffix(3))")
+            guard book.cells == expected else { break }
+        }
+        return lastLines
+    }
+
+    private func export(_ book: inout Book) throws {
+        book.exports += 1
+        book.hasUnseenEdits = false
+        try put("export\(book.exports).csv", book.csv)
+        options.roster = try Roster("\(folder)/export\(book.exports).csv")
+    }
+
+    /// Does what the last lines say, and returns them.
+    private func follow(into book: inout Book) throws -> [String] {
+        var lastLines: [String] = []
+        while lastLines.count < 7, let last = output.last {
+            lastLines.append(last)
+            if last.contains("; import ") {
+                XCTAssertEqual(last.contains("undoes edits"), options.roster == nil, last)
+                book.enter(CSV.rows(in: Data(try text("Grades/gradebook.csv").utf8)))
+            }
+            for line in attention where last.contains("\"by hand\"") && line.hasPrefix("by hand:") {
+                let match = try XCTUnwrap(line.firstMatch(of: /cannot set (.*) \(.*\) to (.*)\. If/))
+                book.cells[String(match.1)] = match.2 == "no grade" ? nil : String(match.2)
+            }
+            (options.roster, options.overwrites) = (nil, false)
+            guard let command = last.range(of: "run labs merge \(grades) --to \(grades)") else { return lastLines }
+            let words: [String] = last[command.upperBound...].components(separatedBy: " ")
+            options.overwrites = words.contains("--overwrite")
+            if words.contains("--roster") { try export(&book) }
+            try merge([], to: grades, assignment: words.firstIndex(of: "--assignment").map { words[$0 + 1] })
+        }
+        XCTFail("The commands do not end: \(lastLines)")
+        return lastLines
+    }
+}

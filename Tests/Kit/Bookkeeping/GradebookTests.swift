@@ -218,6 +218,8 @@ final class GradebookTests: ClassTestCase {
         _ = try export(canvas(), all)
         try grade(["doejo_12_1_a.zip": "30"])
         assertSaid("lacks 2 changed grades")
+        try grade()
+        assertSaid("lacks 2 changed grades", "Clear the cell there, or keep the grade with a score in adjustments.csv.")
     }
 
     func testAClearedCellIsNotFilledUnannounced() throws {
@@ -231,10 +233,41 @@ final class GradebookTests: ClassTestCase {
     func testAnExcuseInMoodleIsRequestedOnce() throws {
         try adjust("Jo Doe,2A,excused,,ill", "Al Roe,2A,score,0,absent")
         _ = try export(moodle(), ["Ed Poe_9_assignsubmission_file/a": "22"])
-        assertNeedsAttention("Jo Doe (Participant 7) to excused")
+        assertNeedsAttention("Jo Doe (Participant 7) is excused")
+        assertSaid("; import")
         try merge([], to: grades, assignment: "Lab2A")
         XCTAssertEqual(attention, [])
         assertSaid("\"Grade\" of Lab2A; import")
+        try adjust("Ed Poe,2A,excused,,ill", "Al Roe,2A,score,0,absent")
+        try merge([], to: grades, assignment: "Lab2A")
+        assertNeedsAttention("Ed Poe (Participant 9) to excused")
+        assertSaid("export the grading worksheet of Lab2A again")
+    }
+
+    func testAPossibleCopyOfAnOldRosterNamesTheEditThatItLacks() throws {
+        for cell in ["", "25", ""] { _ = try export(canvas([cell, "", ""]), all) }
+        assertNeedsAttention("may be an old export. It lacks the 25")
+    }
+
+    func testAnOlderFolderKeepsAnEditThatOneStoredRosterShows() throws {
+        _ = try export("Username,Lab2A\njo,5\n", ["jo/a": "22"])
+        part = "Lab2B"
+        _ = try export("Username,Lab2A\njo,\n", ["jo/a": "22"])
+        for roster in [nil, options.roster] {
+            let old: GradesFolder = try GradesFolder(grades)
+            old.state.exports = ExportLog()
+            try old.save()
+            options.roster = roster
+            try merge([], to: grades, assignment: "Lab2A")
+            XCTAssertEqual(try lines("Grades/gradebook.csv").last, "jo,5,22")
+        }
+    }
+
+    func testAMatchByNameIsANoteInBrightspace() throws {
+        let roster: String = "OrgDefinedId,Last Name,First Name,End-of-Line Indicator\n#012,Doe,Jo,#\n"
+        _ = try export(roster, ["1-9 - Jo Doe - Feb 8, 2027 915 PM - a.zip": "22"])
+        assertSaid("note: matched by name only")
+        XCTAssertEqual(attention, [])
     }
 
     func testNeitherAPracticeLabNorANewExportNeedsAttention() throws {
@@ -251,9 +284,11 @@ final class GradebookTests: ClassTestCase {
     }
 
     func testARepeatedRosterDoesNotUndoOverwriting() throws {
+        try useRoster("Username,Lab2A\njo,10\n")
         for overwrites in [true, false] {
             options.overwrites = overwrites
-            XCTAssertEqual(try export("Username,Lab2A\njo,10\n", ["jo/a": "22"]).last, "jo,22")
+            try grade(["jo/a": "22"])
+            XCTAssertEqual(try lines("Grades/gradebook.csv").last, "jo,22")
         }
     }
 }

@@ -34,12 +34,16 @@ final class PropertyTests: ClassTestCase {
     override func tearDown() { GradesFolder.willWrite = {} }
 
     private func run(_ command: Command) throws {
+        try prepare(command)
+        try grade(command.work)
+    }
+
+    private func prepare(_ command: Command) throws {
         part = command.part
         try useCourse(command.course + "\n[Lab2]\ndeadline = 2027-02-08")
         let rows = command.students.map { "\($0),2027-02-\(command.day) 12:00\n" }
         try useRoster("Username,GitHub,submission_timestamp\n" + rows.joined())
         try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\n" + command.adjustments)
-        try grade(command.work)
     }
 
     /// Runs commands in a new folder, in which the instructor has manually matched the submission x to Ed.
@@ -105,7 +109,9 @@ final class PropertyTests: ClassTestCase {
     func testInterruptedGradingCanBeRetried() throws {
         for history in [[Command()], [Command(), resubmission], [Command(), Command(part: "Lab2B")]] {
             try start(with: history.dropLast())
-            try stopAtEachWrite { try run(history[history.count - 1]) }
+            // A retry passes the same roster file, not a new export.
+            try prepare(history[history.count - 1])
+            try stopAtEachWrite { try grade(history[history.count - 1].work) }
         }
     }
 

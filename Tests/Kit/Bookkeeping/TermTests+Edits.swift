@@ -4,7 +4,7 @@ import XCTest
 
 @testable import Bookkeeping
 
-/// Terms in which grades are withdrawn, imports are forgotten, and an assistant edits the gradebook.
+/// Terms in which grades are withdrawn, imports are forgotten, commands are repeated, and cells are edited by hand.
 extension TermTests {
     /// Canvas, or the instructor's own table.
     private struct Book {
@@ -15,7 +15,9 @@ extension TermTests {
         /// By the lab and the student, as in `Lab2A of ann`.
         var cells: [String: String] = [:]
         var hasUnseenEdits: Bool = false
-        var exports: Int = 0
+        /// The contents of each exported file.
+        var exports: [String] = []
+        var isRepeating: Bool = false
 
         var csv: String {
             let header: String =
@@ -60,9 +62,14 @@ extension TermTests {
         }
         var rows: [String: String] = [:]
         var hasForgotten: Bool = false
+        var beforeEdit: (key: String, cell: String?)?
         for step in 1...10 {
-            if pick([true, false]) {
+            if let (key, cell) = beforeEdit, pick([true, false]) {
+                (book.cells[key], expected[key], beforeEdit) = (cell, cell, nil)
+                book.hasUnseenEdits = true
+            } else if pick([true, false]) {
                 let key: String = "\(pick(Book.labs)) of \(pick(Book.students))"
+                beforeEdit = hasForgotten ? nil : (key, book.cells[key])
                 book.cells[key] = pick(["\(step).25", "\(step).75", "EX"])
                 expected[key] = book.cells[key]
                 book.hasUnseenEdits = true
@@ -70,6 +77,7 @@ extension TermTests {
             for lab in pick([["Lab2A"], ["Lab2B"], Book.labs, []]) {
                 let name: String = pick(Book.students)
                 let key: String = "\(lab) of \(name)"
+                if beforeEdit?.key == key { beforeEdit = nil }
                 rows[key] = rows[key] == nil ? "\(name),\(lab),score,\(step),appeal" : nil
                 expected[key] = rows[key] != nil ? "\(step)" : name == "cy" ? nil : "22"
             }
@@ -82,29 +90,47 @@ extension TermTests {
             if hasForgotten { continue }
             lastLines += try follow(into: &book)
             XCTAssertEqual(book.cells, expected, "\(place), step \(step): \(lastLines.suffix(3))")
+            if pick([true, false, false]) {
+                try mergeWithOldRoster(of: &book, assignment: pick(["Lab2A", "Lab2B", nil]))
+                lastLines += try follow(into: &book)
+                XCTAssertEqual(book.cells, expected, "\(place), step \(step), repeated: \(lastLines.suffix(3))")
+            }
             guard book.cells == expected else { break }
         }
         return lastLines
     }
 
     private func export(_ book: inout Book) throws {
-        book.exports += 1
-        book.hasUnseenEdits = false
-        try put("export\(book.exports).csv", book.csv)
-        options.roster = try Roster("\(folder)/export\(book.exports).csv")
+        (book.hasUnseenEdits, book.isRepeating) = (false, false)
+        // Equal exports share a name, so that only the time shows which is new.
+        let number: Int = book.exports.firstIndex(of: book.csv) ?? book.exports.count
+        if number == book.exports.count { book.exports.append(book.csv) }
+        try put("export\(number).csv", book.csv)
+        options.roster = try Roster("\(folder)/export\(number).csv")
+    }
+
+    private func mergeWithOldRoster(of book: inout Book, assignment: String?) throws {
+        book.isRepeating = true
+        options.roster = try Roster("\(folder)/\(pick(["", "./"]))export\(pick(Array(book.exports.indices))).csv")
+        try merge([], to: grades, assignment: assignment)
     }
 
     /// Does what the last lines say, and returns them.
     private func follow(into book: inout Book) throws -> [String] {
         var lastLines: [String] = []
         while lastLines.count < 7, let last = output.last {
+            if last.contains("\"by hand\""), !book.isRepeating, pick([true, false]) {
+                try mergeWithOldRoster(of: &book, assignment: nil)
+                assertDidNotSay("; import ")
+                continue
+            }
             lastLines.append(last)
             if last.contains("; import ") {
-                XCTAssertEqual(last.contains("undoes edits"), options.roster == nil, last)
+                XCTAssertEqual(last.contains("undoes edits"), options.roster == nil || book.isRepeating, last)
                 book.enter(CSV.rows(in: Data(try text("Grades/gradebook.csv").utf8)))
             }
             for line in attention where last.contains("\"by hand\"") && line.hasPrefix("by hand:") {
-                let match = try XCTUnwrap(line.firstMatch(of: /cannot set (.*) \(.*\) to (.*)\. If/))
+                let match = try XCTUnwrap(line.firstMatch(of: /cannot set (.*) \(.*\) to (.*)\. (?:If|Clear)/))
                 book.cells[String(match.1)] = match.2 == "no grade" ? nil : String(match.2)
             }
             (options.roster, options.overwrites) = (nil, false)

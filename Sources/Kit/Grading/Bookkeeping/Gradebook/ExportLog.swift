@@ -13,6 +13,8 @@ struct ExportLog: Codable {
         var change: Change?
     }
 
+    /// Nil in older folders.
+    var rosters: RosterHistory?
     /// Keyed like `values`. Nil in older folders.
     private var entries: [String: [String: Entry]]?
     /// The exported values, oldest first, keyed by column name and then by student.
@@ -51,6 +53,8 @@ struct ExportLog: Codable {
     }
 
     mutating func merge(_ other: ExportLog) {
+        rosters = rosters ?? other.rosters
+        if let history = other.rosters { rosters?.merge(history) }
         values.merge(other.values) { $0.merging($1) { own, other in other.filter { !own.contains($0) } + own } }
         entries = (entries ?? [:]).merging(other.entries ?? [:]) { $0.merging($1) { own, _ in own } }
     }

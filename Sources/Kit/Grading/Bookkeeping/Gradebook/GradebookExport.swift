@@ -17,6 +17,9 @@ struct GradebookExport {
         var gaps: [Int: String] = [:]
     }
 
+    /// The gap of a withdrawn grade.
+    static let noGrade: String = "no grade"
+
     private let roster: Roster
     private(set) var columns: [Filled] = []
 
@@ -51,7 +54,7 @@ struct GradebookExport {
                     report.append("replaced: \(student.shown): \(old) will become no grade")
                     continue
                 }
-                if ungraded.contains(index), cell.isOwn || hasChanged { filled.gaps[index] = "no grade" }
+                if ungraded.contains(index), cell.isOwn || hasChanged { filled.gaps[index] = Self.noGrade }
                 if cell.isOwn {
                     let remedy: String =
                         ungraded.contains(index)
@@ -63,8 +66,12 @@ struct GradebookExport {
                 continue
             }
             guard !outcome.isExcused || [.canvas, .plain].contains(roster.system) else {
-                if hasChanged { filled.gaps[index] = "excused" }
-                report.append("excused: \(student.shown); \(roster.system.name) cannot import that, so enter it there")
+                // An empty cell shows no wrong grade, so the rest of the class need not wait for it.
+                if hasChanged, cell.text != nil { filled.gaps[index] = "excused" }
+                let start: String =
+                    hasChanged && cell.text == nil
+                    ? "by hand: \(student.shown) is excused" : "excused: \(student.shown)"
+                report.append("\(start); \(roster.system.name) cannot import that, so enter it there")
                 continue
             }
             let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"

@@ -6,30 +6,48 @@ struct GradebookView {
     /// The keys of the assignments whose exported grades the roster lacks.
     private(set) var unimported: Set<String> = []
     private(set) var report: [String] = []
-    /// Whether the command has a roster that the folder has not stored before.
-    let isFresh: Bool
+    /// Nil if the command has no roster.
+    private let age: RosterHistory.Age?
+    /// The stored rosters that may be newer than an assignment's own.
+    private let recent: [Roster]
     /// The rosters whose labels the log may use.
     let rosters: [CSVTable]
+
+    /// Whether the command has a roster that no earlier command has passed.
+    var isFresh: Bool { age == .new || age == .doubtful }
 
     init(_ all: ClassGrades) throws {
         let folder: GradesFolder = all.folder
         log = folder.state.exports
-        isFresh = all.options.roster?.table.map { !folder.earlierRosters.contains($0) } ?? false
+        // Without lists, a stored roster is from an interrupted first command, which has recorded none of its cells.
+        var history: RosterHistory =
+            log.rosters ?? RosterHistory(stored: folder.state.lists.isEmpty ? [] : folder.earlierRosters)
+        age = all.options.roster.map { history.add($0) }
+        log.rosters = history
+        // A passed roster may have displaced any of the stored ones.
+        let stored: [CSVTable] = [folder.state.roster].compactMap(\.self) + (age == nil ? [] : folder.earlierRosters)
+        recent = try stored.map(Roster.init).filter { $0.system != .moodle }
         rosters = folder.earlierRosters + [folder.state.roster].compactMap(\.self) + all.all.flatMap(\.facts.allRosters)
         let newest: Roster? = try all.options.roster ?? folder.state.roster.map(Roster.init)
+        if age == .unknown, let newest {
+            report.append(
+                "note: \(newest.path) equals a stored roster of unknown age, so it counts as old. If it is new, "
+                    + "export it once more.")
+        }
         for grades in all.all where grades.facts.hasRoster {
-            var isPassed: Bool = false
+            var isRead: Bool = false
             // A Moodle worksheet shows only its own assignment.
             if let newest, newest.system != .moodle || newest.table == grades.facts.roster {
-                isPassed = all.options.roster != nil
-                if let column = open(grades, in: newest), isPassed {
+                // A repeated command's old roster must not erase what has been learned since.
+                isRead = isFresh
+                if let column = open(grades, in: newest), isRead {
                     read(column, of: grades, in: newest)
                 }
             }
             guard let column = open(grades, in: grades.match.roster) else { continue }
-            // The roster is the instructor's answer to a request, even if the cell has stayed as it was.
+            // A fresh roster is the instructor's answer to a request, even if the cell has stayed as it was.
             for student in grades.match.roster.students
-            where isPassed && log[student.shown, in: column.name]?.change == .requested {
+            where isRead && log[student.shown, in: column.name]?.change == .requested {
                 log[student.shown, in: column.name]?.change = nil
                 // A student who has left has no cell to correct.
                 if newest?.lacks(student) == true { log[student.shown, in: column.name] = ExportLog.Entry() }
@@ -50,8 +68,17 @@ struct GradebookView {
         }
         guard column.index != nil || roster.table == grades.facts.roster else { return nil }
         log.apply(Renaming(to: roster, from: rosters), in: column.name)
-        for student in roster.students where log[student.shown, in: column.name] == nil {
+        let unknown: [Roster.Student] = roster.students.filter { log[$0.shown, in: column.name] == nil }
+        guard !unknown.isEmpty else { return column }
+        let others: [(Roster, GradeColumn)] = ([grades.match.roster] + recent).compactMap { other in
+            try? (other, GradeColumn(in: other, named: grades.facts.column, assignment: grades.name))
+        }
+        for student in unknown {
             var cell: GradeColumn.Cell = column.cell(of: student, log: &log)
+            // An older folder does not say which roster is newest, so an edit in any of them is protected.
+            for (other, own) in others where !cell.isManual {
+                cell = manualCell(of: student, in: own, of: other) ?? cell
+            }
             // An older folder knows only what it has exported.
             if !cell.isManual, let last = log.lastValue(of: student.shown, in: column.name) {
                 cell = GradeColumn.Cell(text: last, isOwn: true)
@@ -61,6 +88,17 @@ struct GradebookView {
         return column
     }
 
+    private func manualCell(of student: Roster.Student, in column: GradeColumn, of roster: Roster) -> GradeColumn.Cell?
+    {
+        guard let row = roster.row(of: student) else { return nil }
+        var listed: Roster.Student = student
+        listed.cells = roster.students[row].cells
+        // A roster that may be old must not make the log forget exports.
+        var copy: ExportLog = log
+        let cell: GradeColumn.Cell = column.cell(of: listed, log: &copy)
+        return cell.isManual ? cell : nil
+    }
+
     private mutating func read(_ column: GradeColumn, of grades: AssignmentGrades, in roster: Roster) {
         let graded: Set<Int> = Set(grades.outcomes.keys.compactMap { roster.row(of: grades.match.roster.students[$0]) })
         var behind: [Int] = []
@@ -68,12 +106,15 @@ struct GradebookView {
         for (row, student) in roster.students.enumerated() {
             let cell: GradeColumn.Cell = column.cell(of: student, log: &log)
             isEmpty = isEmpty && cell.text == nil
-            // A repeated command passes its old roster again, which must not erase what has been learned since.
-            guard let known = log[student.shown, in: column.name],
-                isFresh || known.change == .requested || cell.isOwn && !known.cell.isManual
-            else { continue }
+            guard let known = log[student.shown, in: column.name] else { continue }
+            if age == .doubtful, known.cell.isManual, let edit = known.cell.text, edit != cell.text {
+                report.append(
+                    "check: \(roster.path) may be an old export. It lacks the \(edit) that somebody entered for "
+                        + "\(grades.name) of \(student.shown). If the gradebook still has that, pass a new export "
+                        + "before you import.")
+            }
             log[student.shown, in: column.name]?.cell = cell
-            guard isFresh, graded.contains(row), !cell.isManual, cell.text != known.cell.text else { continue }
+            guard graded.contains(row), !cell.isManual, cell.text != known.cell.text else { continue }
             if cell.text != log.lastValue(of: student.shown, in: column.name) || cell.text == nil {
                 unimported.insert(grades.assignment.key)
                 if known.cell.isOwn { behind.append(row) }

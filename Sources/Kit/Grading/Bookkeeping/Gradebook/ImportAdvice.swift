@@ -82,14 +82,21 @@ struct ImportAdvice {
         }
         for gap in gradebook.gaps {
             log[gap.student, in: gap.column.column.name]?.change = .requested
+            let remedy: String =
+                gap.grade == GradebookExport.noGrade
+                ? "Clear the cell there, or keep the grade with a score in \(Adjustments.fileName)."
+                : "If the gradebook should show that, change it there."
             warnings.append(
-                "by hand: the file cannot set \(gap.column.grades.name) of \(gap.student) to \(gap.grade). If the "
-                    + "gradebook should show that, change it there.")
+                "by hand: the file cannot set \(gap.column.grades.name) of \(gap.student) to \(gap.grade). "
+                    + remedy)
         }
         // With --assignment, today's teams would replace those with which the work was graded.
         let needsAssignment: Bool = gradebook.roster.system == .moodle || !grades.all.allSatisfy(\.facts.hasRoster)
         let key: String = gradebook.gaps[0].column.grades.assignment.key
-        return "settle each line \"by hand\" above, export the gradebook as FILE, and run \(merge)"
+        let source: String =
+            gradebook.roster.system == .moodle
+            ? "the grading worksheet of \(gradebook.gaps[0].column.grades.name)" : "the gradebook"
+        return "settle each line \"by hand\" above, export \(source) again as FILE, and run \(merge)"
             + (needsAssignment ? " --assignment \(key.shellQuoted)" : "") + " --roster FILE"
     }
 }

@@ -42,6 +42,8 @@ package struct Roster {
 
     /// Nil for a placeholder roster, which has no file.
     private(set) var table: CSVTable?
+    /// When its file was saved, in seconds since 1970; nil for a stored copy.
+    private(set) var modificationTime: Double?
     /// A line for each row that names no student.
     private(set) var report: [String] = []
     private(set) var system: CourseSystem = .plain
@@ -91,6 +93,9 @@ package struct Roster {
         ) { $0 == "lastname" || ![nil, .team].contains(Self.kindsOfTitles[$0]) }
         let isCanvas: Bool = table.rows.prefix(3).contains { $0.cells.contains { $0.letters == "pointspossible" } }
         try self.init(isCanvas ? table.beginning(with: Self.canvasTitles) : table)
+        let file: String = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
+        let saved: Date? = (try? FileManager.default.attributesOfItem(atPath: file))?[.modificationDate] as? Date
+        modificationTime = (saved ?? Date()).timeIntervalSince1970
     }
 
     init(_ table: CSVTable) throws {

@@ -68,10 +68,16 @@ struct RosterMatch {
                 if match.students.isEmpty { doubted.formUnion(match.candidates) }
             }
         }
+        // Brightspace's downloads have no ID that a roster has, so the instructor cannot improve such a match.
+        let hasOnlyNames: Bool = all.allSatisfy {
+            $0.author.system == .brightspace || matches[$0.name]?.contains { $0.status == .byName } != true
+        }
         for (status, own) in lines {
             // Summarise routine matches when there are many, so that they do not bury the ones that need attention.
             let isRoutine = [.byName, .byWords, .team].contains(status) && own.count > 10
-            report += isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
+            let shown: [String] =
+                isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
+            report += status == .byName && hasOnlyNames ? shown.map { "note: \($0)" } : shown
         }
         choose(among: found)
         report.sort()

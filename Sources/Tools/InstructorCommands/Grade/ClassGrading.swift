@@ -61,8 +61,8 @@ struct ClassGrading {
         let lines: [String] = try ClassGrades(folder, about: [assignment], options: options.forClass).publish()
         let reports = folder.reportsPath(of: assignment)
         note("\(graded) graded, \(entries.count - graded) unchanged; see \(out)/scores.csv and \(reports)")
-        // With a roster, the last line says what to do next. Without one, it may belong to the table.
-        let split: Int = try folder.roster(of: assignment) == nil ? 0 : lines.count - 1
+        // With a roster, the last line says what to do next. Without one, the warnings come last.
+        let split: Int = try folder.roster(of: assignment) == nil ? lines.count : lines.count - 1
         for line in lines[..<split] { print(line) }
         fflush(nil)
         grading.warnOfHiddenTests(on: folder.records(of: assignment).map(\.sheet))

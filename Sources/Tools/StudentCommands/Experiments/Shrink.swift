@@ -34,13 +34,7 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
         setup.graders == nil
         ? SuggestedCommand(variables: ["LAB_REPLAY=\(path.shellQuoted)"], filter: failed.test, in: setup)
         : SuggestedCommand(labs: ["replay", path], in: .ofLabs)
-    let advice: String = setup.graders == nil ? "Give that file to labs replay, or run it with" : "Replay it with"
-    print(
-        """
-
-          The run is saved in \(path). \(advice):
-        \(command.line)
-        """)
+    print("\n  The run is saved in \(path). Give that file to labs replay, or run it with:\n\(command.line)")
     return 0
 }
 

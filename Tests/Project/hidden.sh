@@ -39,7 +39,7 @@ expect 1 "names Lab2B, which was not built" "${swift_test[@]}" --filter 'Lab2A|L
 holds "the part that was built does not run either" lacks "Test Case"
 expect 1 "names Lab7B, which was not built" "${swift_test[@]}" --filter Lab2A --filter='Lab7BTests.*/test'
 expect 1 "names Lab9A, which was not built. Set LAB_ONLY=$LAB_ONLY,Lab9 " "${swift_test[@]}" --filter Lab9A
-expect 1 "LAB_ONLY=$LAB_ONLY swift test --build-system native --scratch-path .build/reference --filter Lab2A" \
+expect 1 "LAB_ONLY=$LAB_ONLY ${LAB_COURSE:+LAB_COURSE=$LAB_COURSE }swift test --build-system native --scratch-path .build/reference --filter Lab2A" \
     "${swift_test[@]}" --filter lab2a
 for filter in MIT2A mit2a MIT 'MIT[0-9]'; do
     expect 1 "LAB_SOLUTION=reference LAB_ONLY=$LAB_ONLY,MIT" "${swift_test[@]}" --filter "$filter"

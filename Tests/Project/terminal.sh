@@ -50,7 +50,7 @@ cat >"$work/accident" <<'SWIFT'
 let draw = Int.random(in: 0..<60, using: &node.random), accident = getenv("ACCIDENT").map { String(cString: $0) }
 if accident == "spin", getenv("LAB_SHARE") != nil { while true {} }
 if accident == "crash", getenv("LAB_SHARE") == nil { print("open:", (0..<999).count { fcntl($0, F_GETFD) >= 0 }) }
-if accident == "chatter", node.name == "S0" { for line in 1...2000 { print("第\(line)次选举") }; node.log("再见"); fatalError() }
+if accident == "chatter", node.name == "S0" { for line in 1...2000 { print("第\(line)次选举") }; node.log("再见"); abort() }
 precondition(draw != 7 && (accident != "crash" || draw > 3))
 SWIFT
 sed -i -e '1i import Foundation' -e "/func run()/r $work/accident" "$LAB_SOLUTION/Lab2Raft/Raft.swift"

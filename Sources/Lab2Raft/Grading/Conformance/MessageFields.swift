@@ -102,6 +102,16 @@ final class PaperRequest {
         term = try fields[.term]
     }
 
+    /// Each sending needs an object of its own, because replies are matched to it by identity.
+    init(repeating other: PaperRequest) {
+        kind = other.kind
+        bytes = other.bytes
+        from = other.from
+        to = other.to
+        fields = other.fields
+        term = other.term
+    }
+
     /// `==` on arrays is slow in a debug build.
     func hasBytes(_ other: [UInt8]) -> Bool { bytes.count == other.count && memcmp(bytes, other, bytes.count) == 0 }
 

@@ -145,7 +145,9 @@ final class StepChecker: StepObserver, LifecycleObserver {
         }
         guard case let kind?? = kinds[method] else { return nil }
         let link: Int = id * servers.count + peer
-        if let known = latest[link], known.kind == kind, known.hasBytes(message.arguments) { return known }
+        if let known = latest[link], known.kind == kind, known.hasBytes(message.arguments) {
+            return PaperRequest(repeating: known)
+        }
         let request: PaperRequest? = try? PaperRequest(
             kind, message.arguments, from: group.names[id], to: group.names[peer])
         latest[link] = request

@@ -41,7 +41,7 @@ extension Step {
         let changed = changes.filter { $0.old != nil && $0.old != $0.new }
         guard changes.count > 12 else { return changes.compactMap(\.wordsAfterStart) }
         return Self.shortened(changed.compactMap(\.wordsAfterStart), to: 8)
-            + ["\(changes.count - changed.count) \(changed.isEmpty ? "" : "other ")variables restored"]
+            + ["\(changes.count { $0.old == $0.new }) \(changed.isEmpty ? "" : "other ")variables restored"]
     }
 
     /// For example `S0, S1 -> S2; S2 -> S0, S1`.

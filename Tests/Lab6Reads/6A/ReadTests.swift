@@ -72,11 +72,13 @@ final class ReadTests: LabTestCase {
         }
     }
 
-    /// Replies to old heartbeats reach a deposed leader after a get has arrived. They must not confirm that get.
+    /// Replies to heartbeats that were sent before a get must not confirm it, however late they arrive and however slow
+    /// the deposed leader's clock is.
     func testOldAnswersDoNotCount() {
         reads(ReadServer.self, Clerk.self, points: 6) { cluster in
             try await cluster.readAmongOldAnswers(by: [.log, .readIndex])
             try await cluster.readAmongOldAnswers(by: [.readIndex], isAlone: false)
+            try await cluster.readBetweenHeartbeats()
         }
     }
 

@@ -123,6 +123,34 @@ extension ReadCluster {
         }
     }
 
+    /// Deposes a leader between two of its heartbeats, so its latest requests have all been answered when a get
+    /// arrives. One follower stays with it, so a single old reply would complete a majority.
+    package func readBetweenHeartbeats() async throws {
+        guard world.revision.adaptsToDesigns else { return }
+        let writer: ReadClient<Clerk> = makeClient()
+        // The leader's very last request must go to a server that leaves, in whichever order it sends them.
+        for place in [0, size - 2] {
+            let leader: Int = try await settle(writer, "1")
+            let minority: [Int] = [leader, others(than: leader)[place]]
+            let majority: [Int] = (0..<size).filter { !minority.contains($0) }
+            let reader: ReadClient<Clerk> = makeClient(.readIndex, nearest: leader)
+            try await reader.expect("1", at: "x")
+            // After a pause, an overdue heartbeat could leave before the get is handled.
+            for server in minority { servers.setClockRate(0.001, of: server) }
+            try await sleep(for: latency * 3)
+            servers.partition([minority, majority])
+            setReach(of: reader, to: minority)
+            setReach(of: writer, to: majority)
+            try await writer.put("x", "2")
+            let reading: Reading = reader.begin("x")
+            try await sleep(for: latency * 2)
+            for server in minority { servers.setClockRate(1, of: server) }
+            try await sleep(for: latency * 18)
+            heal([reader, writer])
+            try await expect(reading, "2")
+        }
+    }
+
     /// Drops the requests or the replies that confirm one get. After that, the network works and the get must return.
     public func loseQuestions(by modes: [ReadMode]) async throws {
         let leader = try await settle(makeClient(), "1")

@@ -234,7 +234,7 @@ final class GradebookTests: ClassTestCase {
         try adjust("Jo Doe,2A,excused,,ill", "Al Roe,2A,score,0,absent")
         _ = try export(moodle(), ["Ed Poe_9_assignsubmission_file/a": "22"])
         assertNeedsAttention("Jo Doe (Participant 7) is excused")
-        assertSaid("; import")
+        assertSaid("gradebook.csv, and enter each new excuse by hand")
         try merge([], to: grades, assignment: "Lab2A")
         XCTAssertEqual(attention, [])
         assertSaid("\"Grade\" of Lab2A; import")
@@ -249,17 +249,22 @@ final class GradebookTests: ClassTestCase {
         assertNeedsAttention("may be an old export. It lacks the 25")
     }
 
-    func testAnOlderFolderKeepsAnEditThatOneStoredRosterShows() throws {
-        _ = try export("Username,Lab2A\njo,5\n", ["jo/a": "22"])
-        part = "Lab2B"
-        _ = try export("Username,Lab2A\njo,\n", ["jo/a": "22"])
-        for roster in [nil, options.roster] {
-            let old: GradesFolder = try GradesFolder(grades)
-            old.state.exports = ExportLog()
-            try old.save()
-            options.roster = roster
-            try merge([], to: grades, assignment: "Lab2A")
-            XCTAssertEqual(try lines("Grades/gradebook.csv").last, "jo,5,22")
+    /// A course system keeps a cell that the file omits, whereas the instructor's own table would get the old value.
+    func testAnOlderFoldersRostersDisagreeAboutAnEdit() throws {
+        for (header, expected) in [("Student,ID,Section", []), ("Name,ID,Room", ["jo,12,A,22,22"])] {
+            try shell("rm -rf Grades")
+            for (lab, cell) in [("Lab2A", "5"), ("Lab2B", "")] {
+                part = lab
+                _ = try export("\(header),Lab2A\njo,12,A,\(cell)\n", ["jo/a": "22"])
+            }
+            for roster in [nil, options.roster] {
+                let old: GradesFolder = try GradesFolder(grades)
+                old.state.exports = ExportLog()
+                try old.save()
+                options.roster = roster
+                try merge([], to: grades, assignment: "Lab2A")
+                XCTAssertEqual(try lines("Grades/gradebook.csv").filter { $0.hasPrefix("jo") }, expected)
+            }
         }
     }
 

@@ -74,6 +74,7 @@ extension TermTests {
                 expected[key] = book.cells[key]
                 book.hasUnseenEdits = true
             }
+            if book.hasUnseenEdits, pick([true, false, false]) { lastLines += try mistypeColumn(in: &book) }
             for lab in pick([["Lab2A"], ["Lab2B"], Book.labs, []]) {
                 let name: String = pick(Book.students)
                 let key: String = "\(lab) of \(name)"
@@ -107,6 +108,18 @@ extension TermTests {
         if number == book.exports.count { book.exports.append(book.csv) }
         try put("export\(number).csv", book.csv)
         options.roster = try Roster("\(folder)/export\(number).csv")
+    }
+
+    /// The first command to pass a new roster does not read one lab's column.
+    private func mistypeColumn(in book: inout Book) throws -> [String] {
+        let lab: String = pick(Book.labs)
+        try export(&book)
+        for column in ["Lab", lab] {
+            options.column = column
+            try merge([], to: grades, assignment: lab)
+        }
+        (options.column, book.isRepeating) = (nil, true)
+        return try follow(into: &book)
     }
 
     private func mergeWithOldRoster(of book: inout Book, assignment: String?) throws {

@@ -15,6 +15,8 @@ struct ExportLog: Codable {
 
     /// Nil in older folders.
     var rosters: RosterHistory?
+    /// The modification time of the newest roster that has shown each column. Nil in older folders.
+    private var columnTimes: [String: Double]?
     /// Keyed like `values`. Nil in older folders.
     private var entries: [String: [String: Entry]]?
     /// The exported values, oldest first, keyed by column name and then by student.
@@ -39,6 +41,13 @@ struct ExportLog: Codable {
         return true
     }
 
+    /// Records that a roster shows a column, and returns whether it is the newest to do so.
+    mutating func advance(_ column: String, to roster: Roster) -> Bool {
+        guard let time = roster.modificationTime, time > columnTimes?[column] ?? -.infinity else { return false }
+        columnTimes = (columnTimes ?? [:]).merging([column: time]) { $1 }
+        return true
+    }
+
     mutating func add(_ value: String, of student: String, in column: String) {
         if values[column]?[student]?.last != value { values[column, default: [:]][student, default: []].append(value) }
     }
@@ -55,6 +64,7 @@ struct ExportLog: Codable {
     mutating func merge(_ other: ExportLog) {
         rosters = rosters ?? other.rosters
         if let history = other.rosters { rosters?.merge(history) }
+        columnTimes = (columnTimes ?? [:]).merging(other.columnTimes ?? [:]) { own, _ in own }
         values.merge(other.values) { $0.merging($1) { own, other in other.filter { !own.contains($0) } + own } }
         entries = (entries ?? [:]).merging(other.entries ?? [:]) { $0.merging($1) { own, _ in own } }
     }

@@ -22,6 +22,8 @@ struct GradebookExport {
 
     private let roster: Roster
     private(set) var columns: [Filled] = []
+    /// Whether there is a new excuse that the course system cannot import.
+    private(set) var lacksExcuse: Bool = false
 
     init(_ roster: Roster) {
         self.roster = roster
@@ -66,6 +68,7 @@ struct GradebookExport {
                 continue
             }
             guard !outcome.isExcused || [.canvas, .plain].contains(roster.system) else {
+                if hasChanged { lacksExcuse = true }
                 // An empty cell shows no wrong grade, so the rest of the class need not wait for it.
                 if hasChanged, cell.text != nil { filled.gaps[index] = "excused" }
                 let start: String =

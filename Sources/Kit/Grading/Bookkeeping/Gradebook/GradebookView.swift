@@ -35,19 +35,21 @@ struct GradebookView {
                     + "export it once more.")
         }
         for grades in all.all where grades.facts.hasRoster {
-            var isRead: Bool = false
+            var isAnswer: Bool = false
             // A Moodle worksheet shows only its own assignment.
             if let newest, newest.system != .moodle || newest.table == grades.facts.roster {
-                // A repeated command's old roster must not erase what has been learned since.
-                isRead = isFresh
-                if let column = open(grades, in: newest), isRead {
-                    read(column, of: grades, in: newest)
+                isAnswer = isFresh
+                if let column = open(grades, in: newest) {
+                    // A repeated roster must not erase what has been learned since, but its first command may have
+                    // read other columns.
+                    let isUnread: Bool = log.advance(column.name, to: newest)
+                    if isFresh || age == .repeated && isUnread { read(column, of: grades, in: newest) }
                 }
             }
             guard let column = open(grades, in: grades.match.roster) else { continue }
             // A fresh roster is the instructor's answer to a request, even if the cell has stayed as it was.
             for student in grades.match.roster.students
-            where isRead && log[student.shown, in: column.name]?.change == .requested {
+            where isAnswer && log[student.shown, in: column.name]?.change == .requested {
                 log[student.shown, in: column.name]?.change = nil
                 // A student who has left has no cell to correct.
                 if newest?.lacks(student) == true { log[student.shown, in: column.name] = ExportLog.Entry() }
@@ -75,8 +77,9 @@ struct GradebookView {
         }
         for student in unknown {
             var cell: GradeColumn.Cell = column.cell(of: student, log: &log)
-            // An older folder does not say which roster is newest, so an edit in any of them is protected.
-            for (other, own) in others where !cell.isManual {
+            // An older folder does not say which roster is newest, so an edit in any of them is protected. In the
+            // instructor's own table, that would write an old value back.
+            for (other, own) in others where !cell.isManual && roster.system != .plain {
                 cell = manualCell(of: student, in: own, of: other) ?? cell
             }
             // An older folder knows only what it has exported.

@@ -47,10 +47,13 @@ struct ImportAdvice {
             conclusion = "\(start)\(file) lacks \(counted(gradebook.gaps.count, "changed grade")); \(remedy)"
             pending = Set(pending + gradebook.gaps.map(\.column.grades.assignment.key)).sorted()
         } else if let gradebook {
-            let risk: String =
-                view.isFresh ? "" : " (it undoes edits since your last export, unless you pass a new --roster)"
+            // The instructor's own table takes its other columns from this roster, even if there was a newer one.
+            let export: String =
+                gradebook.roster.system == .plain ? "you exported \(gradebook.roster.path)" : "your last export"
+            let risk: String = view.isFresh ? "" : " (it undoes edits since \(export), unless you pass a new --roster)"
+            let excuses: String = gradebook.export.lacksExcuse ? ", and enter each new excuse by hand" : ""
             let next: String = missing.first.map { ", and then run \(command(for: $0))" } ?? ""
-            conclusion = "\(start)import \(file)\(risk)\(next)"
+            conclusion = "\(start)import \(file)\(risk)\(excuses)\(next)"
             gradebook.export.recordImport(in: &log)
             pending = missing.map(\.assignment.key)
         }

@@ -20,6 +20,7 @@ class ClassTestCase: FolderTestCase {
     var profile: Profile? = .standard
     var isForced = false
     var showsReplay = false
+    var hiddenTests = HiddenTests.rule
     var format = SheetFormat.text
     /// The submissions whose tests ran in the last call of `grade`.
     private(set) var ran: [String] = []
@@ -73,7 +74,8 @@ class ClassTestCase: FolderTestCase {
         ran = []
         for entry in list.entries.shard(shard.number, of: shard.count).prefix(limit ?? .max) {
             basis.submission = try source(of: entry)
-            var blank = ScoreSheet(entry.name, exam: exam, seeds: 1, notes: [], profile: profile)
+            var blank = ScoreSheet(
+                entry.name, exam: exam, seeds: 1, notes: [], hiddenTests: hiddenTests, profile: profile)
             blank.safetyCap = options.course.safetyCap ?? records.implicitSafetyCap(of: assignment) ?? blank.safetyCap
             blank.showsReplay = showsReplay
             _ = try records.update(

@@ -72,6 +72,29 @@ final class FeedbackTests: ClassTestCase {
         XCTAssertFalse(try text("out/roeal_13_2_Raft.swift.txt").contains("In Exam"))
     }
 
+    func testFeedbackIsStaleOnceSheetsTellLess() throws {
+        let commands: [(HiddenTests, Bool)] = [(.rule, true), (.rule, false), (.points, false), (.points, true)]
+        let isStale: [Bool] = try commands.map { command in
+            (hiddenTests, options.writesFeedbackArchive) = command
+            try grade(["roeal_13_2_Raft.swift": "22"])
+            return attention.contains { $0.contains("feedback.zip lacks") }
+        }
+        XCTAssertEqual(isStale, [false, false, true, false])
+    }
+
+    func testTheLargestPublicTestIsFirstAndHiddenHarmIsCounted() {
+        let tests = [3, 1, 2].map { Exam.Test(name: "Lab2ATests.T/test\($0)", points: $0, isHidden: $0 == 3) }
+        let failure = Ledger.Failure(
+            kind: "votedTwice", message: "", question: nil, section: nil, severity: .safety, harm: "twoLeaders")
+        for (level, kinds) in [(HiddenTests.rule, "twoLeaders"), (.name, "a hidden failure, twoLeaders")] {
+            var sheet = ScoreSheet("al", exam: Exam(tests: tests), seeds: 1, notes: [], hiddenTests: level)
+            for test in tests { sheet.enter([test.name: TestResult(passes: 0, seeds: 1, failure)]) }
+            XCTAssertEqual(sheet.failedLines.map(\.test.points), [2, 1, 3])
+            output = [TextSheet.render(sheet.forStudents)]
+            assertSaid("Harm followed in 3 tests: \(kinds).")
+        }
+    }
+
     func testCanvasFeedbackNeverGoesToWrongStudent() throws {
         options.writesFeedbackArchive = true
         try useRoster("Name,Canvas ID,Team\nJo Doe,12,Red\nAl Roe,13,Red\nEd Poe,14,none\nCy Loe,15,none\n")

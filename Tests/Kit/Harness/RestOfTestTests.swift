@@ -111,6 +111,8 @@ final class RestOfTestTests: XCTestCase {
         XCTAssertEqual(judge(naming: []).cost(ofPrecursor: finding), .cap)
         XCTAssertEqual(judge(naming: ["9A.10"]).cost(ofPrecursor: finding), .capAndPoints)
         XCTAssertEqual(judge(naming: ["9A.10"], at: .fourth).cost(ofPrecursor: finding), .cap)
+        let own = LabFailure(.init(rawValue: "lostWrite"), message: "")
+        XCTAssertEqual(judge(naming: ["9A.10"]).cite(own).citation.requirement, "9A.10")
         XCTAssertEqual(
             ["9A.10", "9A.1", "9A.99"].map { judge(naming: [$0]).mistakeInNames == nil }, [true, false, false])
     }

@@ -259,7 +259,7 @@ final class LostMessageTests: LabTestCase {
             try cluster.expectRPCs(
                 cluster.callsMade(by: leader) - calls, within: 0...100,
                 to: "let S\(leader) lead for two seconds while two servers are cut off", since: traffic,
-                question: "Does the server keep retrying RequestVote after it has won the election?")
+                question: "Does the leader keep retrying RequestVote, or send more than ten heartbeats a second?")
         }
     }
 }

@@ -42,11 +42,11 @@ extension Totals {
             hasLostRun = tally.lost > 0
         }
 
-        /// The same score, without the harm that followed and with other words for its outcome.
+        /// The same score, with other words for its outcome and for any harm that followed.
         package func redacted(to outcome: TestOutcome) -> Item {
             var item: Item = self
             item.outcome = outcome
-            item.laterHarm = []
+            if !laterHarm.isEmpty { item.laterHarm = ["a hidden failure"] }
             return item
         }
     }

@@ -363,12 +363,15 @@ extension RaftCluster {
     ) throws {
         world.enforces(bounds.upperBound, "RPCs", .tooManyRPCs)
         if count > bounds.upperBound {
+            // Some tests count only one server's requests.
+            let total: Int = traffic.calls - (before?.calls ?? 0)
+            let whole: String = total > count ? "With those that this limit ignores, there were \(total). " : ""
             try world.report(
                 LabFailure(
                     .tooManyRPCs, nodes: connectedServers,
                     message: """
                         the cluster used \(count) RPCs to \(purpose), but only \(bounds.upperBound) are allowed. \
-                        \(world.traffic(since: before ?? Traffic()))
+                        \(whole)\(world.traffic(since: before ?? Traffic()))
                         """,
                     question: question ?? """
                         Does the leader send each follower at most ten heartbeats a second? Does it send all waiting \

@@ -167,6 +167,13 @@ package final class GradesFolder {
         let name = record.sheet.name
         if keysAtTop.isEmpty { keysAtTop = [key] }
         let old = stored[key]?[name]
+        // No grade changes, but the archive may now tell students too much.
+        if let old, old.record.sheet.hiddenTests != record.sheet.hiddenTests, state.contents["feedback.zip"] == key,
+            state.stale?["feedback.zip"] != [key]
+        {
+            state.stale = (state.stale ?? [:]).merging(["feedback.zip": [key]]) { $1 }
+            try save()
+        }
         let file = old?.file ?? (keysAtTop == [key] ? "" : "\(key)/") + Self.fileName(name)
         let recordPath = "\(path)/records/\(file).json"
         // An existing file that was not loaded as a record is damaged, so archive it too.

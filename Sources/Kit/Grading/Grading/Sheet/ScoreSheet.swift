@@ -144,7 +144,10 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     /// The tests that lost points, and then the other failed ones. In each group, the most serious failure is first.
     package var failedLines: [Line] {
-        let judged = lines.compactMap { line in line.verdict?.failure.map { (line, $0.citation) } }
+        // Of equal failures, only the first is explained in full, so prefer a major test that the student can run.
+        let judged: [(Line, (Citation, Int, Int))] = lines.compactMap { line in
+            line.verdict?.failure.map { (line, ($0.citation, line.test.isHidden ? 1 : 0, -line.test.points)) }
+        }
         let all: [Line] =
             judged.sorted { $0.1 < $1.1 }.map(\.0)
             + lines.filter { $0.outcome != .earned && $0.verdict?.failure == nil }

@@ -113,8 +113,11 @@ package struct Judge: Sendable {
     /// Finds the requirement that a failure breaks.
     func cite(_ failure: LabFailure) -> Finding {
         if isAdded, failure.kind == .testError, failure.requirement == nil { return Finding(failure, breaking: nil) }
-        // An assertion has no requirement of its own.
-        let named: String? = failure.requirement ?? (failure.kind == .assertionFailed ? namedRequirements.first : nil)
+        // An assertion has no requirement of its own, and neither has a kind that the test made up.
+        let isOwn: Bool =
+            failure.kind == .assertionFailed
+            || !failure.isOfRule && !rubric.allRequirements.contains { $0.kinds.contains(failure.kind.rawValue) }
+        let named: String? = failure.requirement ?? (isOwn ? namedRequirements.first : nil)
         let requirement =
             named.flatMap { number in rubric.allRequirements.first { $0.number == number } }
             ?? rubric.requirement(brokenBy: failure.kind.rawValue, in: test, isInvariantViolation: failure.isOfRule)

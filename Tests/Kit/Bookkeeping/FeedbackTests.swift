@@ -86,12 +86,12 @@ final class FeedbackTests: ClassTestCase {
         let tests = [3, 1, 2].map { Exam.Test(name: "Lab2ATests.T/test\($0)", points: $0, isHidden: $0 == 3) }
         let failure = Ledger.Failure(
             kind: "votedTwice", message: "", question: nil, section: nil, severity: .safety, harm: "twoLeaders")
-        for (level, kinds) in [(HiddenTests.rule, "twoLeaders"), (.name, "a hidden failure, twoLeaders")] {
+        for level in HiddenTests.allCases {
             var sheet = ScoreSheet("al", exam: Exam(tests: tests), seeds: 1, notes: [], hiddenTests: level)
             for test in tests { sheet.enter([test.name: TestResult(passes: 0, seeds: 1, failure)]) }
             XCTAssertEqual(sheet.failedLines.map(\.test.points), [2, 1, 3])
             output = [TextSheet.render(sheet.forStudents)]
-            assertSaid("Harm followed in 3 tests: \(kinds).")
+            assertSaid("Harm followed in 3 tests: a hidden failure, twoLeaders.")
         }
     }
 

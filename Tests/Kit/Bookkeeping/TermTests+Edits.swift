@@ -55,10 +55,18 @@ extension TermTests {
         var lastLines: [String] = []
         for lab in Book.labs {
             part = lab
-            try export(&book)
+            for name in ["ann", "bob"] { expected["\(lab) of \(name)"] = "22" }
+            // A cell is edited before its lab is graded, and the lab is then graded with an older roster.
+            if lab == "Lab2B", pick([true, false]) {
+                (book.cells["Lab2B of ann"], expected["Lab2B of ann"]) = ("EX", "EX")
+                try export(&book)
+                try merge([], to: grades)
+                (options.roster, book.isRepeating) = (try Roster("\(folder)/export0.csv"), true)
+            } else {
+                try export(&book)
+            }
             try grade(["ann/a": "22", "bob/a": "22"])
             lastLines += try follow(into: &book)
-            for name in ["ann", "bob"] { expected["\(lab) of \(name)"] = "22" }
         }
         var rows: [String: String] = [:]
         var hasForgotten: Bool = false

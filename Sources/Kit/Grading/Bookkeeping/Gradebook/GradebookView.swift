@@ -8,7 +8,7 @@ struct GradebookView {
     private(set) var report: [String] = []
     /// Nil if the command has no roster.
     private let age: RosterHistory.Age?
-    /// The stored rosters that may be newer than an assignment's own.
+    /// The stored rosters that may be newer than an assignment's own, beginning with those passed last.
     private let recent: [Roster]
     /// The rosters whose labels the log may use.
     let rosters: [CSVTable]
@@ -40,9 +40,9 @@ struct GradebookView {
             if let newest, newest.system != .moodle || newest.table == grades.facts.roster {
                 isAnswer = isFresh
                 if let column = open(grades, in: newest) {
-                    // A repeated roster must not erase what has been learned since, but its first command may have
-                    // read other columns.
-                    let isUnread: Bool = log.advance(column.name, to: newest)
+                    // A repeated roster must not erase what has been learned since, but the command that first passed
+                    // the latest one may have skipped this column.
+                    let isUnread: Bool = log.advance(column.name, to: newest) && history.isLatest(newest)
                     if isFresh || age == .repeated && isUnread { read(column, of: grades, in: newest) }
                 }
             }
@@ -72,14 +72,15 @@ struct GradebookView {
         log.apply(Renaming(to: roster, from: rosters), in: column.name)
         let unknown: [Roster.Student] = roster.students.filter { log[$0.shown, in: column.name] == nil }
         guard !unknown.isEmpty else { return column }
-        let others: [(Roster, GradeColumn)] = ([grades.match.roster] + recent).compactMap { other in
+        // To keep an edit in the instructor's own table is to write it, so only the last rosters count there.
+        let sources: [Roster] = roster.system == .plain ? Array(recent.prefix(2)) : [grades.match.roster] + recent
+        let others: [(Roster, GradeColumn)] = sources.compactMap { other in
             try? (other, GradeColumn(in: other, named: grades.facts.column, assignment: grades.name))
         }
         for student in unknown {
             var cell: GradeColumn.Cell = column.cell(of: student, log: &log)
-            // An older folder does not say which roster is newest, so an edit in any of them is protected. In the
-            // instructor's own table, that would write an old value back.
-            for (other, own) in others where !cell.isManual && roster.system != .plain {
+            // An older folder does not say which roster is newest, so an edit in any of them is protected.
+            for (other, own) in others where !cell.isManual {
                 cell = manualCell(of: student, in: own, of: other) ?? cell
             }
             // An older folder knows only what it has exported.

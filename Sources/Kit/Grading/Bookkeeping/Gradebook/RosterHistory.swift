@@ -26,6 +26,8 @@ struct RosterHistory: Codable {
         return known == nil && isLatest ? .new : .doubtful
     }
 
+    func isLatest(_ roster: Roster) -> Bool { roster.modificationTime == times.values.joined().max() }
+
     mutating func merge(_ other: RosterHistory) {
         times.merge(other.times) { Set($0 + $1).sorted() }
     }

@@ -25,7 +25,7 @@ extension ScoreSheet {
                 ? "\(line.test.part)Hidden/test\(counts[line.test.part, default: 0])" : line.test.name
             return Line(
                 test: line.test.hidden(as: name), verdict: line.verdict?.redacted(hiddenTests), scoring: line.scoring,
-                fixedScore: hiddenTests == .rule ? line.score : line.score.redacted(to: line.outcomeWithoutRule))
+                fixedScore: line.score.redacted(to: hiddenTests == .rule ? line.outcome : line.outcomeWithoutRule))
         }
         sheet.obstacle = obstacle?.redacted
         sheet.notes = notes.filter { note in !names.contains(where: note.contains) }

@@ -8,7 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 # For each version of the profiles, the commit that has its reference.
-frozen=([1]=ebf4bff2 [2]=938ebc70 [3]=39460070 [4]=7be53759 [5]=c9bd4cba)
+frozen=([1]=ebf4bff2 [2]=938ebc70 [3]=39460070 [4]=7be53759 [5]=c9bd4cba [6]=29e68bb0)
 work=.build/profiles
 graders=$PWD/.build/reference/debug/QuorumPackageTests.xctest
 profiles=(standard)
@@ -62,17 +62,19 @@ run_frozen() {
         rm -rf "${solution:?}/$(basename "${reference%/*}")"
         cp -R "$reference" "$solution/$(basename "${reference%/*}")"
     done
-    build_and_run "$solution" "$1" 'Lab[2-59]|MIT'
+    build_and_run "$solution" "$1" 'Lab[1-59]|MIT'
 }
 
-# points VERSION: prints each graded test with its points in mit, standard and strict.
+# points VERSION: prints each test with its points in mit, standard and strict. The tables of versions 1 to 5 omit the
+# tests of 0 points.
 points() {
     awk -v version="$1" '
         function points(name, key) {
             key = "\"" name " " version "\":"
             return match($0, key "[0-9]+") ? substr($0, RSTART + length(key), RLENGTH - length(key)) : "-"
         }
-        /"(mit|standard|strict)[ 0-9]*":[1-9]/ && points("standard") != "-" && match($0, /"test":"[^"]+/) {
+        version < 6 && !/"(mit|standard|strict)[ 0-9]*":[1-9]/ { next }
+        points("standard") != "-" && match($0, /"test":"[^"]+/) {
             test = substr($0, RSTART + 8, RLENGTH - 8)
             sub(/\\/, "", test)
             print test, points("mit"), points("standard"), points("strict")

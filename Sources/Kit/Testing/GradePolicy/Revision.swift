@@ -18,7 +18,7 @@ package enum Revision: Int, Comparable, Sendable {
     /// The default revision.
     package static let newest: Revision = .sixth
     /// The revision that can still change, because its profiles are not published yet. Nil if all are published.
-    package static let open: Revision? = .sixth
+    package static let open: Revision? = nil
 
     package static func < (left: Revision, right: Revision) -> Bool { left.rawValue < right.rawValue }
 }

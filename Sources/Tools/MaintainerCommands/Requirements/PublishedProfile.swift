@@ -8,8 +8,8 @@ struct PublishedProfile {
 
     init(_ profile: Profile, _ survey: [SurveyLine]) {
         self.profile = profile
-        // A test that is worth nothing in every profile cannot move a grade.
-        for line in survey where line.points.values.contains(where: { $0 > 0 }) {
+        // A test of 0 points can cap a lab, but the tables of versions 1 to 5 omit such tests.
+        for line in survey where profile.revision >= .sixth || line.points.values.contains(where: { $0 > 0 }) {
             points[line.test] = line.points[profile.label].map(String.init)
         }
     }

@@ -15,14 +15,20 @@ SEEDS ?=
 # Where make install puts labs. DESTDIR is put in front of it, for packagers.
 PREFIX ?= /usr/local
 
-# Each solution has its own scratch path, so that switching between them rebuilds nothing.
-SCRATCH = .build$(if $(SOLUTION),/$(SOLUTION))
+# Solutions share the compiled kit, except on the portable path, where nothing would stop --skip-build from running the
+# wrong one.
+IS_PORTABLE := $(if $(filter Linux,$(shell uname)),$(filter 1,$(LAB_PORTABLE)),1)
+SCRATCH = .build$(if $(and $(SOLUTION),$(IS_PORTABLE)),/$(SOLUTION))
 # Continues a build that swiftbuild alone has made. Otherwise it takes the faster native, if SwiftPM still has that.
 HAS_ONLY_SWIFTBUILD = $(if $(wildcard $(SCRATCH)/build.db),,$(wildcard $(SCRATCH)/out/Intermediates.noindex))
 NEW_BUILD_SYSTEM = $(shell swift build --build-system native --version >/dev/null 2>&1 && echo native || echo swiftbuild)
 BUILD_SYSTEM = $(if $(HAS_ONLY_SWIFTBUILD),swiftbuild,$(NEW_BUILD_SYSTEM))
 # Without the manifest cache, a new folder of hidden tests becomes a target at once.
 SWIFT_TEST = swift test --disable-swift-testing --manifest-cache none
+IS_ASIDE = $(if $(IS_PORTABLE),,$(and $(SOLUTION),$(filter native,$(BUILD_SYSTEM))))
+TEST_ASIDE = Sources/Tools/Scripts/grade-aside.sh '$(SCRATCH)'
+TEST_IN_PLACE = $(SWIFT_TEST) --build-system $(BUILD_SYSTEM) --scratch-path '$(SCRATCH)' --filter
+RUN_GRADERS = $(if $(IS_ASIDE),$(TEST_ASIDE),$(TEST_IN_PLACE)) '$(or $(LAB),$(ANY_LAB))'
 
 .PHONY: help
 help::
@@ -47,7 +53,7 @@ GRADE_VARIABLES = $(if $(SEEDS),LAB_SEEDS='$(SEEDS)' )$(if $(SOLUTION),LAB_SOLUT
 
 .PHONY: grade
 grade: check-lab
-	$(GRADE_VARIABLES)$(SWIFT_TEST) --build-system $(BUILD_SYSTEM) --scratch-path '$(SCRATCH)' --filter '$(or $(LAB),$(ANY_LAB))'
+	$(GRADE_VARIABLES)$(RUN_GRADERS)
 
 DOCS_SCRATCH = .build
 

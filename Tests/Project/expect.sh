@@ -29,6 +29,12 @@ holds() {
 # lacks TEXT: the last command of `expect` did not print TEXT.
 lacks() { ! grep -F -- "$1" "$work/output"; }
 
+# eventually COMMAND...: the command succeeds within five minutes.
+eventually() { for _ in $(seq 6000); do if "$@"; then return; else sleep 0.05; fi; done; false; }
+
+# on_terminal LINE: runs a line of shell commands on a terminal of its own, where Ctrl-C works even in a background job.
+on_terminal() { env --default-signal=INT -u NO_COLOR TERM=xterm script --quiet --return --command "$1" /dev/null; }
+
 # within_runs RUNS COMMAND...: repeats a `labs explore` until it finds a violation or has made that many runs, however
 # slow the machine is. Each search continues with the next seeds.
 within_runs() {
@@ -99,14 +105,6 @@ borrow_build() {
 return_build() {
     rm -rf "${temporary_folders[@]}"
     mv "$1"/* .build/reference/debug
-    if [ -n "${has_other_raft:-}" ]; then forget_extended_raft; fi
-}
-
-# forget_extended_raft: call this before Labs 6 to 8 are built in a borrowed build. Their graders name the reference's
-# extended Raft, and SwiftPM does not notice that another solution has none, or that the reference is back.
-forget_extended_raft() {
-    rm -f .build/reference/debug/Lab[6-8]?Tests.build/*.o
-    has_other_raft=1
 }
 
 # The project's programs. run.sh names copies, because other steps link these again.

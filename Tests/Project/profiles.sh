@@ -41,7 +41,6 @@ build_and_run() {
     local parts
     parts=$(sed -nE "/^($3)/s/Tests\..*//p" "$work/pending" | uniq | paste -s -d ,)
     if [ -z "$parts" ]; then return; fi
-    if [[ $parts == *Lab[6-8]* ]]; then forget_extended_raft; fi
     expect 0 "Build complete" env LAB_SOLUTION="$1" LAB_ONLY="$parts" \
         swift build --build-system native --build-tests --manifest-cache none --scratch-path .build/reference
     run "$graders" "$2" "$3"

@@ -15,8 +15,6 @@ cd "$(dirname "$0")/../.." || exit 2
 . Tests/Project/xctest.sh
 unset "${!LAB_@}"
 logs=$PWD/.build/project-logs
-products=$PWD/.build/reference/debug
-graders=$products/QuorumPackageTests.xctest
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none
 make=(make --no-print-directory)
 progress_seconds=15
@@ -29,22 +27,22 @@ stages=(
     "quick tests requirements | darwin"
     # From `docs` on, the left lane builds other things in .build/reference. Where it also adds folders to Tests/Hidden,
     # the right one works on snapshots.
-    "variables determinism manifest package docs bench reference isolated portable play puzzles | pack course editor toy"
+    "variables determinism manifest package docs bench isolated portable play puzzles | pack course editor toy"
     # The right lane grades in GRADE_HOME.
     "profiles marks calibration fast zoo search poor | installed faulty scores swiftbuild serve"
     # These steps mostly use one core. `cheats` would blame a submission for the processes and mounts of any other step
     # that grades or serves.
-    "steps reports hidden compatibility terminal | class cheats"
+    "steps reports hidden compatibility terminal reference | class cheats"
     "shards determinism-all bugs |"
 )
 read -rd '' -a all <<<"${stages[*]//|/}"
 declare -A suites=(
     [check]="build drift quick"
     [test]="build lint drift tests requirements"
-    [ci]="build profiles calibration steps reports terminal darwin class cheats hidden compatibility"
+    [ci]="build profiles calibration steps reports terminal reference darwin class cheats hidden compatibility"
     [test-all]=${all[*]/quick/}
 )
-suites[test-builds]="${suites[ci]} variables manifest determinism package docs bench reference isolated portable play
+suites[test-builds]="${suites[ci]} variables manifest determinism package docs bench isolated portable play
     puzzles pack course editor toy marks fast zoo search poor installed faulty scores swiftbuild serve"
 
 is_full=false
@@ -59,6 +57,20 @@ for name in "${@:-test}"; do
         chosen[$step]=1
     done
 done
+
+# The steps of `make test` only run what they have built, so they can share the kit that `swift test` has compiled, and
+# work on copies. Other steps build one solution after another and expect to find it in place, so they need a scratch
+# path that no other command uses. Once the project is built there, all steps continue that build.
+is_aside=true
+for step in "${!chosen[@]}"; do
+    if [[ " ${suites[test]} ${suites[check]} " != *" $step "* ]]; then is_aside=false; fi
+done
+# .build/out is swiftbuild's, which shares nothing with the native build system.
+if [ -z "${chosen[build]:-}" ] || [ -z "${chosen[tests]:-}${chosen[quick]:-}" ] ||
+    [ -e .build/reference/debug/labs-all ] || [ -e .build/out ]; then is_aside=false; fi
+products=$PWD/.build/reference/debug
+if "$is_aside"; then products=$PWD/.build/project/programs; fi
+graders=$products/QuorumPackageTests.xctest
 
 # Outside the checkout, which the sandbox's user may be unable to enter.
 temporary=$(mktemp -d) || exit 2

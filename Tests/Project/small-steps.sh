@@ -15,9 +15,18 @@ step_lint() {
 
 # Only files that are compiled can warn, so only a fresh build, as in CI, shows all warnings.
 step_build() {
-    local build=(env LAB_SOLUTION=reference swift build --build-system native --build-tests --scratch-path .build/reference)
+    local build=(swift build --build-system native --build-tests)
+    if "$is_aside"; then build=(env QUORUM_ASIDE=1 "${build[@]}"); else build+=(--scratch-path .build/reference); fi
+    export LAB_SOLUTION=reference
     # A mistake in the code fails twice, but a compiler that was killed on a busy machine does not.
     { "${build[@]}" || "${build[@]}"; } 2>&1 | tee "$work/output"
+    if "$is_aside"; then
+        rm -rf "$products"
+        mkdir -p "$products"
+        mv .build/debug/QuorumAsidePackageTests.xctest "$graders"
+        cp .build/debug/{labs,labs-all} "$products"
+        ln -s "$(realpath .build/debug/Modules)" "$products"
+    fi
     touch "$work/built"
     holds "it builds without a warning" test -z "$(grep warning: "$work/output" | grep -vF -- --build-system)"
 }
@@ -84,16 +93,15 @@ share_build() {
 }
 step_zoo() { share_build; Tests/Project/zoo.sh; }
 step_search() { share_build; Tests/Project/search.sh; }
-step_steps() { share_build; forget_extended_raft; sampled steps.sh Lab2Raft; }
+step_steps() { share_build; sampled steps.sh Lab2Raft; }
 step_isolated() { share_build; Tests/Project/isolated.sh; }
 step_poor() { share_build; sampled poor.sh heartbeats-only wasteful; }
-step_marks() { share_build; forget_extended_raft; sampled marks.sh --sample; }
+step_marks() { share_build; sampled marks.sh --sample; }
 step_calibration() { share_build; widened calibration.sh; }
 
 # The wording of failure reports changes only together with the files that show it.
 step_reports() {
     share_build
-    forget_extended_raft
     cp -R Tests/Project/Reports "$work/Reports"
     "$LABS" zoo Tests/*/Bugs --reports "$work/Reports"
     holds "the reports are as recorded; make reports records them" diff -ru Tests/Project/Reports "$work/Reports"
@@ -107,26 +115,4 @@ step_bench() {
     holds "BENCH_JSON names the file of figures" grep -q figures "$work/bench.json"
     # The simulator's figures take over ten minutes in this build.
     if "$is_full"; then expect 0 "100 groups of 5, 1000 shards" "$products/labs" bench --lab Lab4; fi
-}
-
-# The README's command for the reference. course.sh runs its command for the tutorial.
-step_reference() {
-    local points
-    share_build
-    read -r points _ < <(worth Lab2)
-    expect 0 "all: $points of $points points" "${make[@]}" reference LAB=Lab2 SEEDS=1
-    holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 22
-    holds "its log has the rest" grep -qF 'testReElection ' .build/reference.log
-    expect 0 "Lab2A" env LAB_SOLUTION=reference "$products/labs" compare Lab2A --seeds 1
-    holds "labs compare builds only that lab" test "$(for program in "$graders" .build/reference/compared/reference/*.xctest; do
-        "$program" --list-tests
-    done | grep / | cut -c 1-4 | sort -u)" = Lab2
-    expect 0 "func answer" env LAB_SOLUTION=reference "$products/labs" compare Lab2A --show 2A.2
-    rm -r .build/reference/compared
-    cp "$graders" "$work/built.xctest"
-    echo "the learner's graders" >"$work/own"
-    cp --remove-destination "$work/own" "$graders"
-    expect 0 "do not diverge" env LAB_SOLUTION=reference \
-        "$products/labs" compare Lab2ATests.ElectionTests/testReElection --seed 2 --graders "$work/built.xctest"
-    holds "building the reference leaves the learner's graders in place" cmp "$work/own" "$graders"
 }

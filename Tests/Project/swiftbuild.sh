@@ -111,9 +111,10 @@ holds "its command names the solution and the labs" grep -q '^LAB_SOLUTION=Solut
 expect 1 "failed: noLeader" patiently env -u LAB_ONLY -u LAB_SOLUTION -u LAB_SEEDS bash -c "$replay --skip-build"
 expect 1 "swift run --build-system swiftbuild labs replay" "$labs" soak testInitialElection --seeds 1
 holds "that command names the solution too" grep -q '^LAB_SOLUTION=Solution .* labs replay' "$work/output"
-holds "labs starts no second build" test ! -e .build/build.db -a ! -e .build/native
+holds "labs starts no second build" test ! -e .build/build.db
 PATH=$real_path expect 0 "--build-system swiftbuild" make --dry-run --file "$top/Makefile" grade
-PATH=$real_path expect 0 "--build-system native" make --dry-run --file "$top/Makefile" grade SOLUTION=Other
+PATH=$real_path expect 0 "--build-system swiftbuild --scratch-path '.build' " make --dry-run --file "$top/Makefile" grade SOLUTION=Other
+expect 1 "last built with LAB_SOLUTION=Solution" patiently env -u LAB_SOLUTION swift test --skip-build --filter Lab2A
 expect 1 "export LAB_ONLY=Lab2" env -u LAB_ONLY "${labs%/*}/Lab2ATests-test-runner" Lab2ATests.ElectionTests
 unset IDLE
 linked=.build/debug/QuorumPackageTests.xctest

@@ -14,7 +14,6 @@ cp -R Sources/Lab2Raft/Reference "$LAB_SOLUTION/Lab2Raft"
 sed -i 's/return count > /return count > 9 + /' "$LAB_SOLUTION/Lab2Raft/Quorum.swift"
 swift_test="swift test --build-system native --scratch-path .build/reference"
 
-on_terminal() { env -u NO_COLOR TERM=xterm script --quiet --return --command "$1" /dev/null; }
 # The compiler's driver writes a module's .priors whenever it runs, even if it then compiles nothing.
 compiled() { find .build/reference/debug/ \( -name '*.o' -o -name '*.priors' \) -newer "$work/before"; }
 
@@ -78,8 +77,6 @@ holds "sixteen jobs end as one does" cmp "$work"/summary-{1,16}
 mapfile -t open < <(awk '/^Test Case .* started/ { is_first = 1 } /^open: / && is_first { print $2; is_first = 0 }' "$work/output")
 holds "no descriptor survives a crash" test "${open[2]}" -le $((open[0] + 1))
 
-# eventually COMMAND...: the command succeeds within two minutes.
-eventually() { for _ in $(seq 600); do if "$@"; then return; else sleep 0.2; fi; done; false; }
 workers() { grep -lsz "^SPINS_FOR=$$\$" /proc/[0-9]*/environ || true; }
 has_processes() { [ "$(workers | wc -l)" -eq "$1" ]; }
 spin="echo \$\$ >$work/parent; exec env SPINS_FOR=$$ ACCIDENT=spin LAB_WATCHDOG=200 LAB_SEEDS=99 LAB_JOBS=2 $program $tests"

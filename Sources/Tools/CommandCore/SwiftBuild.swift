@@ -3,6 +3,9 @@ import Foundation
 
 /// One call of `swift build`, which continues the build that exists.
 package struct SwiftBuild {
+    /// With `1`, the test program gets another name, so that the student's own stays in place.
+    package static let asideVariable: String = "QUORUM_ASIDE"
+
     /// The name of the build in the progress line.
     package let subject: String
     package let package: String
@@ -26,7 +29,10 @@ package struct SwiftBuild {
     }
 
     private var layout: BuildLayout { BuildLayout(continuing: scratch) }
-    private var program: GradersProgram { GradersProgram(package: package, layout: layout, isRelease: isRelease) }
+    private var program: GradersProgram {
+        let name: String = environment[Self.asideVariable] == "1" ? "QuorumAside" : "Quorum"
+        return GradersProgram(package: package, layout: layout, isRelease: isRelease, name: name)
+    }
 
     /// The folder of the programs, once they are built.
     package var products: String { layout.products(isRelease: isRelease) }

@@ -205,7 +205,12 @@ package struct Grader {
 
     /// The names of all tests of the lab.
     package func listedTests() throws -> [String] {
-        let text: String = try Subprocess(program(), arguments: ["--list-tests"], output: .pipe).collectOutput()
+        let listing: Subprocess = try Subprocess(program(), arguments: ["--list-tests"], output: .pipe)
+        let text: String = try listing.collectOutput()
+        // WrongSolution.c has refused to run, and says why.
+        if listing.wait() == EX_CONFIG {
+            throw CommandError(text.trimmingPrefix("error: ").trimmingCharacters(in: .newlines), status: 2)
+        }
         let tests = text.split(separator: "\n").map(String.init).filter { isOfLab($0) }
         guard !tests.isEmpty else {
             throw CommandError("\(bundle) has no tests of \(lab ?? "any lab").", status: 2)

@@ -35,10 +35,10 @@ extension Tool {
         return layout.scratch
     }
 
-    /// This tool's scratch path: the launcher's if possible, because `swift test` has compiled the kit there. `check`
+    /// This tool's scratch path: the launcher's or else SwiftPM's default, where `swift test` compiles the kit. `check`
     /// and `serve` use a separate one, because they optimise more modules (`hotInCheckers` in Package.swift).
     private func scratchOfTool(in kit: String) -> String {
-        [.check, .serve].contains(self) ? "\(kit)/.build/tools" : Self.scratch(in: kit) ?? "\(kit)/.build/native"
+        [.check, .serve].contains(self) ? "\(kit)/.build/tools" : Self.scratch(in: kit) ?? "\(kit)/.build"
     }
 
     /// Finds an up-to-date binary of this tool in the given kit, in the launcher's kit or in the installation.

@@ -60,7 +60,7 @@ package struct PuzzleProgram {
         // Disable the manifest cache: the manifest scans the solution for labs, so a cached one would miss a new lab.
         let build = SwiftBuild(
             subject: "the puzzles", package: Kit.root,
-            scratch: LaunchVariable.scratch.value ?? "\(Kit.root)/.build/native",
+            scratch: LaunchVariable.scratch.value ?? "\(Kit.root)/.build",
             options: ["--product", "PuzzleEngine", "--manifest-cache", "none"],
             environment: ["LAB_TOOL": "puzzles", "LAB_SOLUTION": "\(Self.home)/solution", "LAB_ONLY": ""])
         let outcome = try build.run()

@@ -87,10 +87,10 @@ lint:
 	@Tests/Project/lint.sh
 
 .PHONY: reference
+reference: override SOLUTION = reference
 reference: check-lab
 	@$(if $(SEEDS),LAB_SEEDS='$(SEEDS)') LAB_ONLY=$(or $(LAB),$${LAB_ONLY:-$(TRACKS)}) LAB_SOLUTION=reference \
-	    $(if $(VERBOSE),,Sources/Tools/Scripts/summarize.sh .build/reference.log) \
-	    $(SWIFT_TEST) --build-system native --scratch-path .build/reference --filter '$(or $(LAB),$(ANY_LAB))'
+	    $(if $(VERBOSE),,Sources/Tools/Scripts/summarize.sh .build/reference.log) $(RUN_GRADERS) 3>&2
 
 # --- Measurements
 

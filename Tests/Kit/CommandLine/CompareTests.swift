@@ -44,6 +44,16 @@ final class CompareTests: XCTestCase {
         XCTAssert(page.contains("got &lt;b&gt;"), page)
     }
 
+    func testTheEndingRepeatsTheFirstViolationAndTheFirstShowCommand() {
+        var violations = ViolatedRequirement.all(
+            in: ["Kit.1", "2A.2", "2B.5"].map { result("Lab2BTests.A/test", violating: $0) })
+        for index in 1...2 { violations[index].links = [.init(function: "A.vote", file: "A.swift", line: 3, code: [])] }
+        XCTAssertEqual(violations[2].lines.last?.hasSuffix("labs compare Lab2 --show 2B.5"), true)
+        let ending = CompareReport.ending(with: violations, page: "a.html").joined(separator: " ")
+        XCTAssert(ending.contains(/Kit\.1.*labs replay.*2A\.2.*labs compare Lab2 --show 2A\.2 .*a\.html$/), ending)
+        XCTAssertFalse(ending.contains("2B.5"), ending)
+    }
+
     func testBugIsLinkedToTheOverloadThatItChanges() {
         let bugs = [("grant", "Servers vote twice."), ("store", "Entries vanish.")].map {
             "Bug: \($1)\nExpect: Lab2ATests.A/testOther\n@@ Lab A.answer\n-\($0)()"

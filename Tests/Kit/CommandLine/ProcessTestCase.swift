@@ -12,10 +12,21 @@ class ProcessTestCase: XCTestCase {
     /// A command's arguments, its exit status, and a piece of its output.
     typealias Row = (arguments: [String], status: Int32, text: String)
 
+    private static let program = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().path
+    /// `labs` refuses the reference where it expects the student's program, so such a program is copied.
+    private static let acceptedProgram: String = {
+        let shared = URL(fileURLWithPath: "\(repository)/.build/debug").resolvingSymlinksInPath()
+        guard program.hasPrefix(shared.path + "/") else { return program }
+        let copy = shared.deletingLastPathComponent().appendingPathComponent("copy-\(getpid())")
+        try? FileManager.default.createDirectory(at: copy, withIntermediateDirectories: true)
+        try? FileManager.default.linkItem(atPath: program, toPath: "\(copy.path)/QuorumPackageTests.xctest")
+        return "\(copy.path)/QuorumPackageTests.xctest"
+    }()
+
     /// The running test bundle, which also holds the graders with the reference solution.
-    let graders = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().path
+    let graders = ProcessTestCase.acceptedProgram
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent("quorum-\(UUID().uuidString)").path
-    var products: String { URL(fileURLWithPath: graders).deletingLastPathComponent().path }
+    var products: String { URL(fileURLWithPath: Self.program).deletingLastPathComponent().path }
     var labs: String { "\(products)/labs" }
     var tools: String { "\(products)/labs-all" }
 

@@ -12,14 +12,17 @@ package struct GradersProgram {
     private let package: String
     private let layout: BuildLayout
     private let isRelease: Bool
+    /// The name that Package.swift gives the package.
+    private let name: String
 
-    package init(package: String, layout: BuildLayout, isRelease: Bool = false) {
+    package init(package: String, layout: BuildLayout, isRelease: Bool = false, name: String = "Quorum") {
         self.package = package
         self.layout = layout
         self.isRelease = isRelease
+        self.name = name
     }
 
-    package var path: String { script?.path ?? "\(products)/QuorumPackageTests.xctest" }
+    package var path: String { script?.path ?? "\(products)/\(name)PackageTests.xctest" }
 
     private var products: String { layout.products(isRelease: isRelease) }
     private var script: BundleScript? { BundleScript(in: products) }

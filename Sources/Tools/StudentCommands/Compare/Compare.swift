@@ -17,7 +17,7 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     try TestBundle.check(solution: options.other)
     if let number = options.shown { return try show(number, options, note) }
     if let seed = options.seed {
-        let bundles: (String, String) = try buildBoth(options, note)
+        let bundles: (String, String) = (try buildOwn(options, note), try buildOther(options, note))
         Interruption.watch()
         return try compareRuns(options, bundles, seed: seed, note)
     }
@@ -28,25 +28,32 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     note.print(["\(options.name), \(counted(options.seeds, "seed")) for each test (profile \(Profile.chosen.label))"])
     try search.run(seeds: options.seeds)
     var violations: [ViolatedRequirement] = search.violations
-    note.print(CompareReport.overview(of: violations, in: options.name))
+    note.print(CompareReport.overview(of: violations))
     note.say("comparing some runs with the paper")
     let departures: DepartureSearch? = try DepartureSearch(grader, after: search.results)
     note.print(departures?.lines ?? [])
-    try addLayers(to: &violations, options, note)
+    try addLayers(to: &violations, of: grader, options, note)
 
-    let bundles: (String, String) = try buildBoth(options, note)
-    note.say("running the tests of \(options.otherName)")
-    let theirs: [ResultLine] = try Grader(bundle: bundles.1, lab: options.name).results(seeds: options.seeds)
+    let other: Grader = Grader(bundle: try buildOther(options, note), lab: options.name)
+    let kept: KeptResults = KeptResults(of: other.bundle, options)
+    let theirs: [ResultLine] = try kept.value("results") {
+        note.say("running the tests of \(options.otherName)")
+        let tests: [String] = try other.tests()
+        let results: [ResultLine] = try other.results(of: tests, seeds: options.seeds)
+        // A process can die, or seem blocked, because the machine is busy.
+        return (results, Set(results.map(\.test)).isSuperset(of: tests) && !results.contains(where: \.endedProcess))
+    }
     let scores: (Score, Score) = (Score(search.results, seeds: options.seeds), Score(theirs, seeds: options.seeds))
     var report: CompareReport = CompareReport(options: options, scores: scores, violations: violations)
     report.departures = departures
     note.print(report.points)
-    report.comparisons = try Measuring(bundles.0, bundles.1, options, note).comparisons { [report] in
+    report.comparisons = try Measuring(grader.bundle, other.bundle, options, note).comparisons(kept) { [report] in
         note.print(["", $0.subject] + report.text(of: $0))
     }
     note.print([""] + ColumnText.wrapped(report.footnote, to: 100))
     try writeJSON(report, to: options.json)
     try options.writePage { ComparePage(report).html }
+    note.print(CompareReport.ending(with: violations, page: options.html))
     return report.isWorse ? 1 : 0
 }
 
@@ -55,12 +62,11 @@ private func buildOwn(_ options: CompareOptions, _ note: ProgressNote) throws ->
         ?? TestBundle.build(for: options.name, with: TestBundle.limit(to: TestBundle.labs(of: options.name)), note)
 }
 
-/// Builds the learner's graders last. Otherwise, with swiftbuild, a later `swift test --skip-build` would test other
-/// code.
-/// - Returns: the learner's graders, and the other solution's.
-private func buildBoth(_ options: CompareOptions, _ note: ProgressNote) throws -> (String, String) {
+/// Builds the other solution's graders. If that has replaced the learner's, it builds those again for `--skip-build`.
+private func buildOther(_ options: CompareOptions, _ note: ProgressNote) throws -> String {
     let other: String = try TestBundle.build(options.other, for: TestBundle.labs(of: options.name), note)
-    return (try buildOwn(options, note), other)
+    if !TestBundle.buildsOthersAside { _ = try buildOwn(options, note) }
+    return other
 }
 
 /// Prints the code with which the reference meets a requirement.

@@ -38,11 +38,11 @@ struct ComparePage {
             pre { overflow-x: auto; padding: 0.8em; background: #8882; font-size: 12px }
             </style></head><body>
             <h1>\(escapedHTML(title))</h1>
-            <p><b class="yours">■ yours</b> &nbsp; <b class="other">■ \(escapedHTML(report.with))</b> &nbsp;
-            \(counted(report.seeds, "seed")) for each test. Lower is better, except for points.</p>
-            \(points)
             \(violations)
             \(departures)
+            \(points)
+            <p><b class="yours">■ yours</b> &nbsp; <b class="other">■ \(escapedHTML(report.with))</b> &nbsp;
+            \(counted(report.seeds, "seed")) for each test. In the costs below, lower is better.</p>
             \(report.comparisons.map(section).joined(separator: "\n"))
             <p>\(escapedHTML(report.footnote))</p>
             </body></html>
@@ -65,7 +65,7 @@ struct ComparePage {
     }
 
     private var violations: String {
-        guard !report.violations.isEmpty else { return "" }
+        guard !report.violations.isEmpty else { return "<p>No requirement is violated.</p>" }
         return "<h2>Violated requirements, the most serious first</h2>"
             + (report.hasLayers ? "<p>\(Layers.caveat)</p>" : "")
             + report.violations.map(Self.section(for:)).joined(separator: "\n")

@@ -1,4 +1,3 @@
-import BuildLayout
 import GradePolicy
 import Experiments
 import Foundation
@@ -45,19 +44,22 @@ struct CompareReport: Encodable {
 
     // MARK: - Text
 
-    /// A line for each violated requirement, and the commands that show the reference's code.
-    static func overview(of violations: [ViolatedRequirement], in lab: String) -> [String] {
+    /// A line for each violated requirement.
+    static func overview(of violations: [ViolatedRequirement]) -> [String] {
         guard !violations.isEmpty else { return ["", "No requirement is violated."] }
         let lines: [String] = violations.map { violation in
             let tests: Int = violation.failedTests.count
             return "  \(violation.citation.subject) (\(violation.citation.severity.rawValue)): "
                 + (tests == 0 ? "a warning" : "fails \(counted(tests, "test"))")
         }
-        let commands: [String] = violations.filter { !$0.links.isEmpty }.prefix(3).map {
-            SuggestedCommand(labs: ["compare", lab, "--show", $0.citation.subject], in: .ofLabs).line
-        }
         return ["", "Violated requirements, the most serious first"] + lines
-            + (commands.isEmpty ? [] : ["", "To see the reference's code:"] + commands)
+    }
+
+    /// The last screen: the most serious violation, the first that has code to show, and the page if one was written.
+    static func ending(with violations: [ViolatedRequirement], page: String?) -> [String] {
+        let repeated: Set<Int> = [0, violations.firstIndex { $0.show != nil } ?? 0]
+        let lines: [String] = violations.indices.filter(repeated.contains).flatMap { violations[$0].reminder }
+        return (lines.isEmpty ? [] : ["", "Where to start"] + lines) + (page.map { ["", "The page: \($0)"] } ?? [])
     }
 
     var points: [String] {

@@ -144,20 +144,15 @@ struct Layers {
 }
 
 /// Reruns the failed tests with the lab's dependencies replaced by the reference's.
-func addLayers(to violations: inout [ViolatedRequirement], _ options: CompareOptions, _ progress: ProgressNote)
-    throws
-{
+func addLayers(
+    to violations: inout [ViolatedRequirement], of own: Grader, _ options: CompareOptions, _ progress: ProgressNote
+) throws {
     let solution = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
     // Prebuilt graders cannot be rebuilt, because their source is unknown.
     guard options.graders == nil, solution != "reference" else { return }
     // The same seed gives a different run with a different Raft, so a rare failure needs more seeds to recur.
     let seeds: Int = min(max(6, 2 * options.seeds), 1_000_000)
     var checked: [String: [ResultLine]] = [:]
-    func grader(of lab: String) throws -> Grader {
-        Grader(
-            bundle: try TestBundle.build(for: lab, with: TestBundle.limit(to: TestBundle.labs(of: lab)), progress),
-            lab: lab)
-    }
     var layers = Layers(solution: Kit.path(solution.isEmpty ? "Labs" : solution)) { name, folders, tests in
         let mixed = Kit.path(".build/layers/\(name)")
         for (lab, folder) in folders { try Folder.copyChanged(from: folder, to: "\(mixed)/\(lab)") }
@@ -165,7 +160,6 @@ func addLayers(to violations: inout [ViolatedRequirement], _ options: CompareOpt
         progress.say("running the failed tests with \(name)")
         return try Grader(bundle: bundle).results(of: tests, seeds: seeds)
     } rerun: { test in
-        let own: Grader = try grader(of: options.name)
         var environment: [String: String] = Grader.untilFailure(seeds: seeds)
         environment["LAB_FAILURES"] = "\(seeds)"
         progress.say("counting the failures of \(TestName(test).method)")
@@ -173,10 +167,12 @@ func addLayers(to violations: inout [ViolatedRequirement], _ options: CompareOpt
     } check: { lab in
         if let known = checked[lab.name] { return known }
         let parts: [String] = TestCatalogue(kit: Kit.root).folders.filter { $0.value == lab.name }.keys.sorted()
-        let own: Grader = try grader(of: parts.count == 1 ? parts[0] : lab.number)
+        let name: String = parts.count == 1 ? parts[0] : lab.number
+        let limit: [String: String] = TestBundle.limit(to: TestBundle.labs(of: name))
+        let lower: Grader = Grader(bundle: try TestBundle.build(for: name, with: limit, progress), lab: name)
         progress.say("running the tests of \(lab.name)")
         // A course may have none of them.
-        checked[lab.name] = try own.results(of: (try? own.tests()) ?? [], seeds: options.seeds)
+        checked[lab.name] = try lower.results(of: (try? lower.tests()) ?? [], seeds: options.seeds)
         return checked[lab.name] ?? []
     }
     var heading: [String] =

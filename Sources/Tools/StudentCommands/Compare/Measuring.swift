@@ -57,10 +57,9 @@ extension Grader {
     }
 
     /// Runs each test until a seed fails.
-    /// - Parameter chosen: nil for all tests of the lab.
-    func results(of chosen: [String]? = nil, seeds: Int) throws -> [ResultLine] {
+    func results(of tests: [String], seeds: Int) throws -> [ResultLine] {
         let environment: [String: String] = Self.untilFailure(seeds: seeds)
-        let runs = try start(chosen ?? tests(), processes: 3, environment: environment)
+        let runs = try start(tests, processes: 3, environment: environment)
         let outcome = try finish(runs, environment: environment)
         for death in outcome.deaths { note("note: \(death).") }
         return outcome.results
@@ -84,23 +83,43 @@ struct Measuring {
 
     /// A comparison for each kind of cluster that the lab's tests use.
     /// - Parameter show: gets each comparison as soon as it is made.
-    func comparisons(show: (Comparison) -> Void) throws -> [Comparison] {
-        var known: Set<String> = []
-        return try firstTests().compactMap { test in
-            note.say("measuring \(options.otherName)")
-            // One run identifies the kind of cluster.
-            guard let probe = try measure(test, bundles.1, seeds: 1)?.measured,
-                known.insert(probe.yardstick.subject).inserted
-            else { return nil }
-            let seeds = min(options.seeds, Self.mostSeeds)
-            guard let other = try measure(test, bundles.1, seeds: seeds)?.measured else { return nil }
+    func comparisons(_ kept: KeptResults, show: (Comparison) -> Void) throws -> [Comparison] {
+        try kept.value("costs", make: measureOther).compactMap { baseline in
             note.say("measuring your solution")
-            guard let mine = try measure(test, bundles.0, seeds: seeds) else { return nil }
+            guard let mine = try measure(baseline.test, bundles.0, seeds: seeds) else { return nil }
+            let other: Measured = baseline.measured
             let comparison: Comparison = Comparison(
                 of: mine.measured ?? Measured(by: other.yardstick, samples: [:]), with: other, problem: mine.problem)
             show(comparison)
             return comparison
         }
+    }
+
+    private var seeds: Int { min(options.seeds, Self.mostSeeds) }
+
+    /// The other solution's costs in one kind of cluster.
+    private struct Baseline: Codable {
+        let test: String
+        let measured: Measured
+    }
+
+    /// - Returns: the costs, and whether every run finished.
+    private func measureOther() throws -> (value: [Baseline], repeats: Bool) {
+        note.say("measuring \(options.otherName)")
+        var known: Set<String> = []
+        var hasProblem: Bool = false
+        func measured(_ test: String, seeds: Int) throws -> Measured? {
+            let outcome: (measured: Measured?, problem: String?)? = try measure(test, bundles.1, seeds: seeds)
+            if outcome?.problem != nil { hasProblem = true }
+            return outcome?.measured
+        }
+        let baselines: [Baseline] = try firstTests().compactMap { test in
+            // One run identifies the kind of cluster.
+            guard let probe = try measured(test, seeds: 1), known.insert(probe.yardstick.subject).inserted
+            else { return nil }
+            return try measured(test, seeds: seeds).map { Baseline(test: test, measured: $0) }
+        }
+        return (baselines, !hasProblem)
     }
 
     /// The first test of each class. All tests of a class use the same kind of cluster.

@@ -61,6 +61,12 @@ struct ViolatedRequirement: Encodable {
         return SuggestedCommand(labs: "replay", test, seed: seed, in: setup).line
     }
 
+    /// The command that prints the reference's code; nil if there is none to print.
+    var show: String? {
+        guard !links.isEmpty, let lab = TestBundle.labs(of: test).first else { return nil }
+        return SuggestedCommand(labs: ["compare", lab, "--show", citation.subject], in: .ofLabs).line
+    }
+
     /// The paragraphs below its heading.
     var paragraphs: [(label: String, text: String)] {
         let names = failedTests.prefix(3).map { TestName($0).method }.joined(separator: ", ")
@@ -75,16 +81,23 @@ struct ViolatedRequirement: Encodable {
 
     /// The violation as lines of terminal output.
     var lines: [String] {
-        func labelled(_ label: String, _ lines: [String]) -> [String] {
-            lines.enumerated().map {
-                ($0 == 0 ? "  \(label):" : "").fitted(to: 13) + $1
-            }
-        }
-        let body = paragraphs.flatMap { label, text in
-            labelled(label, text.components(separatedBy: "\n").flatMap { ColumnText.wrapped($0, to: 87) })
-        }
-        return ColumnText.wrapped(citation.line, to: 100) + body + labelled("Replay", [replay])
-            + labelled("Reference", links.map(\.title))
+        ColumnText.wrapped(citation.line, to: 100) + paragraphs.flatMap(Self.paragraph)
+            + Self.labelled("Replay", [replay]) + Self.labelled("Reference", links.map(\.title))
+            + Self.labelled("Show", [show].compactMap(\.self))
+    }
+
+    /// A few of those lines, to repeat at the end.
+    var reminder: [String] {
+        ColumnText.wrapped(citation.line, to: 100) + Self.paragraph("Yours", message)
+            + Self.labelled(show == nil ? "Replay" : "Show", [show ?? replay])
+    }
+
+    private static func paragraph(_ label: String, _ text: String) -> [String] {
+        labelled(label, text.components(separatedBy: "\n").flatMap { ColumnText.wrapped($0, to: 87) })
+    }
+
+    private static func labelled(_ label: String, _ lines: [String]) -> [String] {
+        lines.enumerated().map { ($0 == 0 ? "  \(label):" : "").fitted(to: 13) + $1 }
     }
 }
 

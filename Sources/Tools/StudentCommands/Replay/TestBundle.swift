@@ -6,19 +6,20 @@ import GradePolicy
 enum TestBundle {
     /// Builds the graders, if anything has changed, with the solution and the labs that the environment names.
     /// - Parameter name: the test or lab that is wanted of them, as the user typed it; nil for all.
-    /// - Returns: the path of the bundle.
+    /// - Returns: the path of a copy of the bundle, which no other command replaces.
     /// - Throws: `CommandError` with status 2 if there is no such test, or 3 if they don't build.
     static func build(for name: String?, with variables: [String: String] = [:], _ note: ProgressNote) throws -> String
     {
         if let name { try check(name) }
-        return try build("the graders", environment: environment(for: name, with: variables), note).graders
+        let built: SwiftBuild = try build("the graders", environment: environment(for: name, with: variables), note)
+        return try built.copyGradersForThisProcess()
     }
 
     /// The variables that such a build adds to the user's.
     static func environment(for name: String?, with variables: [String: String] = [:]) -> [String: String] {
         var environment = request(for: name).merging(variables) { $1 }
-        // If there is no build from `swift test` to reuse, build only the requested lab.
-        if !isSharedWithSwiftTest, only.isEmpty, let lab = name.flatMap(LabName.lab) { environment["LAB_ONLY"] = lab }
+        // A launcher from elsewhere does not show what `swift test` has built, so build only the requested lab.
+        if !isLaunchedFromBuild, only.isEmpty, let lab = name.flatMap(LabName.lab) { environment["LAB_ONLY"] = lab }
         // After an edit, swiftbuild would link a program for every part of every lab.
         if BuildLayout(continuing: scratch).system == .swiftbuild, only.isEmpty, environment["LAB_ONLY"] == nil,
             let meant = name.map(labs(of:)), meant.count == 1
@@ -109,8 +110,8 @@ enum TestBundle {
         }
     }
 
-    /// Builds a lab's graders with another solution, and caches them until their sources change. The build reuses the
-    /// scratch path of the student's own graders, so a caller that needs both calls this first.
+    /// Builds a lab's graders with another solution in the student's scratch path, and keeps them until their sources
+    /// change.
     /// - Parameters:
     ///   - solution: `reference`, the folder of a solution, or graders that are built already.
     ///   - labs: such as `Lab2`; empty if they are not known.
@@ -118,39 +119,40 @@ enum TestBundle {
     static func build(_ solution: String, for labs: [String], _ note: ProgressNote) throws -> String {
         if solution.hasSuffix(".xctest") { return solution }
         try check(solution: solution)
+        var environment = limit(to: labs)
         var fingerprint = try CourseLab.fingerprint(
             of: CourseLab.all().filter { labs.isEmpty || labs.contains($0.number) })
-        if solution != "reference" { try fingerprint.add(folder: solution) }
-        fingerprint.add(Data("\(isRelease) \(only)".utf8))
-        let kept = "\(scratch)/compared/\(solution.split(separator: "/").last ?? "")"
-        let bundle = "\(kept)/\(fingerprint).xctest"
         let files = FileManager.default
+        let folders: [String] = [Kit.path("Tests/Hidden")] + (solution == "reference" ? [] : [solution])
+        for folder in folders where files.fileExists(atPath: folder) { try fingerprint.add(folder: folder) }
+        fingerprint.add(Data("\(isRelease) \(environment["LAB_ONLY"] ?? only)".utf8))
+        let name: String = ([String(solution.split(separator: "/").last ?? "")] + labs).joined(separator: "-")
+        let kept = "\(scratch)/compared/\(name)"
+        let bundle = "\(kept)/\(fingerprint).xctest"
         if files.fileExists(atPath: bundle) { return bundle }
-        var environment = limit(to: labs)
         environment["LAB_SOLUTION"] = try variable(solution)
-        let restore: () -> Void = setOwnGradersAside()
-        defer { restore() }
+        if buildsOthersAside { environment[SwiftBuild.asideVariable] = "1" }
         let built = try build("the graders with \(solution)", environment: environment, note)
         try? files.removeItem(atPath: kept)
         try files.createDirectory(atPath: kept, withIntermediateDirectories: true)
-        try built.copyGraders(to: bundle)
+        if buildsOthersAside {
+            try files.moveItem(atPath: built.graders, toPath: bundle)
+        } else {
+            // An interrupted copy must not be mistaken for the program.
+            try built.copyGraders(to: "\(bundle).new")
+            try files.moveItem(atPath: "\(bundle).new", toPath: bundle)
+        }
         return bundle
     }
 
-    /// Keeps `--graders` and `swift test --skip-build` from silently testing another solution.
-    /// - Returns: a function that puts the student's graders back.
-    private static func setOwnGradersAside() -> () -> Void {
-        // Only the native build system produces a single file to move. With swiftbuild, a rebuild restores the graders.
-        guard BuildLayout(continuing: scratch).system == .native else { return {} }
-        let path: String = SwiftBuild(subject: "", package: Kit.root, scratch: scratch, isRelease: isRelease).graders
-        let aside: String = "\(path).own"
-        let files: FileManager = .default
-        try? files.removeItem(atPath: aside)
-        try? files.moveItem(atPath: path, toPath: aside)
-        return {
-            try? files.removeItem(atPath: path)
-            try? files.moveItem(atPath: aside, toPath: path)
-        }
+    /// Whether building another solution leaves the student's test program in place. That needs the program to be one
+    /// file, which is named after the package.
+    static var buildsOthersAside: Bool {
+        #if os(Linux)
+            BuildLayout(continuing: scratch).system == .native
+        #else
+            false
+        #endif
     }
 
     /// The value of `LAB_SOLUTION` for a folder, which SwiftPM wants inside the package and relative to it.
@@ -164,8 +166,8 @@ enum TestBundle {
 
     private static let only: String = ProcessInfo.processInfo.environment["LAB_ONLY"] ?? ""
     private static let isRelease: Bool = LaunchVariable.configuration.value == "release"
-    private static let isSharedWithSwiftTest: Bool = LaunchVariable.scratch.value != nil
-    private static let scratch: String = LaunchVariable.scratch.value ?? "\(Kit.root)/.build/native"
+    private static let isLaunchedFromBuild: Bool = LaunchVariable.scratch.value != nil
+    private static let scratch: String = LaunchVariable.scratch.value ?? "\(Kit.root)/.build"
 
     private static func build(_ subject: String, environment: [String: String], _ note: ProgressNote) throws
         -> SwiftBuild

@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# grade-aside.sh SCRATCH FILTER: does what `swift test --filter` does, but leaves the test program in SCRATCH as it is.
+# It builds another one there, and runs that from a folder of its own, so that other commands can build meanwhile.
+# If descriptor 3 is a terminal, the build writes to it.
+set -euo pipefail
+scratch=$1 filter=$2 copy=
+linked=$scratch/debug/QuorumAsidePackageTests.xctest
+trap 'rm -rf "$linked" "$copy"' EXIT
+
+# SwiftPM passes other flags to the compiler on a terminal, so a build into a pipe would start every compiler again.
+if [ ! -t 3 ]; then exec 3>&2; fi
+QUORUM_ASIDE=1 swift build --build-tests --build-system native --manifest-cache none --scratch-path "$scratch" >&3 2>&3
+exec 3>&-
+
+# `labs` keeps its copies in the same way, and removes any that are left behind.
+copy=$(dirname "$(realpath "$scratch/debug")")/copy-$$
+mkdir -p "$copy"
+program=$copy/QuorumPackageTests.xctest
+mv "$linked" "$program"
+# From now on, a file of that name is another command's.
+linked=
+
+if ! tests=$("$program" --list-tests | grep / | grep -E "$filter" | paste -s -d ,); then
+    echo "error: no test matches $filter." >&2
+    exit 1
+fi
+"$program" "$tests"

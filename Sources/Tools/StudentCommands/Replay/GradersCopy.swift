@@ -1,0 +1,30 @@
+import Foundation
+
+extension SwiftBuild {
+    /// Copies the test program for this process, because any other command in the scratch path may replace it.
+    ///
+    /// The copy lies beside the folder of the products, so its path still shows the scratch path and the build system.
+    /// It replaces an earlier copy from the same variables.
+    /// - Returns: the path of the copy.
+    func copyGradersForThisProcess() throws -> String {
+        let files: FileManager = .default
+        let parent: String = URL(fileURLWithPath: products).resolvingSymlinksInPath().deletingLastPathComponent().path
+        for name in try files.contentsOfDirectory(atPath: parent) where Self.isCopyOfEndedProcess(name) {
+            try? files.removeItem(atPath: "\(parent)/\(name)")
+        }
+        var variables: Fingerprint = Fingerprint()
+        for (name, value) in environment.sorted(by: <) { variables.add(Data("\(name)=\(value)".utf8)) }
+        let folder: String = "\(parent)/copy-\(getpid())-\(variables)"
+        try? files.removeItem(atPath: folder)
+        try files.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        let copy: String = "\(folder)/\(URL(fileURLWithPath: graders).lastPathComponent)"
+        try copyGraders(to: copy)
+        return copy
+    }
+
+    private static func isCopyOfEndedProcess(_ name: String) -> Bool {
+        let words: [Substring] = name.split(separator: "-")
+        guard words.count > 1, words[0] == "copy", let process = pid_t(words[1]) else { return false }
+        return kill(process, 0) != 0 && errno == ESRCH
+    }
+}

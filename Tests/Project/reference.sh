@@ -85,9 +85,16 @@ expect 0 "1 of 1 test" in_pipe "LAB_SOLUTION= $swift_test --skip-build"
 mkdir "$work/debug"
 cp "$own" "$work/debug/graders.xctest"
 cp "$(command -v bash)" "$work/swift-test"
-expect 78 "not with the code in Labs. Leave out --skip-build" \
+expect 78 "not with the code in Labs." \
     env LAB_SOLUTION= "$work/swift-test" -c "'$work/debug/graders.xctest' --list-tests || exit"
 expect 2 "Leave out --graders" "$labs" replay testInitialElection --graders "$work/debug/graders.xctest"
+
+# The reference is built after a command's own build, but before it has copied the program.
+mkdir "$work/bin"
+# shellcheck disable=SC2016 # The script expands them.
+printf '#!/bin/sh\nPATH=${PATH#*:}\nswift "$@" && LAB_SOLUTION=reference exec swift "$@"\n' >"$work/bin/swift"
+chmod +x "$work/bin/swift"
+PATH=$work/bin:$PATH expect 2 "another command has replaced" "$labs" replay testInitialElection
 
 # --- labs compare
 
@@ -105,7 +112,7 @@ expect 0 "func " bash -c "${show/swift run*labs/$labs}"
 
 # From now on, the reference cannot run.
 chmod -x "$scratch"/compared/*/*.xctest
-expect 1 "Where to start" "${compare[@]}"
+expect 1 "kept from an earlier comparison" "${compare[@]}"
 holds "its results were kept" diff "$work/points" <(sed -n '/^points/,/^$/p' "$work/output")
 expect 2 "cannot be run" "${compare[@]}" --profile mit
 rm -r "$scratch/compared"

@@ -20,7 +20,12 @@ mv "$linked" "$program"
 # From now on, a file of that name is another command's.
 linked=
 
-if ! tests=$("$program" --list-tests | grep / | grep -E "$filter" | paste -s -d ,); then
+all=$(QUORUM_CHECKS_SOLUTION=1 "$program" --list-tests) || {
+    status=$?
+    if [ "$status" -eq 78 ]; then echo "error: another command has replaced the test program. Run this one again." >&2; fi
+    exit "$status"
+}
+if ! tests=$(grep / <<<"$all" | grep -E "$filter" | paste -s -d ,); then
     echo "error: no test matches $filter." >&2
     exit 1
 fi

@@ -8,7 +8,7 @@ mkdir -p "$(dirname "$log")"
 
 summarize() {
     local line state=building next=$((SECONDS + 10)) tests=0 failures=0 is_reporting=false
-    echo "Building. The whole log is in $log."
+    echo "Building. The tests' output will be in $log."
     while IFS= read -r line; do
         case $state:$line in
         building:'['*'] '*)
@@ -48,5 +48,5 @@ summarize() {
 
 "$@" 2>&1 | tee "$log" | summarize
 status=${PIPESTATUS[0]}
-if [ "$status" -ne 0 ]; then echo "It failed with status $status. The whole log is in $log."; fi
+if [ "$status" -ne 0 ] && [ -s "$log" ]; then echo "It failed with status $status. The whole log is in $log."; fi
 exit "$status"

@@ -32,8 +32,10 @@ static bool is_in_shared_build(const char *kit) {
 static const char *prefix_of(const char *solution) { return *solution == '\0' ? "the code in Labs" : "LAB_SOLUTION="; }
 
 static _Noreturn void stop(FILE *stream, const char *wanted, const char *option) {
-    fprintf(stream, "error: the tests were last built with %s%s, not with %s%s. Leave out %s, to build them again.\n",
-            prefix_of(built), built, prefix_of(wanted), wanted, option);
+    fprintf(stream, "error: the tests were last built with %s%s, not with %s%s.\n", prefix_of(built), built,
+            prefix_of(wanted), wanted);
+    fprintf(stream, "Leave out %s to build them again, or %s%s to run them as they are.\n", option,
+            *built == '\0' ? "unset LAB_SOLUTION" : "set LAB_SOLUTION=", built);
     fflush(stream);
     _exit(EX_CONFIG);
 }
@@ -43,6 +45,8 @@ __attribute__((constructor(200))) static void check_solution(void) {
     const char *variable = getenv("LAB_SOLUTION"), *kit_of_labs = getenv("QUORUM_KIT");
     const char *wanted = variable == NULL ? "" : variable;
     if (strcmp(wanted, built) == 0) return;
+    // Whoever has copied this program asks, because another build may have come in between.
+    if (getenv("QUORUM_CHECKS_SOLUTION") != NULL) _exit(EX_CONFIG);
     // A scratch path of its own is enough to name a solution.
     if (quorum_is_child_of_swift_test() && (*wanted != '\0' || is_in_shared_build(root))) {
         stop(stderr, wanted, "--skip-build");

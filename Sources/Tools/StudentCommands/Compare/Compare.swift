@@ -36,7 +36,9 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
 
     let other: Grader = Grader(bundle: try buildOther(options, note), lab: options.name)
     let kept: KeptResults = KeptResults(of: other.bundle, options)
+    var isKept: Bool = true
     let theirs: [ResultLine] = try kept.value("results") {
+        isKept = false
         note.say("running the tests of \(options.otherName)")
         let tests: [String] = try other.tests()
         let results: [ResultLine] = try other.results(of: tests, seeds: options.seeds)
@@ -46,6 +48,7 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     let scores: (Score, Score) = (Score(search.results, seeds: options.seeds), Score(theirs, seeds: options.seeds))
     var report: CompareReport = CompareReport(options: options, scores: scores, violations: violations)
     report.departures = departures
+    if isKept { note.print(["", "The figures of \(options.otherName) are kept from an earlier comparison."]) }
     note.print(report.points)
     report.comparisons = try Measuring(grader.bundle, other.bundle, options, note).comparisons(kept) { [report] in
         note.print(["", $0.subject] + report.text(of: $0))

@@ -19,7 +19,17 @@ extension SwiftBuild {
         try files.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let copy: String = "\(folder)/\(URL(fileURLWithPath: graders).lastPathComponent)"
         try copyGraders(to: copy)
+        try checkSolution(of: copy)
         return copy
+    }
+
+    /// SwiftPM's lock ends with the build, so another build may have replaced the program before it was copied.
+    /// - Throws: `CommandError` if the copy holds another solution. See WrongSolution.c.
+    func checkSolution(of copy: String) throws {
+        let variables: [String: String] = environment.merging(["QUORUM_CHECKS_SOLUTION": "1"]) { $1 }
+        guard try Subprocess(.graders(copy), arguments: ["--list-tests"], environment: variables).wait() == EX_CONFIG
+        else { return }
+        throw CommandError("another command has replaced the test program. Run this one again.", status: 2)
     }
 
     private static func isCopyOfEndedProcess(_ name: String) -> Bool {

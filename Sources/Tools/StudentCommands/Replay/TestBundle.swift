@@ -120,11 +120,8 @@ enum TestBundle {
         if solution.hasSuffix(".xctest") { return solution }
         try check(solution: solution)
         var environment = limit(to: labs)
-        var fingerprint = try CourseLab.fingerprint(
-            of: CourseLab.all().filter { labs.isEmpty || labs.contains($0.number) })
+        var fingerprint: Fingerprint = try fingerprint(of: solution, for: labs)
         let files = FileManager.default
-        let folders: [String] = [Kit.path("Tests/Hidden")] + (solution == "reference" ? [] : [solution])
-        for folder in folders where files.fileExists(atPath: folder) { try fingerprint.add(folder: folder) }
         fingerprint.add(Data("\(isRelease) \(environment["LAB_ONLY"] ?? only)".utf8))
         let name: String = ([String(solution.split(separator: "/").last ?? "")] + labs).joined(separator: "-")
         let kept = "\(scratch)/compared/\(name)"
@@ -135,14 +132,29 @@ enum TestBundle {
         let built = try build("the graders with \(solution)", environment: environment, note)
         try? files.removeItem(atPath: kept)
         try files.createDirectory(atPath: kept, withIntermediateDirectories: true)
-        if buildsOthersAside {
-            try files.moveItem(atPath: built.graders, toPath: bundle)
-        } else {
-            // An interrupted copy must not be mistaken for the program.
-            try built.copyGraders(to: "\(bundle).new")
-            try files.moveItem(atPath: "\(bundle).new", toPath: bundle)
-        }
+        // The copy gets its name only when it is complete and has been checked.
+        let copy: String = "\(bundle).new"
+        try buildsOthersAside ? files.moveItem(atPath: built.graders, toPath: copy) : built.copyGraders(to: copy)
+        try built.checkSolution(of: copy)
+        try files.moveItem(atPath: copy, toPath: bundle)
         return bundle
+    }
+
+    /// A fingerprint of the sources of these labs' graders, with a solution.
+    private static func fingerprint(of solution: String, for numbers: [String]) throws -> Fingerprint {
+        let all: [CourseLab] = try CourseLab.all()
+        let labs: [CourseLab] = all.filter { numbers.isEmpty || numbers.contains($0.number) }
+        var fingerprint: Fingerprint = try CourseLab.fingerprint(of: labs)
+        func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }
+        // The code in Labs replaces a lab that the solution lacks.
+        let code: [String] = CourseLab.closure(of: labs, in: all).map { lab in
+            let folder: String = solution == "reference" ? lab.reference : "\(solution)/\(lab.name)"
+            return exists(folder) ? folder : Kit.path("Labs/\(lab.name)")
+        }
+        for folder in code.sorted() + [Kit.path("Tests/Hidden")] where exists(folder) {
+            try fingerprint.add(folder: folder)
+        }
+        return fingerprint
     }
 
     /// Whether building another solution leaves the student's test program in place. That needs the program to be one

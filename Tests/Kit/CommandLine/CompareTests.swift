@@ -155,10 +155,11 @@ final class CompareTests: XCTestCase {
     func testViolationShowsTheEvidenceOfItsReport() {
         var violation = ViolatedRequirement.all(in: [result("Lab3ATests.A/test", violating: "3A.2")])[0]
         var report = FailureReport(test: violation.test, seed: 1, width: 100)
-        report.facts = [.init(.hint, "Twice."), .init(.check, "Why?")]
+        report.facts = [.init(.departure, "S0 voted again."), .init(.hint, "Twice."), .init(.check, "Why?")]
         report.excerpt = .init(.evidence, "S0 applies\n  entry 2")
         violation.addEvidence(from: report)
         XCTAssertEqual(violation.paragraphs.suffix(3).map(\.text), ["Twice.", "S0 applies entry 2", "Why?"])
+        for lines in [violation.lines, violation.reminder] { XCTAssert(lines.contains("  Departure: S0 voted again.")) }
     }
 
     func testInconclusiveRerunBlamesNoDependency() throws {

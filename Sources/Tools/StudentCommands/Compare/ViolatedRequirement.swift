@@ -12,8 +12,8 @@ struct ViolatedRequirement: Encodable {
     /// What the solution did in that run, and what to check.
     let message: String
     var question: String?
-    /// The first hint and the marked step of that run's report.
-    var hint, evidence: String?
+    /// The departure from the paper, the first hint and the marked step of that run's report.
+    var departure, hint, evidence: String?
     /// The tests that failed on this requirement; empty if it caused only warnings.
     var failedTests: [String]
     /// The outcomes of rerunning the failed tests with the reference's versions of the lab's dependencies.
@@ -49,6 +49,7 @@ struct ViolatedRequirement: Encodable {
         func text(of fact: FailureReport.Fact?) -> String? {
             fact?.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         }
+        departure = text(of: report.first(.departure))
         hint = text(of: report.first(.hint))
         evidence = text(of: report.excerpt)
         question = text(of: report.first(.check)) ?? question
@@ -73,8 +74,8 @@ struct ViolatedRequirement: Encodable {
         let more = failedTests.count > 3 ? " and \(failedTests.count - 3) more" : ""
         let all: [(label: String, text: String)] = [
             ("Fails", failedTests.isEmpty ? "no test; this is a warning" : names + more), ("Yours", message),
-            ("Hint", hint ?? ""), ("Evidence", evidence ?? ""), ("Check", question ?? ""),
-            ("Layer", layers.joined(separator: " ")), ("Design", design ?? ""),
+            ("Departure", departure ?? ""), ("Hint", hint ?? ""), ("Evidence", evidence ?? ""),
+            ("Check", question ?? ""), ("Layer", layers.joined(separator: " ")), ("Design", design ?? ""),
         ]
         return all.filter { !$0.text.isEmpty }
     }
@@ -89,6 +90,7 @@ struct ViolatedRequirement: Encodable {
     /// A few of those lines, to repeat at the end.
     var reminder: [String] {
         ColumnText.wrapped(citation.line, to: 100) + Self.paragraph("Yours", message)
+            + (departure.map { Self.paragraph("Departure", $0) } ?? [])
             + Self.labelled(show == nil ? "Replay" : "Show", [show ?? replay])
     }
 

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 static const char built[] = {QUORUM_SOLUTION};
+static const char only[] = {QUORUM_ONLY};
 static const char root[] = {QUORUM_ROOT};
 
 // Whether this program is where either build system puts it in the kit's default scratch path. A copy is not.
@@ -44,9 +45,12 @@ static _Noreturn void stop(FILE *stream, const char *wanted, const char *option)
 __attribute__((constructor(200))) static void check_solution(void) {
     const char *variable = getenv("LAB_SOLUTION"), *kit_of_labs = getenv("QUORUM_KIT");
     const char *wanted = variable == NULL ? "" : variable;
-    if (strcmp(wanted, built) == 0) return;
     // Whoever has copied this program asks, because another build may have come in between.
-    if (getenv("QUORUM_CHECKS_SOLUTION") != NULL) _exit(EX_CONFIG);
+    if (getenv("QUORUM_CHECKS_SOLUTION") != NULL) {
+        const char *labs = getenv("LAB_ONLY");
+        if (strcmp(wanted, built) != 0 || strcmp(labs == NULL ? "" : labs, only) != 0) _exit(EX_CONFIG);
+    }
+    if (strcmp(wanted, built) == 0) return;
     // A scratch path of its own is enough to name a solution.
     if (quorum_is_child_of_swift_test() && (*wanted != '\0' || is_in_shared_build(root))) {
         stop(stderr, wanted, "--skip-build");

@@ -51,8 +51,10 @@ struct ViolatedRequirement: Encodable {
         }
         departure = text(of: report.first(.departure))
         hint = text(of: report.first(.hint))
-        evidence = text(of: report.excerpt)
-        question = text(of: report.first(.check)) ?? question
+        let stall: [String] = [report.first(.stuck), report.first(.exchange)].compactMap(text)
+        evidence = text(of: report.excerpt) ?? (stall.isEmpty ? nil : stall.joined(separator: " "))
+        // A report drops its question only if a departure replaces it.
+        question = text(of: report.first(.check)) ?? (departure == nil ? question : nil)
     }
 
     /// Continues the build of `labs compare`, which has only the test's lab.

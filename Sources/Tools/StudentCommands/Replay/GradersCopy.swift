@@ -24,12 +24,16 @@ extension SwiftBuild {
     }
 
     /// SwiftPM's lock ends with the build, so another build may have replaced the program before it was copied.
-    /// - Throws: `CommandError` if the copy holds another solution. See WrongSolution.c.
+    /// - Throws: `CommandError` with status 3 if the copy holds other code, or is incomplete. See WrongSolution.c.
     func checkSolution(of copy: String) throws {
         let variables: [String: String] = environment.merging(["QUORUM_CHECKS_SOLUTION": "1"]) { $1 }
-        guard try Subprocess(.graders(copy), arguments: ["--list-tests"], environment: variables).wait() == EX_CONFIG
-        else { return }
-        throw CommandError("another command has replaced the test program. Run this one again.", status: 2)
+        let status: Int32 = try Subprocess(.graders(copy), arguments: ["--list-tests"], environment: variables).wait()
+        guard status != 0 else { return }
+        let cause: String =
+            status == EX_CONFIG
+            ? "another command has replaced the test program"
+            : "the test program ended with status \(status) before its first test, perhaps during another build"
+        throw CommandError("\(cause). Try again.", status: 3)
     }
 
     private static func isCopyOfEndedProcess(_ name: String) -> Bool {

@@ -50,7 +50,7 @@ enum TestBundle {
             note("note: the optimised build failed, so the ordinary one is used: \(outcome.errors.first ?? "")")
             return nil
         }
-        return FastGraders(bundle: build.graders)
+        return FastGraders(bundle: try build.copyGradersForThisProcess())
     }
 
     /// The `LAB_ONLY` setting for a lab or test that the default build omits; empty if the user's setting covers it.

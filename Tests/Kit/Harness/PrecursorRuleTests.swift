@@ -81,12 +81,12 @@ final class PrecursorRuleTests: XCTestCase {
             cluster.world.violate(Self.precursor)
             try await cluster.world.sleep(for: .seconds(1))
             // A crash at this point would be reported together with this precursor.
-            throw LabFailure(.noLeader, message: FatalEnding.precursor?.message ?? "none")
+            throw LabFailure(.noLeader, message: CurrentRun.precursor?.message ?? "none")
         }
         let result = Series(retries: false) { _ in scenario }.run(seed: 1)
         XCTAssertFalse(result.earnsPoints)
         XCTAssertEqual(result.restOfTest?.finding?.failure.message, "two votes")
-        XCTAssertNil(FatalEnding.precursor)
+        XCTAssertNil(CurrentRun.precursor)
     }
 
     func testOnlyPublicTestsOfVersion5OutsideMITsProfileMustSeeWork() {

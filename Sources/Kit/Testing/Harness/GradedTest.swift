@@ -36,7 +36,8 @@ struct GradedTest {
                 series: series, judge: judge, isShared: isShared, assertions: assertions,
                 record: Explainer(series: series).record)
         }
-        RunHooks.checkService = Explainer.falseHint
+        RunHooks.didFail = RunningTest.announce
+        RunHooks.serviceDidPass = Explainer.checkHints
         switch environment.mode {
         case .survey(let path):
             Self.prepare()
@@ -82,7 +83,7 @@ struct GradedTest {
         Self.prepare()
         var scorekeeper: Scorekeeper = Scorekeeper(judge: runner.judge, points: points ?? 0)
         FatalEnding.testWillBegin(scorekeeper, source: source)
-        Progress.testWillBegin(name)
+        Reporter.testWillBegin(name)
         defer {
             Progress.testDidEnd()
             FatalEnding.testDidEnd()
@@ -91,38 +92,40 @@ struct GradedTest {
         if let replay = environment.replay, replay.run.test != name { return .done }
         let start: ContinuousClock.Instant = .now
         let (verdicts, shown): ([RunVerdict], RunResult) = runner.runAll { run(at: $0, runner, &scorekeeper) }
-        FatalEnding.runsDidEnd()
+        FatalEnding.runsDidEnd(scorekeeper)
         scorekeeper.testDidEnd()
         // A later XCTest assertion can still fail the test. The labs' own tests use none.
         if runner.judge.isAdded { assertions.didScore(verdicts, in: scorekeeper) }
         let explainer: Explainer = Explainer(series: runner.series)
-        guard let finding = shown.finding else {
-            if Report.needsFigures { print(Report.passed(verdicts, test: name, elapsed: .now - start)) }
-            if environment.events != nil { print(Report.events(of: shown, among: verdicts.count)) }
-            if SelectedTests.filter == [name] { printWarnings(of: verdicts, explainer) }
-            // A later test may crash the process, which would lose buffered output.
-            fflush(nil)
-            return .done
+        var result: FinishedTest = FinishedTest(
+            entry: scorekeeper.entry, source: source, verdicts: verdicts, shown: shown.verdict, elapsed: .now - start)
+        var assertion: SourceLine?
+        switch shown.finding {
+        case nil:
+            if environment.events != nil { result.events = shown.evidence.events }
+            if SelectedTests.filter == [name] { result.warnings = warnings(of: verdicts, explainer) }
+        case let finding?
+        where runner.judge.isAdded && finding.failure.kind == .testError && finding.citation.requirement == nil:
+            var report: FailureReport = FailureReport(ofMistakeIn: name, shown.verdict, among: verdicts)
+            report.isPrinted = true
+            if Report.isNeeded { scorekeeper.keep(report) }
+            result.report = report
+        case let finding?:
+            result.report = report(shown, among: verdicts, explainer, scorekeeper)
+            assertion = finding.failure.assertion
         }
-        if runner.judge.isAdded, finding.failure.kind == .testError, finding.citation.requirement == nil {
-            let report: FailureReport = FailureReport(ofMistakeIn: name, shown.verdict, among: verdicts)
-            if Report.isNeeded { scorekeeper.keep(report, isPrinted: true) }
-            return .failed(text: "\n" + report.text, assertion: nil)
-        }
-        let report: FailureReport = report(shown, among: verdicts, explainer, scorekeeper)
-        let text: String = Report.isDeferred ? Report.line(for: shown.verdict, among: verdicts) : "\n" + report.text
-        return .failed(text: text, assertion: finding.failure.assertion)
+        Reporter.testDidEnd(result)
+        return result.failureText.map { .failed(text: $0, assertion: assertion) } ?? .done
     }
 
     private func run(at index: Int, _ runner: SeedRunner, _ scorekeeper: inout Scorekeeper) -> RunResult {
         Progress.willRunSeed(at: index)
         FatalEnding.runWillBegin(environment.seeds[index], scorekeeper)
         let result: RunResult = Progress.describing(to: Progress.update) { runner.obtain(at: index) }
-        let isFirst: Bool = FirstFailure.announceIfDue(result.verdict, after: scorekeeper.entry)
         write(to: "LAB_TRACE=\(environment.traces ?? "")") { try RecordFiles.save(result, of: name) }
         write(to: "LAB_RESULTS=\(environment.results ?? "")") { try scorekeeper.note(result.verdict) }
-        if isFirst, !Report.isOutputDiscarded {
-            FirstFailure.complete(result.verdict, departure: Explainer(series: runner.series).departure(in: result))
+        Reporter.runDidEnd(result.verdict, of: scorekeeper.entry) {
+            Explainer(series: runner.series).departure(in: result)
         }
         return RunResult(verdict: result.verdict, evidence: result.evidence)
     }
@@ -138,10 +141,11 @@ struct GradedTest {
         let description: String? = TestCatalogue.summary(of: name, in: source.file)
         let isNeeded: Bool = Report.isNeeded
         func render(_ explanation: Explanation, isPrinted: Bool) -> FailureReport {
-            let report: FailureReport = FailureReport(
+            var report: FailureReport = FailureReport(
                 of: failed, among: verdicts, skipped: environment.seeds.count - verdicts.count, test: name,
                 description: description, source: source, explanation: explanation)
-            if isNeeded { scorekeeper.keep(report, isPrinted: isPrinted) }
+            report.isPrinted = isPrinted
+            if isNeeded { scorekeeper.keep(report) }
             return report
         }
         var explanation: Explanation = Explanation()
@@ -159,16 +163,13 @@ struct GradedTest {
         return render(explanation, isPrinted: !Report.isDeferred)
     }
 
-    /// Reports each warning of a test in full, once.
-    private func printWarnings(of verdicts: [RunVerdict], _ explainer: Explainer) {
+    /// A report for each warning of a test.
+    private func warnings(of verdicts: [RunVerdict], _ explainer: Explainer) -> [FailureReport] {
         var shown: Set<Citation> = []
-        for verdict in verdicts {
-            for citation in verdict.warnings.map(\.citation) where shown.insert(citation).inserted {
-                guard let (run, explanation) = explainer.explain(warning: citation, seed: verdict.seed) else {
-                    continue
-                }
-                print("\n" + FailureReport(of: run, test: name, isWarning: true, explanation: explanation).text)
-            }
+        return verdicts.flatMap { verdict in
+            verdict.warnings.map(\.citation).filter { shown.insert($0).inserted }
+                .compactMap { explainer.explain(warning: $0, seed: verdict.seed) }
+                .map { FailureReport(of: $0, test: name, isWarning: true, explanation: $1) }
         }
     }
 }

@@ -11,6 +11,9 @@ enum Patience {
         !LabEnvironment.current.isGradingSubmission
         && ProcessInfo.processInfo.environment["LAB_WATCHDOG", default: ""].isEmpty
 
+    /// Whether it is reduced in this process. `FatalEnding` reads this before the first test.
+    static let isReduced: Bool = isReduced(after: Gradebook.current.withLock { $0.entries })
+
     /// Whether the limit is reduced after these tests.
     static func isReduced(after entries: [Gradebook.Entry]) -> Bool {
         isFlexible && entries.contains { $0.failures.contains { $0.citation.kind == LabFailure.Kind.blocked.rawValue } }

@@ -13,7 +13,7 @@ enum ExperimentBench {
     /// Runs experiments until standard input is closed.
     static func serve(_ run: (Experiment) -> Outcome) {
         // A solution's `exit` must look like a crash, and not like a test that does not exist.
-        atexit { if FatalEnding.world != nil { abort() } }
+        atexit { if CurrentRun.world != nil { abort() } }
         let orders = LineReader(.standardInput)
         var spent = clock()
         while let order = orders.next() {

@@ -1,6 +1,7 @@
 import CPlatform
 import Diagnosis
 import Foundation
+import KitSupport
 
 extension Explainer {
     /// Replays a run of a replicated service, and looks inside its servers. A copy of the process does that, because
@@ -44,12 +45,15 @@ extension Explainer {
 
     init(of scenario: any Runnable) { self.init(series: Series(retries: false) { _ in scenario }) }
 
-    /// For the project's own check of correct solutions: a failure if the diagnosis of a passing run is not silent.
-    static func falseHint(about result: RunResult, of scenario: any Runnable) -> Finding? {
-        guard checksHints else { return nil }
+    /// For the project's own check of correct solutions: stops the tests unless the diagnosis of a passing run is
+    /// silent. That would be a fault of the kit, so the run gets no verdict.
+    static func checkHints(about result: RunResult, of scenario: any Runnable) {
+        guard checksHints else { return }
         let diagnosis: ServiceDiagnosis? = Explainer(of: scenario).diagnosis(of: result)
-        guard diagnosis?.clues.isEmpty != true else { return nil }
-        let message: String = diagnosis?.clues.first?.fact ?? "the diagnosis failed."
-        return Judge.strict.cite(LabFailure(.init(rawValue: "falseHint"), message: message))
+        guard diagnosis?.clues.isEmpty != true else { return }
+        let run: String = "\(scenario.judge.name), seed \(LabEnvironment.name(ofSeed: result.seed))"
+        LabEnvironment.demand {
+            throw Problem("a false hint in \(run): \(diagnosis?.clues.first?.fact ?? "the diagnosis failed.")")
+        }
     }
 }

@@ -16,9 +16,9 @@ final class Assertions {
         var failure: LabFailure = LabFailure(.assertionFailed, message: "\(file):\(source.line): \(text)")
         failure.assertion = source
         // The diagnosis repeats a run after its test has ended.
-        if isGrading || FatalEnding.world != nil {
-            FatalEnding.world?.simulator.stop(with: failure)
-            return FatalEnding.world == nil
+        if isGrading || CurrentRun.world != nil {
+            CurrentRun.world?.simulator.stop(with: failure)
+            return CurrentRun.world == nil
         }
         guard outside == nil else { return true }
         outside = failure

@@ -31,12 +31,7 @@ struct Scorekeeper {
     }
 
     /// Keeps the report of a test that has ended, for the summary.
-    func keep(_ report: FailureReport, isPrinted: Bool) {
-        update {
-            $0.report = report
-            $0.report?.isPrinted = isPrinted
-        }
-    }
+    func keep(_ report: FailureReport) { update { $0.report = report } }
 
     private func update(_ change: (inout Gradebook.Entry) -> Void) {
         var entries: [Gradebook.Entry] = Gradebook.current.withLock { $0.entries }

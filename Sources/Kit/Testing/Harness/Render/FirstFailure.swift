@@ -4,32 +4,20 @@ import RunRecord
 
 /// A few lines about the first failed run, which let a student stop without waiting for the other tests.
 enum FirstFailure {
-    /// Only the tests' thread uses it.
-    nonisolated(unsafe) private static var isAnnounced: Bool = false
-
-    /// A test that runs alone gets its report soon enough. Call `complete` if this returns true.
-    /// - Parameter entry: the test's earlier runs.
-    static func announceIfDue(_ verdict: RunVerdict, after entry: Gradebook.Entry) -> Bool {
-        guard verdict.failure != nil, !isAnnounced, Report.isDeferred, !SelectedTests.isAlone else { return false }
-        var latest: Gradebook.Entry = entry
-        latest.add(verdict)
+    /// Whether a run is the first reason to stop. A test that runs alone gets its report soon enough.
+    /// - Parameter entry: the test's runs, including this one.
+    static func isDue(_ verdict: RunVerdict, of entry: Gradebook.Entry) -> Bool {
+        guard verdict.failure != nil, Report.isDeferred, !SelectedTests.isAlone else { return false }
         // Another process may have run the earlier tests.
-        guard isReasonToStop(latest), !Gradebook.current.withLock({ $0.entries }).contains(where: isReasonToStop) else {
-            return false
-        }
-        isAnnounced = true
-        let notice: [String] = lines(
-            about: verdict, of: entry.test, on: LabPage.of(entry.test), before: SelectedTests.following(entry.test))
-        PromptOutput.write(([""] + notice + [""]).joined(separator: "\n"))
-        return true
+        return isReasonToStop(entry) && !Gradebook.current.withLock({ $0.entries }).contains(where: isReasonToStop)
     }
 
-    /// Ends the notice with the departure that a replay has found, or else with the check's questions.
-    static func complete(_ verdict: RunVerdict, departure: String? = nil) {
+    /// The end of the notice: the departure that a replay has found, or else the check's questions.
+    static func ending(about verdict: RunVerdict, departure: String?) -> [String] {
         let question: String? = verdict.beginning == nil ? verdict.failure?.question : nil
         let fact: FailureReport.Fact? =
             departure.map { .init(.departure, $0) } ?? question.map { .init(firstQuestionsOf: $0) }
-        PromptOutput.write(((fact?.lines(width: LineWidth.ofText) ?? []) + ["", ""]).joined(separator: "\n"))
+        return fact?.lines(width: LineWidth.ofText) ?? []
     }
 
     /// False for a failure that the chosen step expects.

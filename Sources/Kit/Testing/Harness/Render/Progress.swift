@@ -2,7 +2,7 @@ import Foundation
 import RunRecord
 import Synchronization
 
-/// Says on standard error what a slow test is doing. On a terminal, a thread does so even in the middle of a run.
+/// Tells the reporter what a slow test is doing. On a terminal, a thread does so even in the middle of a run.
 /// Elsewhere, it happens only between runs. Nothing here affects a run.
 enum Progress {
     private struct State {
@@ -61,8 +61,7 @@ enum Progress {
             let text: String =
                 "Still in \(current.test) after \(seconds) s, \(current.activity)."
                 + (current.situation.map { "\n  In that run, \($0)" } ?? "")
-            _ = write(RunOutput.standardError, text + "\n", text.utf8.count + 1)
-            GraderMessage.progress(text).send()
+            Reporter.testIsSlow(text)
         }
     }
 

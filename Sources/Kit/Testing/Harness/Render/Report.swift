@@ -35,12 +35,10 @@ enum Report {
     }
 
     /// The last events of a run that passed, for `LAB_EVENTS`.
-    package static func events(of result: RunResult, among results: Int) -> String {
-        let which = results == 1 ? "" : ", the first of \(results)"
-        let seed = LabEnvironment.name(ofSeed: result.seed)
-        return
-            (["  The last events of seed \(seed)\(which):"] + result.evidence.events.map { "    \($0.escaped.plain)" })
-            .joined(separator: "\n")
+    static func events(_ events: [String], ofSeed seed: UInt64, among runs: Int) -> [String] {
+        let which: String = runs == 1 ? "" : ", the first of \(runs)"
+        return ["  The last events of seed \(LabEnvironment.name(ofSeed: seed))\(which):"]
+            + events.map { "    \($0.escaped.plain)" }
     }
 
     // MARK: - Layout

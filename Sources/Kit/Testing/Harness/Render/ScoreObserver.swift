@@ -3,7 +3,7 @@ import BuildLayout
 import Foundation
 import XCTest
 
-/// Prints the summary when all tests are over.
+/// Sends the score to the reporter when all tests are over.
 final class ScoreObserver: NSObject, XCTestObservation {
     /// Names the profile or course that excluded a test; nil if no test was excluded. Only the tests' thread uses it.
     nonisolated(unsafe) static var excluder: String?
@@ -13,13 +13,13 @@ final class ScoreObserver: NSObject, XCTestObservation {
 
     func testBundleDidFinish(_ testBundle: Bundle) {
         Workers.current.end()
-        if ScoreRelay.current == nil { Self.printScore(isOver: true) }
+        if ScoreRelay.current == nil { Self.reportScore(isOver: true) }
         // XCTest does not know about the test that crashed the process before this one.
         if CrashNote.inherited != nil { exit(1) }
     }
 
     /// - Parameter isOver: whether all tests that were asked for have run.
-    static func printScore(isOver: Bool) {
+    static func reportScore(isOver: Bool) {
         let environment = LabEnvironment.current
         let all: [Gradebook.Entry] = Gradebook.current.withLock { $0.entries }
         let entries: [Gradebook.Entry] = all.filter { !TestName.isOwn($0.test) }
@@ -45,16 +45,12 @@ final class ScoreObserver: NSObject, XCTestObservation {
             summary.page = LabPage.of
             summary.extraTests = { TestCatalogue(kit: LabEnvironment.kit).extraTests(of: $0) }
         }
-        if let rendered = summary.rendered {
-            print(rendered.lines.joined(separator: "\n"))
-            GraderMessage.summary(rendered).send()
-        } else if let replay = environment.replay, all.isEmpty {
-            print("error: \(replay.file) is a run of \(replay.run.test), which was not among these tests.")
+        guard !Reporter.scoreIsKnown(summary) else { return }
+        if let replay = environment.replay, all.isEmpty {
+            Reporter.remark("error: \(replay.file) is a run of \(replay.run.test), which was not among these tests.")
         } else if let excluder {
-            print("error: \(excluder) has none of these tests. To run one anyway, filter by its name.")
-            fflush(nil)
+            Reporter.remark("error: \(excluder) has none of these tests. To run one anyway, filter by its name.")
             _exit(2)
         }
-        fflush(nil)
     }
 }

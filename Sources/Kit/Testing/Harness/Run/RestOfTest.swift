@@ -51,8 +51,8 @@ extension Series {
         guard failed.willStart == nil, let cost = failed.judge.cost(ofPrecursor: precursor.failure) else {
             return first
         }
-        FatalEnding.precursor = precursor.failure
-        defer { FatalEnding.precursor = nil }
+        CurrentRun.precursor = precursor.failure
+        defer { CurrentRun.precursor = nil }
         var rest: RunResult = RunOutput.labelling("The same seed again, continuing past \(precursor.citation.kind)") {
             checking(.harmOnly).decisiveRun(of: seed, isRecorded: isRecorded && cost == .warning)
         }

@@ -61,7 +61,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             result.hasShownWork = cluster.hasShown(work)
             if !result.hasShownWork, cluster.hasNeeded(work) { result.verdict.missingWork = work.absence }
         }
-        if Subject.hasOwnService { result.verdict.finding = RunHooks.checkService?(result, self) }
+        if Subject.hasOwnService { RunHooks.serviceDidPass?(result, self) }
         return result
     }
 
@@ -93,9 +93,9 @@ package struct Scenario<Subject: Cluster>: Sendable {
     func simulate(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
         world.findings.ruling = judge.ruling
         world.findings.keepsExpectations = keepsExpectations
-        world.simulator.didFail = FatalEnding.runDidFail
-        FatalEnding.world = world
-        defer { FatalEnding.world = nil }
+        world.simulator.didFail = RunHooks.didFail
+        CurrentRun.world = world
+        defer { CurrentRun.world = nil }
         var setup = setup
         if let servers = Subject.serversOfSetup {
             world.serversLeftOut = world.omission(of: "servers", atMost: setup[keyPath: servers] - 1)

@@ -74,7 +74,8 @@ struct ScoreRelay {
         do {
             try JSONEncoder().encode(progress).write(to: file)
         } catch {
-            print("error: \(file.path) cannot be written, so there will be no score: \(error.localizedDescription)")
+            Reporter.remark(
+                "error: \(file.path) cannot be written, so there will be no score: \(error.localizedDescription)")
         }
     }
 }
@@ -84,7 +85,6 @@ struct ScoreRelay {
 public func testRunnerWillExit() {
     guard let relay = ScoreRelay.current else { return }
     relay.save(Gradebook.current.withLock { $0.entries }, isFinished: true)
-    guard let awaited = relay.awaited else { return ScoreObserver.printScore(isOver: relay.isComplete) }
-    print("The score follows when all test targets have run, including \(awaited).")
-    fflush(nil)
+    guard let awaited = relay.awaited else { return ScoreObserver.reportScore(isOver: relay.isComplete) }
+    Reporter.remark("The score follows when all test targets have run, including \(awaited).")
 }

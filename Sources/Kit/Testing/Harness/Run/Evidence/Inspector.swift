@@ -17,7 +17,7 @@ final class Inspector {
 
     /// Call it before the run. Nil unless the run is recorded.
     init?(of world: World, inspectsFailure: Bool) {
-        FatalEnding.requestedVariables = nil
+        CurrentRun.requestedVariables = nil
         guard let recorder = world.recorder else { return nil }
         self.recorder = recorder
         if Self.validatesSteps { recorder.validators = [] }
@@ -26,7 +26,7 @@ final class Inspector {
         world.simulator.probeTime = VirtualTime(nanoseconds: request.nanoseconds)
         world.simulator.probe = { [unowned world] in
             let time: VirtualTime = world.simulator.ending == nil ? world.simulator.probeTime : world.now
-            FatalEnding.requestedVariables = ServerVariables(ofAllServersIn: world, at: time, index: request.index)
+            CurrentRun.requestedVariables = ServerVariables(ofAllServersIn: world, at: time, index: request.index)
         }
     }
 
@@ -52,7 +52,7 @@ final class Inspector {
         }
         // The validators refer to the world.
         recorder.validators = nil
-        result.recording?.requestedVariables = FatalEnding.requestedVariables
+        result.recording?.requestedVariables = CurrentRun.requestedVariables
         guard let failure = result.failure else { return }
         result.recording?.variables = variables
         if failure.severity == .liveness { result.recording?.backtrace = stuckTask?.backtrace }

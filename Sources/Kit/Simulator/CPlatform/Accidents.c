@@ -13,6 +13,7 @@
 #include <stdatomic.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/time.h>
 #include <unistd.h>
 
 enum { most_frames = 1024 };
@@ -76,6 +77,11 @@ void quorum_limit_memory(uint64_t bytes) {
     is_limited = setrlimit(RLIMIT_DATA, &(struct rlimit){bytes, earlier.rlim_max}) == 0;
 }
 
+void quorum_limit_processor_time(int milliseconds) {
+    signal(SIGPROF, SIG_DFL);
+    setitimer(ITIMER_PROF, &(struct itimerval){.it_value = {milliseconds / 1000, milliseconds % 1000 * 1000}}, NULL);
+}
+
 #else
 
 void quorum_prepare_stacks(void) {}
@@ -91,5 +97,7 @@ int quorum_sample_stack(uintptr_t *addresses, int capacity, bool stops) {
 }
 
 void quorum_limit_memory(uint64_t bytes) { (void)bytes; }
+
+void quorum_limit_processor_time(int milliseconds) { (void)milliseconds; }
 
 #endif

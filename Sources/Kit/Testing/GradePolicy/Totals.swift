@@ -21,12 +21,14 @@ package struct Totals: Sendable {
         }
 
         /// For example `Lab2A: 5 of 16 points, 1 of 4 tests`.
-        package var line: String {
+        package var line: String { line(mentionsCap: true) }
+
+        package func line(mentionsCap: Bool) -> String {
             if worth == 0 { return "\(name): \(passed) of \(counted(tests, "test")) passed (not graded)" }
             // With both remarks, the line must still fit into 100 columns.
             let cap: String = failedWithPoints > 0 ? " (safety cap)" : " (capped, because a run violated safety)"
             return "\(name): \(earned) of \(counted(worth, "point")), \(passed) of \(counted(tests, "test"))"
-                + (isCapped ? cap : "")
+                + (isCapped && mentionsCap ? cap : "")
                 + (failedWithPoints > 0 ? "; \(counted(failedWithPoints, "failed test")) still earned points" : "")
         }
     }
@@ -42,6 +44,10 @@ package struct Totals: Sendable {
     package private(set) var scalings: [String] = []
     /// One explanatory message for each lab whose score was capped for a safety violation.
     package private(set) var caps: [String] = []
+    /// The first sentence of each.
+    package private(set) var briefCaps: [String] = []
+    /// The part of `consequences` that says where points were lost.
+    package let losses: [String]
     /// Explains the tests' points: what the precursors led to and, from version 5 on, where each point was lost.
     package let consequences: [String]
     /// Says that the score is provisional, if seeds that have not run could change it.
@@ -55,7 +61,8 @@ package struct Totals: Sendable {
         // A part that is worth nothing, such as a warm-up, does not count towards the total.
         let graded = Set(items.filter { $0.worth > 0 }.map(\.part))
         total = Sum("all", items.filter { graded.isEmpty || graded.contains($0.part) })
-        consequences = Self.consequences(in: items) + (profile.revision.itemisesLosses ? Self.losses(in: items) : [])
+        losses = profile.revision.itemisesLosses ? Self.losses(in: items) : []
+        consequences = Self.consequences(in: items) + losses
         let unsafeLabs: Set<String> = Set(items.filter(\.isUnsafe).map { Self.lab(of: $0.part) })
         // Another seed can change the points of a test that has lost none, or reveal the violation that caps its lab.
         let undecided: Int = items.count {
@@ -118,10 +125,12 @@ package struct Totals: Sendable {
         guard earned > limit else { return }
         total.earned -= earned - limit
         total.isCapped = true
-        let reason: String = "\(lab) is capped at \(percent) % because a run violated safety"
+        let reason: String =
+            "\(lab) is capped at \(percent) % because a run violated safety: \(limit) points, not \(earned)."
+        briefCaps.append(reason)
         guard let unsafeParts else {
             deduct(earned - limit, from: indices)
-            return caps.append("\(reason): \(limit) points, not \(earned).")
+            return caps.append(reason)
         }
         let before: [Sum] = parts
         let unsafe: [Int] = indices.filter { unsafeParts.contains(parts[$0].name) }
@@ -131,7 +140,7 @@ package struct Totals: Sendable {
         let shares: [String] = indices.filter { parts[$0].isCapped }.map {
             "\(before[$0].earned - parts[$0].earned) from \(parts[$0].name)"
         }
-        caps.append("\(reason): \(limit) points, not \(earned). That takes \(shares.joined(separator: ", ")).")
+        caps.append("\(reason) That takes \(shares.joined(separator: ", ")).")
     }
 
     /// Takes points from some parts, in proportion to what they have earned.

@@ -14,7 +14,8 @@ extension GradedTest {
             try RecordFiles.prepare(environment.pictures, as: "LAB_PICTURES")
         }
         // A portable build cannot tell who has started it.
-        if ParentProcess.isSwiftTest || quorum_is_portable() && !Terminal.isOutput { quorum_pace_output() }
+        let isForwarded: Bool = ParentProcess.isSwiftTest || quorum_is_portable() && !Terminal.isOutput
+        if isForwarded, !StatusLine.isRunning { quorum_pace_output() }
         ScoreObserver.install()
         FatalEnding.install()
     }()

@@ -89,7 +89,10 @@ struct GradedTest {
             FatalEnding.testDidEnd()
         }
         // A replay runs only its own test.
-        if let replay = environment.replay, replay.run.test != name { return .done }
+        if let replay = environment.replay, replay.run.test != name {
+            Reporter.terminal?.testIsLeftOut(name, reason: "it is not the test of the replay")
+            return .done
+        }
         let start: ContinuousClock.Instant = .now
         let (verdicts, shown): ([RunVerdict], RunResult) = runner.runAll { run(at: $0, runner, &scorekeeper) }
         FatalEnding.runsDidEnd(scorekeeper)
@@ -107,11 +110,12 @@ struct GradedTest {
         case let finding?
         where runner.judge.isAdded && finding.failure.kind == .testError && finding.citation.requirement == nil:
             var report: FailureReport = FailureReport(ofMistakeIn: name, shown.verdict, among: verdicts)
-            report.isPrinted = true
+            report.isPrinted = Reporter.style == nil
             if Report.isNeeded { scorekeeper.keep(report) }
             result.report = report
         case let finding?:
             result.report = report(shown, among: verdicts, explainer, scorekeeper)
+            result.drawTimeline = { [verdict = shown.verdict, name] in explainer.drawLatest(verdict, test: name) }
             assertion = finding.failure.assertion
         }
         Reporter.testDidEnd(result)
@@ -143,7 +147,7 @@ struct GradedTest {
         func render(_ explanation: Explanation, isPrinted: Bool) -> FailureReport {
             var report: FailureReport = FailureReport(
                 of: failed, among: verdicts, skipped: environment.seeds.count - verdicts.count, test: name,
-                description: description, source: source, explanation: explanation)
+                description: description, source: source, explanation: explanation, style: Reporter.style)
             report.isPrinted = isPrinted
             if isNeeded { scorekeeper.keep(report) }
             return report
@@ -169,7 +173,7 @@ struct GradedTest {
         return verdicts.flatMap { verdict in
             verdict.warnings.map(\.citation).filter { shown.insert($0).inserted }
                 .compactMap { explainer.explain(warning: $0, seed: verdict.seed) }
-                .map { FailureReport(of: $0, test: name, isWarning: true, explanation: $1) }
+                .map { FailureReport(of: $0, test: name, isWarning: true, explanation: $1, style: Reporter.style) }
         }
     }
 }

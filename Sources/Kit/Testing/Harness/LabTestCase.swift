@@ -49,11 +49,15 @@ open class LabTestCase: XCTestCase {
             super.init(name: name) { test in
                 try testClosure(test)
                 // Throw the `XCTSkip` here, because the test method may not be declared `throws`.
-                if let omission = (test as? LabTestCase)?.omission { throw omission }
+                if let omission = (test as? LabTestCase)?.omission {
+                    XCTestOutput.silenceRestOfTest()
+                    throw omission
+                }
             }
             TestListing.answerIfAsked
             StepSelection.apply()
             StepOrder.add(self)
+            XCTestOutput.install
         }
 
         /// Makes a failed assertion fail the run, and cost the test's points.
@@ -65,8 +69,10 @@ open class LabTestCase: XCTestCase {
         }
 
         private func fail(_ report: String, at source: SourceLine) {
-            super.recordFailure(
-                withDescription: "failed - \(report)", inFile: source.file, atLine: source.line, expected: true)
+            XCTestOutput.withoutPrinting {
+                super.recordFailure(
+                    withDescription: "failed - \(report)", inFile: source.file, atLine: source.line, expected: true)
+            }
         }
 
         /// XCTest runs tests alphabetically, so the first one that it starts runs all of them in the order of the lab's
@@ -141,9 +147,7 @@ open class LabTestCase: XCTestCase {
         case .failed(let text, let assertion): fail(text, at: assertion ?? source)
         case .leftOut(let reason):
             omission = XCTSkip(reason, file: file, line: line)
-            #if canImport(ObjectiveC)
-                print("\(TestName(testName).method) is left out: \(reason)")
-            #endif
+            Reporter.testIsLeftOut(testName, reason: reason)
         }
     }
 

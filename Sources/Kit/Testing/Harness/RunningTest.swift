@@ -35,7 +35,8 @@ struct RunningTest {
             run.verdict.finding?.failure.message +=
                 " This happened while the test's report was being made, so it costs no points."
         }
-        var report: FailureReport = FailureReport(of: run, test: name, source: source, explanation: explanation)
+        var report: FailureReport = FailureReport(
+            of: run, test: name, source: source, explanation: explanation, style: Reporter.style)
         report.isPrinted = isScored || !Report.isDeferred
         scorekeeper.entry.report = report
         Reporter.testDidEnd(FinishedTest(ending: scorekeeper.entry, at: source, with: run.verdict, report: report))

@@ -22,7 +22,7 @@ struct WatchRound {
 
     private func run(_ tests: [String], seeds: Int, on screen: inout WatchScreen) throws -> Ending {
         screen.beginPass(seeds: seeds)
-        return try run(tests, ["LAB_SEEDS": "\(seeds)"]) { results, progress in
+        return try run(tests, ["LAB_SEEDS": "\(seeds)"], isShown: seeds == screen.seeds) { results, progress in
             screen.add(results, progress: progress)
             if !screen.showsReport, let failed = results.first(where: { !$0.passed }) {
                 try replay(failed, on: &screen)
@@ -33,16 +33,20 @@ struct WatchRound {
     /// Repeats one run, and shows its report if it fails.
     private func replay(_ failed: ResultLine, on screen: inout WatchScreen) throws {
         screen.willReplay(failed)
-        let ending: Ending = try run([failed.test], ["LAB_SEED": "\(failed.seed)"]) { _, progress in
+        let ending: Ending = try run([failed.test], ["LAB_SEED": "\(failed.seed)"], isShown: true) { _, progress in
             screen.showDelay(progress)
         }
         // The score of that one run would mislead.
-        let report: [String]? = ending.summary.report.map { $0.lines + [""] + ending.summary.advice }
+        let report: [String]? = ending.summary.report.map {
+            (ending.summary.details ?? $0.lines) + [""] + ending.summary.advice
+        }
         screen.didReplay(report: ending.hasPassed ? nil : report ?? ending.summary.lines)
     }
 
+    /// - Parameter isShown: whether its summary will be. No other may replace the timeline.
     private func run(
-        _ tests: [String], _ seeds: [String: String], receive: ([ResultLine], _ progress: [String]) throws -> Void
+        _ tests: [String], _ seeds: [String: String], isShown: Bool,
+        receive: ([ResultLine], _ progress: [String]) throws -> Void
     ) throws
         -> Ending
     {
@@ -53,6 +57,7 @@ struct WatchRound {
         defer { folder.remove() }
         try folder.createFile("messages").close()
         environment[GraderMessage.variable] = folder.url(of: "messages").path
+        environment[GraderMessage.terminalVariable] = isShown && Terminal.isOutput ? "1" : ""
         environment[CommandSetup.gradersVariable] = CommandSetup.ofLabs.graders
         let run: Grader.Run = try grader.start(tests, environment: environment, output: folder.createFile("log"))
         defer { run.giveUp() }
@@ -60,6 +65,7 @@ struct WatchRound {
         var isOver: Bool = false
         let reader: LineReader = LineReader(try FileHandle(forReadingFrom: folder.url(of: "messages")))
         var summary: TestSummary?
+        var rows: [String] = []
         while !isOver {
             guard isCurrent() else { throw Interruption.Notice() }
             usleep(100_000)
@@ -68,6 +74,7 @@ struct WatchRound {
             for line in sequence(state: reader, next: { $0.readOnce() }).joined() {
                 switch try? JSONDecoder().decode(GraderMessage.self, from: line) {
                 case .progress(let text): progress += text.components(separatedBy: "\n")
+                case .rows(let further): rows += further
                 case .summary(let latest): summary = latest
                 case nil: break
                 }
@@ -77,6 +84,7 @@ struct WatchRound {
         // After some crashes, the program can only print its report.
         if summary?.report == nil, tests.count == 1, run.resultsSoFar.contains(where: \.endedProcess) { summary = nil }
         if let report = summary?.report, report.isPrinted { summary?.lines.insert(contentsOf: report.lines, at: 0) }
+        summary?.lines.insert(contentsOf: rows, at: 0)
         return (try summary ?? TestSummary(lines: lines(about: run, log: folder.url(of: "log"))), run.status == 0)
     }
 

@@ -6,7 +6,7 @@ package struct FailureReport: Codable, Sendable {
         package enum Kind: String, Codable, Sendable {
             case test, scenario, problem, note, departure, rule, stuck, exchange, requirement, hint, check, see, paper
             case afterwards, warning, machines, term, index, time, run, notChecked, seeds, skipped, step
-            case evidence, code
+            case evidence, code, timeline
         }
 
         package let kind: Kind
@@ -32,10 +32,12 @@ package struct FailureReport: Codable, Sendable {
         }
 
         /// A labelled paragraph.
-        package func lines(width: Int) -> [String] {
+        /// - Parameter highlight: colours the label.
+        package func lines(width: Int, highlight: (String) -> String = { $0 }) -> [String] {
             let head: String = "  \(label): ".leftAligned(in: 15)
             let rows: [String] = TextLayout.wrap(text.split(whereSeparator: \.isWhitespace), to: width - head.count)
-            return [head + (rows.first ?? "")] + rows.dropFirst().map { "".leftAligned(in: head.count) + $0 }
+            return [highlight(head) + (rows.first ?? "")]
+                + rows.dropFirst().map { "".leftAligned(in: head.count) + $0 }
         }
     }
 
@@ -49,6 +51,8 @@ package struct FailureReport: Codable, Sendable {
     package var facts: [Fact] = []
     package var evidence: [String]
     package var commands: [String] = []
+    /// On a terminal, replaces `commands` if the run's timeline is not ready.
+    package var timelineCommand: [String]?
     /// The most telling part of the evidence, for the last screen.
     package var excerpt: Fact?
     /// The question that belongs to its first hint.
@@ -76,7 +80,7 @@ package struct FailureReport: Codable, Sendable {
         let findings: [Fact] = (kinds + [.hint]).compactMap(first)
         let asks: Bool = findings.contains { $0.text.hasSuffix("?") || $0.text.contains("? ") }
         let question: String? = asks ? nil : hintQuestion ?? (first(.departure) == nil ? first(.check)?.text : nil)
-        return findings + [excerpt, question.map(Fact.init(firstQuestionsOf:))].compactMap(\.self)
+        return findings + [excerpt, question.map(Fact.init(firstQuestionsOf:)), first(.timeline)].compactMap(\.self)
     }
 
     package var lines: [String] {

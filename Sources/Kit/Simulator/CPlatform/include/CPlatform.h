@@ -48,7 +48,37 @@ void quorum_exit_with_ancestor(pid_t ancestor);
 /// Makes allocations fail beyond this many bytes, unless a lower limit applies. 0 restores the earlier limit.
 void quorum_limit_memory(uint64_t bytes);
 
+/// Ends this process once it has used this much more processor time.
+void quorum_limit_processor_time(int milliseconds);
+
 /// Makes `stdout` write so that `swift test` passes on any UTF-8 text. It does nothing without the GNU C library.
 void quorum_pace_output(void);
+
+/// Sends standard output and standard error to a terminal, through a process that keeps a status line below them.
+/// - Parameter group: the line is drawn only while this process group is in the foreground.
+/// - Returns: false if the streams stay as they are.
+bool quorum_start_status_line(int terminal, pid_t group);
+
+/// Makes `print` keep its place among the requests below.
+void quorum_buffer_output_by_line(void);
+
+enum quorum_status_request {
+    /// Replaces the status.
+    quorum_status_text = 1,
+    /// Sets what to print if the output ends early.
+    quorum_status_advice,
+    /// Names a text that is left out from now on.
+    quorum_status_mute,
+    /// Ends a line that is unfinished.
+    quorum_status_new_line,
+    quorum_status_end,
+};
+
+/// Any thread may call this.
+/// - Parameter output: a copy of either stream.
+void quorum_tell_status_line(int output, enum quorum_status_request kind, const char *_Nonnull text);
+
+/// Removes the line for good, and waits until all output has reached the terminal.
+void quorum_end_status_line(int output);
 
 #endif

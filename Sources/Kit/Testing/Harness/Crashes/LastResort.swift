@@ -20,8 +20,8 @@ struct LastResort {
             path == nil ? nil : try? ResultsFile.line(for: run.verdict, test: test.name, points: entry.points)
         var report: FailureReport = FailureReport(of: run, test: test.name, source: test.source)
         report.isPrinted = true
-        let text: String = Reporter.text(
-            of: FinishedTest(ending: entry, at: test.source, with: run.verdict, report: report))
+        let text: String = Reporter.lastWords(
+            about: FinishedTest(ending: entry, at: test.source, with: run.verdict, report: report))
         entry.add(run.verdict)
         templates = (
             SeedText(text, writing: LabEnvironment.name(ofSeed:)),

@@ -28,6 +28,8 @@ struct Explainer {
 
     /// The most timelines that are drawn for one test.
     private static let mostTimelines: Int = 10
+    /// A longer run cannot be drawn within a second.
+    private static let mostDrawnSteps: Int = 50_000
     private static let validatesPasses: Bool = ProcessInfo.processInfo.environment[Conformance.variable] == "1"
 
     private static let unrepeatable: String = """
@@ -119,12 +121,41 @@ struct Explainer {
     func drawTimelines(of verdicts: [RunVerdict], test: String, in folder: String) throws -> [UInt64: String] {
         var paths: [UInt64: String] = [:]
         for verdict in verdicts.filter({ $0.failure != nil }).prefix(Self.mostTimelines) {
-            var replay: RunResult = RunOutput.discarding { record(seed: verdict.seed) }
-            // Nondeterminism, or an assertion outside the scenario, is not a finding of any single run.
-            if replay.failure?.kind != verdict.failure?.kind { replay.verdict = verdict }
-            paths[verdict.seed] = try RecordFiles.draw(replay, of: test, in: folder)
+            let replay: RunResult = record(verdict)
+            let file: URL = URL(fileURLWithPath: folder).appendingPathComponent(
+                RecordFiles.name(of: replay, test) + ".html")
+            try RecordFiles.timeline(of: replay, test).write(to: file)
+            paths[verdict.seed] = file.relativePath
         }
         return paths
+    }
+
+    /// Replaces the latest timeline with that of a failed run. A copy of the process draws it, and gets less than a
+    /// second of processor time.
+    /// - Returns: its path; nil if the run is too long, or the file cannot be written.
+    func drawLatest(_ verdict: RunVerdict, test: String) -> String? {
+        // Drawing repeats the run several times. XCTest ignores an assertion once its test is over.
+        guard verdict.statistics.steps < Self.mostDrawnSteps, verdict.failure?.assertion == nil else { return nil }
+        // The copy could not run git.
+        _ = RecordFiles.kit
+        let page: Data? = ForkedCopy.output { descriptor in
+            quorum_limit_processor_time(900)
+            quorum_limit_memory(4 << 30)
+            try? FileHandle(fileDescriptor: descriptor).write(
+                contentsOf: RecordFiles.timeline(of: record(verdict), test))
+        }
+        guard let page else { return nil }
+        let file: URL = URL(fileURLWithPath: RecordFiles.latestTimeline)
+        try? FileManager.default.createDirectory(
+            at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+        return (try? page.write(to: file, options: .atomic)).map { RecordFiles.latestTimeline }
+    }
+
+    private func record(_ verdict: RunVerdict) -> RunResult {
+        var replay: RunResult = RunOutput.discarding { record(seed: verdict.seed) }
+        // Nondeterminism, or an assertion outside the scenario, is not a finding of any single run.
+        if replay.failure?.kind != verdict.failure?.kind { replay.verdict = verdict }
+        return replay
     }
 
     /// If the failure came before the end of the recorded run, as a stale read does, this replays the run up to it.

@@ -33,12 +33,12 @@ enum RecordFiles {
         }
     }
 
-    /// Draws the timeline of a recorded run.
-    /// - Returns: its path.
-    static func draw(_ result: RunResult, of test: String, in folder: String) throws -> String {
-        let file = URL(fileURLWithPath: folder).appendingPathComponent(name(of: result, test) + ".html")
-        try Data(RunPage(of: result.fullRecord(of: test) ?? []).html).write(to: file)
-        return file.relativePath
+    /// The timeline of the failure that a terminal has shown last.
+    static let latestTimeline: String = ".labs/failure.html"
+
+    /// The page of a recorded run.
+    static func timeline(of result: RunResult, _ test: String) -> Data {
+        Data(RunPage(of: result.fullRecord(of: test) ?? []).html)
     }
 
     /// For example `Lab2ATests.ElectionTests.testReElection-0x2a`.

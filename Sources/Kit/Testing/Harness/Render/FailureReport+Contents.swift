@@ -11,9 +11,11 @@ extension FailureReport {
     ///   - skipped: how many seeds were not run, because those that failed took long.
     ///   - description: what the test does.
     ///   - source: where the test's scenario begins.
+    ///   - style: nil unless it is for the terminal's form.
     init(
         of run: RunResult, among verdicts: [RunVerdict] = [], skipped: Int = 0, test: String, isWarning: Bool = false,
-        description: String? = nil, source: SourceLine? = nil, explanation: Explanation = Explanation()
+        description: String? = nil, source: SourceLine? = nil, explanation: Explanation = Explanation(),
+        style: TerminalStyle? = nil
     ) {
         self.init(test: test, seed: run.seed, width: LineWidth.ofText)
         guard let finding = run.finding else { return }
@@ -42,8 +44,9 @@ extension FailureReport {
             width = LineWidth.ofStory
             commands = [""] + commands.filter { !$0.isEmpty }
         }
+        if let style { prepare(for: style, run, explanation) }
         evidence = lines(of: explanation.conformance)
-        if isStory { addStory(explanation) } else { addEvents(before: finding.failure, in: run, explanation) }
+        if isStory { addStory(explanation) } else { addEvents(before: finding.failure, in: run, explanation, style) }
     }
 
     /// The report of a test that is itself at fault. The run's events would only distract from that.
@@ -139,19 +142,27 @@ extension FailureReport {
         evidence += explanation.diagnosis?.lines(width: width, height: height - lines.count) ?? []
     }
 
-    private mutating func addEvents(before failure: LabFailure, in run: RunResult, _ explanation: Explanation) {
+    private mutating func addEvents(
+        before failure: LabFailure, in run: RunResult, _ explanation: Explanation, _ style: TerminalStyle?
+    ) {
+        let height: Int = min(height, style?.reportHeight ?? .max)
+        let fold: (String) -> [String] = { style?.foldedEvent($0) ?? Report.folded($0) }
         evidence +=
             explanation.diagnosis?.lines(width: LineWidth.ofStory, height: explanation.isBrief ? 12 : .max) ?? []
         if !failure.picture.isEmpty { evidence += [""] + failure.picture.map { "  " + $0.plain } }
         evidence += explanation.backtrace?.text ?? []
         if explanation.isBrief, explanation.causes?.entries.isEmpty == false {
-            return fill(to: height, from: explanation)
+            return fill(to: height, from: explanation, folding: fold)
         }
         if let causes = explanation.causes, !causes.entries.isEmpty {
-            evidence += [""] + causes.text.flatMap { Report.folded($0.plain) }
+            evidence += [""] + causes.text.flatMap { fold($0.plain) }
         } else if !run.evidence.events.isEmpty {
             evidence += ["", "  The last events\(failure.nodes.isEmpty ? "" : " of these machines"):"]
-            evidence += run.evidence.events.flatMap { Report.folded("    " + $0.escaped.plain) }
+            var events: [[String]] = run.evidence.events.map { fold("    " + $0.escaped.plain) }
+            if style != nil, LabEnvironment.current.events == nil {
+                while events.count > 3, lines.count + events.joined().count > height { events.removeFirst() }
+            }
+            evidence += events.joined()
         }
         guard let variables = explanation.variables else { return }
         evidence += ["", "  Your variables at \(variables.time):"]
@@ -167,20 +178,11 @@ extension FailureReport {
         var lines: [String] = []
         // If the part has not been started, the run has nothing to show.
         if run.beginning == nil, run.evidence.isCourseTest {
-            let show: SuggestedCommand =
-                LabEnvironment.current.replay.map { SuggestedCommand(labs: ["replay", $0.file], in: .ofTests) }
-                ?? SuggestedCommand(labs: "replay", test, seed: run.seed, in: .ofTests)
-            lines += ["", "  Show the whole run:", show.line]
+            lines += ["", "  Show the whole run:", showing(run, test: test)]
             if let failure = run.failure, !failure.isMisbehaviour, !isWarning,
                 LabEnvironment.current.replay == nil
             {
-                // Only an invariant's violation can do without parts of its test, and a short run has little to cut.
-                if failure.severity == .safety, failure.isOfRule, run.rpcs >= 50 {
-                    lines += [
-                        "", "  Cut the run down to what the failure needs:",
-                        SuggestedCommand(labs: "shrink", test, seed: run.seed, in: .ofTests).line,
-                    ]
-                }
+                lines += shrinking(run, test: test)
                 if !isBrief, TestCatalogue(kit: LabEnvironment.kit).canPlay(TestName(test).coursePart) {
                     lines += [
                         "", "  Take over in the browser, shortly before the failure:",
@@ -195,4 +197,19 @@ extension FailureReport {
         return lines + ["", "  Replay it with:", SuggestedCommand.replay(test, seed: run.seed).line]
     }
 
+    static func showing(_ run: RunResult, test: String) -> String {
+        LabEnvironment.current.replay.map { SuggestedCommand(labs: ["replay", $0.file], in: .ofTests).line }
+            ?? SuggestedCommand(labs: "replay", test, seed: run.seed, in: .ofTests).line
+    }
+
+    /// Only an invariant's violation can do without parts of its test, and a short run has little to cut.
+    static func shrinking(_ run: RunResult, test: String) -> [String] {
+        guard let failure = run.failure, failure.severity == .safety, failure.isOfRule, run.rpcs >= 50 else {
+            return []
+        }
+        return [
+            "", "  Cut the run down to what the failure needs:",
+            SuggestedCommand(labs: "shrink", test, seed: run.seed, in: .ofTests).line,
+        ]
+    }
 }

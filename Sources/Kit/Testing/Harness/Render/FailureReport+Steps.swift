@@ -29,13 +29,13 @@ extension FailureReport {
     }
 
     /// Adds the most telling events and variables, until the report has this many lines.
-    mutating func fill(to height: Int, from explanation: Explanation) {
+    mutating func fill(to height: Int, from explanation: Explanation, folding fold: @escaping (String) -> [String]) {
         let room: Int = max(Self.leastRoom, height - lines.count)
         func events(in room: Int) -> [String] {
             guard var causes = explanation.causes, !causes.entries.isEmpty else { return [] }
-            var text: [String] { [""] + causes.text.flatMap { Report.folded($0.plain) } }
-            while text.count > room, causes.dropLeastTelling() {}
-            return text
+            func text() -> [String] { [""] + causes.text.flatMap { fold($0.plain) } }
+            while text().count > room, causes.dropLeastTelling() {}
+            return text()
         }
         var variables: [String] = []
         if let all = explanation.variables {

@@ -16,8 +16,17 @@ struct FinishedTest {
     var events: [String]?
     /// The reports of its warnings, if it has passed and runs alone.
     var warnings: [FailureReport] = []
+    /// Draws the failed run, and returns the path of its timeline.
+    var drawTimeline: (() -> String?)?
 
     var hasEndedProcess: Bool { verdicts.isEmpty }
+
+    var eventLines: [String] {
+        guard let events else { return [] }
+        let which: String = verdicts.count == 1 ? "" : ", the first of \(verdicts.count)"
+        return ["  The last events of seed \(LabEnvironment.name(ofSeed: shown.seed))\(which):"]
+            + events.map { "    \($0.escaped.plain)" }
+    }
 
     /// What XCTest is told of a failure.
     var failureText: String? { report.map { $0.isPrinted ? "\n" + $0.text : Report.line(for: shown, among: verdicts) } }

@@ -7,45 +7,62 @@ struct LastScreen {
     let report: FailureReport
     /// The score's heading, and its lines in their usual order.
     let scoreHeading: String
-    let score: [(line: String, isEssential: Bool)]
+    var score: [(line: String, isEssential: Bool)]
     /// What to do next.
     let next: [String]
     var width: Int = min(LineWidth.ofText, 100)
+    /// Nil unless this is the terminal's form.
+    var style: TerminalStyle?
 
     /// In 24 rows, this leaves one for the cursor, and one for the last line of `labs watch` or of make.
     static let height: Int = 22
     /// The rows that a fact keeps on a crowded screen, as long as other facts can be shortened.
     private static let reservedRows: [FailureReport.Fact.Kind: Int] = [.departure: .max, .exchange: .max, .problem: 2]
 
+    private var height: Int { max(Self.height, (style?.rows ?? 0) - 2) }
+
+    /// Whether the main facts and the whole score fit.
+    var isRoomy: Bool { rows(of: ending(report.mainFacts, score.map(\.line))) <= height }
+
     var summary: TestSummary {
         let facts: [FailureReport.Fact] = report.mainFacts
-        let isRoomy: Bool = rows(of: ending(facts, score.map(\.line))) <= Self.height
+        let isRoomy: Bool = isRoomy
         let kept: [String] = score.filter { isRoomy || $0.isEssential }.map(\.line)
         let moved: [String] = score.filter { !isRoomy && !$0.isEssential }.map(\.line)
-        let shown: [FailureReport.Fact] = fitting(facts, into: Self.height - rows(of: ending([], kept)))
+        let shown: [FailureReport.Fact] = fitting(facts, into: height - rows(of: ending([], kept)))
         var details: FailureReport = report
         details.facts.removeAll(where: shown.contains)
-        let above: [String] =
-            (moved.isEmpty ? [] : ["Details of the score"] + moved) + (report.isPrinted ? [] : [""] + details.lines)
+        let rest: [String] = moved.isEmpty ? [] : ["Details of the score"] + moved
+        guard let style else {
+            return TestSummary(
+                lines: rest + (report.isPrinted ? [] : [""] + details.lines) + [""] + ending(shown, kept),
+                report: report, advice: problem(shown) + [""] + next)
+        }
+        let above: [String] = details.lines(in: style)
         return TestSummary(
-            lines: above + [""] + ending(shown, kept), report: report, advice: problem(shown) + [""] + next)
+            lines: above + (rest.isEmpty ? [] : [""] + rest) + [""] + ending(shown, kept, in: style), report: report,
+            advice: problem(shown, in: style) + [""] + next, details: above)
     }
 
-    private func problem(_ facts: [FailureReport.Fact]) -> [String] {
+    /// - Parameter colours: nil for lines that are to be measured.
+    private func problem(_ facts: [FailureReport.Fact], in colours: TerminalStyle? = nil) -> [String] {
         let seed: String = LabEnvironment.name(ofSeed: report.seed)
-        return ["What is wrong in \(TestName(report.test).method), with seed \(seed): \(report.title)"]
-            + facts.flatMap { $0.lines(width: width) }
+        let title: String = "What is wrong in \(TestName(report.test).method), with seed \(seed): \(report.title)"
+        return (style?.folded(title) ?? [title]).map { colours?.paint($0, .heading) ?? $0 }
+            + facts.flatMap { colours?.lines(of: $0, width: width) ?? $0.lines(width: width) }
     }
 
-    private func ending(_ facts: [FailureReport.Fact], _ score: [String]) -> [String] {
-        problem(facts) + (score.isEmpty ? [] : ["", scoreHeading] + score) + next
+    private func ending(_ facts: [FailureReport.Fact], _ score: [String], in colours: TerminalStyle? = nil) -> [String]
+    {
+        let heading: String = colours?.paint(scoreHeading, .heading) ?? scoreHeading
+        return problem(facts, in: colours) + (score.isEmpty ? [] : ["", heading] + score) + next
     }
 
     private func rows(of lines: [String]) -> Int { lines.reduce(0) { $0 + max(1, ($1.columns + width - 1) / width) } }
 
     /// Shortens the longest paragraphs until all fit, at first without touching the rows that they reserve.
     private func fitting(_ facts: [FailureReport.Fact], into room: Int) -> [FailureReport.Fact] {
-        var heights: [Int] = facts.map { min(rows(of: $0.lines(width: width)), Self.height) }
+        var heights: [Int] = facts.map { min(rows(of: $0.lines(width: width)), height) }
         for least in [facts.map { Self.reservedRows[$0.kind] ?? 1 }, facts.map { _ in 1 }] {
             while heights.reduce(0, +) > room {
                 let spare: [Int] = heights.indices.reversed().filter { heights[$0] > least[$0] }

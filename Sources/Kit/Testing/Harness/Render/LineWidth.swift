@@ -23,12 +23,15 @@ enum Terminal {
     static var exists: Bool { columns != nil }
     static var isOutput: Bool { isatty(STDOUT_FILENO) == 1 }
 
-    /// Zero if the terminal does not know its width.
-    fileprivate static let columns: Int? = {
+    /// Zero if the terminal does not know its size.
+    static var rows: Int { Int(size?.ws_row ?? 0) }
+    fileprivate static var columns: Int? { size.map { Int($0.ws_col) } }
+
+    private static let size: winsize? = {
         let terminal: Int32 = open("/dev/tty", O_RDONLY | O_NOCTTY)
         guard terminal >= 0 else { return nil }
         defer { close(terminal) }
         var size: winsize = winsize()
-        return ioctl(terminal, UInt(TIOCGWINSZ), &size) == 0 ? Int(size.ws_col) : 0
+        return ioctl(terminal, UInt(TIOCGWINSZ), &size) == 0 ? size : winsize()
     }()
 }

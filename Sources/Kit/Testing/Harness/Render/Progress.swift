@@ -2,15 +2,22 @@ import Foundation
 import RunRecord
 import Synchronization
 
-/// Tells the reporter what a slow test is doing. On a terminal, a thread does so even in the middle of a run.
+/// Tells the reporter each second what a test is doing. On a terminal, a thread does so even in the middle of a run.
 /// Elsewhere, it happens only between runs. Nothing here affects a run.
 enum Progress {
-    private struct State {
-        let test: Substring
-        let start: ContinuousClock.Instant = .now
-        var due: ContinuousClock.Instant
-        var activity: String = ""
-        var situation: String?
+    struct State {
+        /// `Target.Class/method`.
+        let test: String
+        fileprivate let start: ContinuousClock.Instant = .now
+        fileprivate var due: ContinuousClock.Instant
+        fileprivate(set) var seconds: Int64 = 0
+        fileprivate(set) var activity: String = ""
+        fileprivate(set) var situation: String?
+
+        var sentences: String {
+            "Still in \(TestName(test).method) after \(seconds) s, \(activity)."
+                + (situation.map { "\n  In that run, \($0)" } ?? "")
+        }
     }
 
     /// Nil between tests. A forked copy must not take this lock, which the thread may have held.
@@ -26,7 +33,7 @@ enum Progress {
 
     static func testWillBegin(_ test: String) {
         let due: ContinuousClock.Instant = .now + (Terminal.exists ? .seconds(5) : interval)
-        state.withLock { $0 = State(test: TestName(test).method, due: due) }
+        state.withLock { $0 = State(test: test, due: due) }
         if Terminal.exists, !LabEnvironment.current.isGradingSubmission { thread }
     }
 
@@ -55,13 +62,14 @@ enum Progress {
 
     private static func showIfDue() {
         state.withLock { state in
-            guard let current = state, current.due <= .now else { return }
+            guard var current = state else { return }
             let seconds: Int64 = current.start.duration(to: .now).components.seconds
-            state?.due = .now + interval
-            let text: String =
-                "Still in \(current.test) after \(seconds) s, \(current.activity)."
-                + (current.situation.map { "\n  In that run, \($0)" } ?? "")
-            Reporter.testIsSlow(text)
+            guard seconds > current.seconds else { return }
+            current.seconds = seconds
+            let isSlow: Bool = current.due <= .now
+            if isSlow { current.due = .now + interval }
+            state = current
+            Reporter.testIsRunning(current, isSlow: isSlow)
         }
     }
 

@@ -3,8 +3,9 @@ import RunRecord
 
 extension Report {
     /// Whether a failed test prints only `line(for:among:)`, and the summary shows one report. A test that runs alone
-    /// prints its own, where an editor finds it.
+    /// prints its own, where an editor finds it, except in the terminal's form.
     static var isDeferred: Bool {
+        if Reporter.style != nil { return true }
         let isAlone: Bool = SelectedTests.isAlone && (StepSelection.number == nil || ParallelRun.current != nil)
         return !isAlone && !LabEnvironment.current.isGradingSubmission && TestProcess.current.program != nil
     }

@@ -24,21 +24,20 @@ enum Report {
             results.count == 1 ? "1 seed" : "\(results.count) seeds",
             decimal(wall, wall < 10 ? 1 : 0) + " ms",
         ]
-        let marks = results.reduce(into: [:]) { $0.merge($1.marks) { $0 || $1 } }
-        let missed = marks.filter { !$0.value }.keys.sorted().flatMap {
-            wrapped("note: no run reached this situation, so it is untested, which costs no points: \($0)", indent: 2)
-        }
-        let absence: String? = results.allSatisfy { $0.missingWork != nil } ? results[0].missingWork : nil
-        let unpaid: [String] = absence.map { wrapped("note: it earns no points, because \($0)", indent: 2) } ?? []
-        return (["\(name) passed: " + columns.joined(separator: ", ")] + (absence == nil ? missed : unpaid)).joined(
-            separator: "\n")
+        return (["\(name) passed: " + columns.joined(separator: ", ")] + notes(on: results, indent: 2))
+            .joined(separator: "\n")
     }
 
-    /// The last events of a run that passed, for `LAB_EVENTS`.
-    static func events(_ events: [String], ofSeed seed: UInt64, among runs: Int) -> [String] {
-        let which: String = runs == 1 ? "" : ", the first of \(runs)"
-        return ["  The last events of seed \(LabEnvironment.name(ofSeed: seed))\(which):"]
-            + events.map { "    \($0.escaped.plain)" }
+    /// Says why a test that passed earns no points, or which of its situations it never reached.
+    static func notes(on results: [RunVerdict], indent: Int) -> [String] {
+        if results.allSatisfy({ $0.missingWork != nil }), let absence = results.first?.missingWork {
+            return wrapped("note: it earns no points, because \(absence)", indent: indent)
+        }
+        let marks: [String: Bool] = results.reduce(into: [:]) { $0.merge($1.marks) { $0 || $1 } }
+        return marks.filter { !$0.value }.keys.sorted().flatMap {
+            wrapped(
+                "note: no run reached this situation, so it is untested, which costs no points: \($0)", indent: indent)
+        }
     }
 
     // MARK: - Layout

@@ -1,18 +1,41 @@
 import Foundation
 import RunRecord
 
-/// Prints all that the graders say about tests. It receives values, whether a run has ended normally or has ended the
-/// process. Only the tests' thread and the report of a crash use it, except where a method says otherwise.
+/// A way to print tests. See `Reporter` for the meaning of each method.
+protocol OutputForm {
+    func testIsRunning(_ state: Progress.State, isSlow: Bool)
+    func testIsLeftOut(_ test: String, reason: String)
+    func announce(_ verdict: RunVerdict, of test: String, departure: () -> String?)
+    func testDidEnd(_ test: FinishedTest)
+    func lastWords(about test: FinishedTest) -> String
+    func scoreIsPostponed(until target: String)
+    func show(_ summary: Summary) -> TestSummary?
+    func remark(_ line: String)
+}
+
+/// Prints all that the graders say about tests, in the form for people or in the one for programs. It receives the same
+/// values whether a run has ended normally or has ended the process.
+///
+/// Only the tests' thread and the report of a crash use it, except where a method says otherwise.
 enum Reporter {
+    /// `XCTestOutput` may set this before the first test.
+    nonisolated(unsafe) static var terminal: TerminalForm?
     nonisolated(unsafe) private static var hasAnnouncedFailure: Bool = false
+
+    private static var form: any OutputForm { terminal ?? PlainForm() }
+    /// Nil in the form for programs.
+    static var style: TerminalStyle? { terminal?.style }
 
     static func testWillBegin(_ test: String) { Progress.testWillBegin(test) }
 
     /// Any thread may call this, even during a run.
-    static func testIsSlow(_ text: String) {
-        _ = write(RunOutput.standardError, text + "\n", text.utf8.count + 1)
-        GraderMessage.progress(text).send()
+    /// - Parameter isSlow: whether it is time to remark on the delay.
+    static func testIsRunning(_ state: Progress.State, isSlow: Bool) {
+        form.testIsRunning(state, isSlow: isSlow)
+        if isSlow { GraderMessage.progress(state.sentences).send() }
     }
+
+    static func testIsLeftOut(_ test: String, reason: String) { form.testIsLeftOut(test, reason: reason) }
 
     /// - Parameters:
     ///   - entry: the test's runs, including this one.
@@ -20,52 +43,24 @@ enum Reporter {
     static func runDidEnd(_ verdict: RunVerdict, of entry: Gradebook.Entry, departure: () -> String? = { nil }) {
         guard !hasAnnouncedFailure, FirstFailure.isDue(verdict, of: entry) else { return }
         hasAnnouncedFailure = true
-        let notice: [String] = FirstFailure.lines(
-            about: verdict, of: entry.test, on: LabPage.of(entry.test), before: SelectedTests.following(entry.test))
-        PromptOutput.write(([""] + notice + [""]).joined(separator: "\n"))
-        guard !Report.isOutputDiscarded else { return }
-        let ending: [String] = FirstFailure.ending(about: verdict, departure: departure())
-        PromptOutput.write((ending + ["", ""]).joined(separator: "\n"))
+        form.announce(verdict, of: entry.test, departure: departure)
     }
 
-    static func testDidEnd(_ result: FinishedTest) {
-        print(text(of: result), terminator: "")
-        // A later test may crash the process, which would lose buffered output.
-        fflush(nil)
-    }
+    static func testDidEnd(_ test: FinishedTest) { form.testDidEnd(test) }
 
-    /// What `testDidEnd` prints. XCTest itself prints an ordinary failure.
-    static func text(of result: FinishedTest) -> String {
-        guard let report = result.report else {
-            let test: String = result.entry.test
-            var lines: [String] =
-                Report.needsFigures ? [Report.passed(result.verdicts, test: test, elapsed: result.elapsed)] : []
-            lines +=
-                result.events.map { Report.events($0, ofSeed: result.shown.seed, among: result.verdicts.count) } ?? []
-            return (lines + result.warnings.map { "\n" + $0.text }).map { $0 + "\n" }.joined()
-        }
-        guard result.hasEndedProcess else { return "" }
-        // Imitate XCTest's two failure lines, which editors and scripts parse, because XCTest cannot print them now.
-        let name: Substring = report.test.drop { $0 != "." }.dropFirst().replacing("/", with: ".")
-        let start: String = "\(result.source.file):\(result.source.line): error: \(name) : "
-        let end: String = "\nTest Case '\(name)' failed (0.0 seconds)\n"
-        guard report.isPrinted else { return start + "failed - " + Report.line(for: result.shown, among: []) + end }
-        let rest: String =
-            FatalEnding.leavesTests ? "The other tests run in a new process; XCTest counts only those.\n" : ""
-        return "\n" + start + report.text + end + rest
-    }
+    /// The text for `LastResort`.
+    static func lastWords(about test: FinishedTest) -> String { form.lastWords(about: test) }
+
+    /// - Parameter target: a test target whose runner has yet to start.
+    static func scoreIsPostponed(until target: String) { form.scoreIsPostponed(until: target) }
 
     /// - Returns: whether there was anything to say.
     static func scoreIsKnown(_ summary: Summary) -> Bool {
-        guard let rendered = summary.rendered else { return false }
-        remark(rendered.lines.joined(separator: "\n"))
-        GraderMessage.summary(rendered).send()
+        guard let shown = form.show(summary) else { return false }
+        GraderMessage.summary(shown).send()
         return true
     }
 
     /// Prints a line that is about no single test.
-    static func remark(_ line: String) {
-        print(line)
-        fflush(nil)
-    }
+    static func remark(_ line: String) { form.remark(line) }
 }

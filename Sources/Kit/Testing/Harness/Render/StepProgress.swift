@@ -11,6 +11,8 @@ struct StepProgress {
     var chosen: Int? = StepSelection.number
     var page: (_ test: String) -> LabPage? = LabPage.of
     var course: Course = Course()
+    /// Whether the advice says how many of a step's tests are done.
+    var countsTests: Bool = true
     var isReleased: (_ part: String) -> Bool = LabPage.isReleased
 
     // MARK: - The failure to work on
@@ -253,12 +255,13 @@ struct StepProgress {
         guard let results = completeSteps(of: own)[step.number] else {
             return advice("Next, fix this failure. Its test belongs to \(name):", read: step, run: step)
         }
-        let share: String = "(\(results.count { !isOpen($0) }) of \(counted(results.count, "test")) done)"
-        guard chosen == nil else { return advice("Next, finish \(name) \(share):", read: step, run: step) }
+        let share: String =
+            countsTests ? " (\(results.count { !isOpen($0) }) of \(counted(results.count, "test")) done)" : ""
+        guard chosen == nil else { return advice("Next, finish \(name)\(share):", read: step, run: step) }
         let group: [LabPage.Step] = own.group(endingWith: step)
         // A crash or a safety violation shows that the earlier steps of the group have code.
         guard group.count > 1, focus.failures.allSatisfy(\.citation.canBeExpected) else {
-            return advice("Next is \(name) \(share):", read: step, run: step)
+            return advice("Next is \(name)\(share):", read: step, run: step)
         }
         let titles: String = group.map(\.title).joined(separator: "; ")
         let sentence: String =

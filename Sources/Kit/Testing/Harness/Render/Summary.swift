@@ -31,9 +31,15 @@ struct Summary {
     var linksAllParts: Bool = false
     var page: (_ test: String) -> LabPage? = { _ in nil }
     var extraTests: (_ part: String) -> [TestName] = { _ in [] }
+    /// Nil unless this is the terminal's form, whose list of tests already shows each failure and warning.
+    var style: TerminalStyle?
+    /// Completes the report that is shown.
+    var complete: (FailureReport) -> FailureReport = { $0 }
 
     private var progress: StepProgress {
-        StepProgress(entries: entries + ownEntries, unselected: unselected, chosen: step, page: page, course: course)
+        StepProgress(
+            entries: entries + ownEntries, unselected: unselected, chosen: step, page: page, course: course,
+            countsTests: style == nil)
     }
 
     /// Nil if there is nothing to say.
@@ -44,7 +50,8 @@ struct Summary {
                 let next: [String] = [
                     "Next, fix it and run:", SuggestedCommand.replay(report.test, seed: report.seed).line,
                 ]
-                return LastScreen(report: report, scoreHeading: "", score: [], next: next).summary
+                return LastScreen(report: complete(report), scoreHeading: "", score: [], next: next, style: style)
+                    .summary
             }
         }
         // A page expects a safety violation only in order to show its report.
@@ -55,14 +62,22 @@ struct Summary {
         // The test that is about a requirement fails where the others only warn.
         let failed: [Citation] = entries.flatMap(\.failures).map(\.citation)
         let warnings = groups { $0.beginning == nil ? $0.warnings.filter { !failed.contains($0.citation) } : [] }
-        let overview: [String] = [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
+        let overview: [String] =
+            style == nil
+            ? [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
+            : focus?.report == nil ? [""] + section(ofWarnings: warnings) : []
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
         let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
         let next: [String] = otherAccident + buildAdvice + (isOver ? extraAdvice + staticCheck + nextStep : [])
-        var summary: TestSummary =
-            focus?.report.map { LastScreen(report: $0, scoreHeading: heading, score: score, next: next).summary }
-            ?? TestSummary(lines: [heading] + score.map(\.line) + next)
+        guard let report = focus?.report else {
+            return TestSummary(
+                lines: overview + [style?.paint(heading, .heading) ?? heading] + score.map(\.line) + next)
+        }
+        var screen: LastScreen = LastScreen(
+            report: complete(report), scoreHeading: heading, score: score, next: next, style: style)
+        if style != nil, !screen.isRoomy { screen.score = self.score(around: focus?.part, listsLosses: false) }
+        var summary: TestSummary = screen.summary
         summary.lines = overview + summary.lines
         return summary
     }
@@ -164,17 +179,29 @@ struct Summary {
         entries.contains { TestName.isExtra($0.test) && $0.points == 0 && $0.worst != nil }
     }
 
-    /// - Parameter part: the part whose line must stay on the last screen, with the total.
-    private func score(around part: String?) -> [(line: String, isEssential: Bool)] {
+    /// - Parameters:
+    ///   - part: the part whose line must stay on the last screen, with the total.
+    ///   - listsLosses: whether the terminal's form has room to say where the points were lost.
+    private func score(around part: String?, listsLosses: Bool = true) -> [(line: String, isEssential: Bool)] {
         let totals: Totals = totals
-        var lines: [(String?, Bool)] = totals.parts.map { ($0.line, totals.parts.count <= 3 || $0.name == part) }
-        lines += [(totals.parts.count > 1 ? totals.total.line : nil, true), (totals.mit?.line, false)]
-        lines += (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
+        func line(of sum: Totals.Sum) -> String { sum.line(mentionsCap: style == nil) }
+        var lines: [(String?, Bool)] = totals.parts.map { (line(of: $0), totals.parts.count <= 3 || $0.name == part) }
+        lines += [
+            (totals.parts.count > 1 ? line(of: totals.total) : nil, true),
+            (style == nil || part == nil ? totals.mit?.line : nil, false),
+        ]
+        lines +=
+            style == nil
+            ? (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
+            : ((listsLosses ? totals.losses : []) + totals.scalings).map { ($0, false) }
+                + totals.briefCaps.map { ($0, true) }
         if hasFailedExtraTest, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
             lines.append(("An extra test failed. It is worth no points, but it has found a bug.", true))
         }
         lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]
-        return lines.compactMap { text, isEssential in text.map { ("  " + $0, isEssential) } }
+        return lines.flatMap { text, isEssential in
+            (text.map { style?.folded("  " + $0) ?? ["  " + $0] } ?? []).map { ($0, isEssential) }
+        }
     }
 
     private var buildAdvice: [String] {

@@ -86,5 +86,5 @@ public func testRunnerWillExit() {
     guard let relay = ScoreRelay.current else { return }
     relay.save(Gradebook.current.withLock { $0.entries }, isFinished: true)
     guard let awaited = relay.awaited else { return ScoreObserver.reportScore(isOver: relay.isComplete) }
-    Reporter.remark("The score follows when all test targets have run, including \(awaited).")
+    Reporter.scoreIsPostponed(until: awaited)
 }

@@ -31,6 +31,7 @@ struct Successor {
         filterIndex = words.lastIndex(of: "") ?? 1
         var variables: [String: String] = ProcessInfo.processInfo.environment
         variables[CrashNote.variable] = "\(note.descriptor)"
+        if StatusLine.isRunning { variables[StatusLine.variable] = "1" }
         // Swift's backtrace takes seconds, so only the first crash prints one.
         if FatalEnding.printsSwiftBacktrace { variables["SWIFT_BACKTRACE"] = "enable=no" }
         environment = Self.strings(variables.map { "\($0.key)=\($0.value)" })

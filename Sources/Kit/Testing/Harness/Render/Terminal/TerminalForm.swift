@@ -1,0 +1,192 @@
+import BuildLayout
+import Foundation
+import RunRecord
+import Synchronization
+
+/// The form for people: a row for each test, under its step, and then one report. XCTest prints none of its own lines.
+final class TerminalForm: OutputForm {
+    /// What is known of the test that XCTest is running. Its row waits for its end, because an assertion can follow its
+    /// scenario.
+    private struct Case {
+        var scenarios: [FinishedTest] = []
+        var omission: String?
+        var hasRow: Bool = false
+        var hasProblem: Bool = false
+    }
+
+    let style: TerminalStyle
+    private let count: Int
+    private let nameWidth: Int
+    /// The number of the running test, which the thread of `Progress` reads.
+    private let number: Atomic<Int> = Atomic(0)
+    private var current: Case = Case()
+    /// Another process may have listed the earlier tests.
+    private var heading: String? = Gradebook.current.withLock { $0.entries.last?.test }.map(TestList.heading)
+    private var failures: [FinishedTest] = []
+    /// The tests that XCTest has failed for a reason that no report gives.
+    private var otherFailures: [String] = []
+
+    init(_ list: TestList, isColoured: Bool) {
+        style = TerminalStyle(
+            width: LineWidth.ofStory, rows: Terminal.rows, isColoured: isColoured, listHeight: list.height)
+        count = list.tests.count
+        nameWidth = list.nameWidth
+    }
+
+    // MARK: - XCTest's cases
+
+    func caseWillBegin(_ test: String) {
+        current = Case()
+        let title: String = TestList.heading(of: test)
+        if title != heading { write(style.folded(title).map { style.paint($0, .heading) }) }
+        heading = title
+        number.store(max(1, count - SelectedTests.following(test).count), ordering: .relaxed)
+        StatusLine.show(status(of: test))
+    }
+
+    /// - Parameter mark: XCTest's own verdict.
+    func caseDidEnd(_ test: String, with mark: TestRow.Mark) {
+        let failed: FinishedTest? = current.scenarios.first { $0.report != nil }
+        if let failed {
+            write(TestRow(failed))
+        } else if let passed = current.scenarios.last, mark == .passed {
+            write(TestRow(passed))
+        } else if let reason = current.omission, mark != .failed {
+            write(TestRow(test: test, mark: .skipped, cells: ["left out", "because \(reason)"]))
+        } else {
+            write(TestRow(test: test, mark: mark, cells: mark == .skipped ? ["skipped"] : []))
+        }
+        if mark == .failed, failed == nil { otherFailures.append(test) }
+        // The lab's page explains the labs' own tests. Of any other, the author needs every message.
+        let isAdded: Bool = TestName(test).part == nil
+        for scenario in current.scenarios {
+            if isAdded, scenario.report != nil, !SelectedTests.isAlone { writeProblem(of: scenario.shown, in: .max) }
+            if scenario.report == nil, isAdded || SelectedTests.isAlone {
+                write(Report.notes(on: scenario.verdicts, indent: 4))
+            }
+            write(scenario.eventLines.flatMap(style.foldedEvent) + scenario.warnings.flatMap { $0.lines(in: style) })
+        }
+    }
+
+    // MARK: - Graded tests
+
+    func testIsRunning(_ state: Progress.State, isSlow: Bool) {
+        let time: String = ", \(state.seconds) s: "
+        let whole: String = status(of: state.test) + time + (state.situation ?? state.activity)
+        // What a slow run is waiting for matters more than the test's name.
+        let isCrowded: Bool = state.situation != nil && whole.columns > style.width
+        StatusLine.show(isCrowded ? "\(state.seconds) s: \(state.situation ?? "")" : whole)
+    }
+
+    func testIsLeftOut(_ test: String, reason: String) { current.omission = reason }
+
+    func announce(_ verdict: RunVerdict, of test: String, departure: () -> String?) {
+        write(TestRow(test, failedBy: verdict))
+        writeProblem(of: verdict, in: TestName(test).part == nil ? .max : 2)
+        current.hasProblem = true
+        StatusLine.advise([
+            "For a report of the first failure, run:", SuggestedCommand.replay(test, seed: verdict.seed).line,
+        ])
+    }
+
+    func testDidEnd(_ test: FinishedTest) {
+        if test.report != nil { failures.append(test) }
+        guard test.hasEndedProcess else { return current.scenarios.append(test) }
+        // Swift prints its message before each crash, and the same line often crashes every test.
+        if let message = CrashCause.runtimeMessage, message.hasSuffix("\n") { StatusLine.mute(message) }
+        write(TestRow(test))
+        if test.report?.isPrinted == true || TestName(test.entry.test).part == nil && !SelectedTests.isAlone {
+            writeProblem(of: test.shown, in: .max)
+            current.hasProblem = true
+        }
+    }
+
+    func lastWords(about test: FinishedTest) -> String {
+        let replay: String = SuggestedCommand.replay(test.entry.test, seed: test.shown.seed).line
+        let lines: [String] = [TestRow(test).line(in: style, nameWidth: nameWidth)] + problem(of: test.shown, in: .max)
+        return (lines + [replay, ""]).joined(separator: "\n")
+    }
+
+    // MARK: - The end
+
+    func scoreIsPostponed(until target: String) { endList() }
+
+    func show(_ summary: Summary) -> TestSummary? {
+        var summary: Summary = summary
+        summary.style = style
+        summary.complete = addingTimeline
+        var rendered: TestSummary? = summary.rendered
+        let lines: [String] = (rendered?.lines ?? []).flatMap {
+            TerminalStyle.isCommand($0) ? [style.paint($0, .heading)] : style.folded($0)
+        }
+        rendered?.lines = lines
+        endList()
+        if rendered != nil { remark(lines.joined(separator: "\n")) }
+        return rendered
+    }
+
+    /// Call it when no test follows. Later calls do nothing.
+    func endList() {
+        let names: String = otherFailures.map { TestName($0).method }.joined(separator: ", ")
+        if !otherFailures.isEmpty { write([""] + style.folded("Failed for a reason that is printed above: \(names)")) }
+        otherFailures = []
+        StatusLine.end()
+    }
+
+    func remark(_ line: String) {
+        StatusLine.startNewLine()
+        print(line)
+        StatusLine.end()
+    }
+
+    private func addingTimeline(to report: FailureReport) -> FailureReport {
+        // An older picture would be taken for this failure's.
+        unlink(RecordFiles.latestTimeline)
+        guard report.first(.timeline) == nil, let command = report.timelineCommand else { return report }
+        var report: FailureReport = report
+        let test: FinishedTest? = failures.first { $0.entry.test == report.test && $0.report?.facts == report.facts }
+        if let path = test?.drawTimeline?() {
+            report.facts.append(FailureReport.Fact(.timeline, path))
+        } else {
+            report.commands = command
+        }
+        return report
+    }
+
+    // MARK: - Lines
+
+    private func status(of test: String) -> String {
+        "[\(number.load(ordering: .relaxed))/\(count)] \(TestName(test).method)"
+    }
+
+    private func problem(of verdict: RunVerdict, in rows: Int) -> [String] {
+        var text: String = verdict.beginning?.fact ?? verdict.failure?.message ?? ""
+        if verdict.failure?.kind == .testError, let remedy = verdict.failure?.question { text += " " + remedy }
+        let words: String = text.plain.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let width: Int = min(style.width, LineWidth.ofText) - 4
+        var lines: [String] = ColumnText.wrapped(words, to: width)
+        if lines.count > rows {
+            lines =
+                lines.prefix(rows - 1) + [TerminalStyle.clipped(lines[(rows - 1)...].joined(separator: " "), to: width)]
+        }
+        return lines.map { "    " + $0 }
+    }
+
+    private func writeProblem(of verdict: RunVerdict, in rows: Int) {
+        // The first failure has had its turn.
+        if current.hasProblem { current.hasProblem = false } else { write(problem(of: verdict, in: rows)) }
+    }
+
+    private func write(_ row: TestRow) {
+        if !current.hasRow { write([row.line(in: style, nameWidth: nameWidth)]) }
+        current.hasRow = true
+    }
+
+    private func write(_ lines: [String]) {
+        guard !lines.isEmpty else { return }
+        StatusLine.startNewLine()
+        print(lines.joined(separator: "\n"))
+        fflush(nil)
+        GraderMessage.rows(lines).send()
+    }
+}

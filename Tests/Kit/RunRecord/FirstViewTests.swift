@@ -10,6 +10,10 @@ final class FirstViewTests: PageTestCase {
             const isInFrame = (height) => height > above && height < by('lanes').clientHeight;
             const isInView = (time) => x(time) > gutter() && x(time) < canvas.clientWidth;
             const isInWindow = (node) => node.getBoundingClientRect().bottom <= innerHeight;
+            function isInList(node) {
+              const [item, list] = [node, node.closest('.causes')].map((each) => each.getBoundingClientRect());
+              return item.top >= list.top && item.bottom <= Math.min(list.bottom, by('panel').offsetTop);
+            }
             function isNumbered({ number, on, t }) {
               return textsOf(draw).some(({ text, left, bottom }) => text === String(number) && isInFrame(bottom)
                 && Math.abs(left - x(t)) < 50 && Math.abs(bottom - heightOf(on)) < 8);
@@ -40,7 +44,7 @@ final class FirstViewTests: PageTestCase {
         ("and named", "textsOf(draw).some(({ text }) => text.startsWith('✗ '))"),
         ("each cause has its number", "framedSteps.length > 1 && framedSteps.every(isNumbered)"),
         ("causes are apart", "framedSteps.every(({ t }, i) => !i || x(t) - x(framedSteps[i - 1].t) > 20)"),
-        ("and listed", "isInWindow(document.querySelector('#failure > .steps'))"),
+        ("the last is in view in the list", "isInList(document.querySelector('.causes > .steps > :last-child'))"),
     ]
 
     func testLayoutFitsEveryWindowAndClusterSize() throws {
@@ -63,6 +67,43 @@ final class FirstViewTests: PageTestCase {
         let whole = record(servers: 3)
         let shortened = ShortenedRecord.lines(of: whole, limit: whole.count / 2)
         try check(named + [("it is shortened", "run.events.some(({ kind }) => kind === 'gap')")], in: shortened)
+    }
+
+    func testTheProblemAndTheViolatingStepAreInViewBesideManyWords() throws {
+        let words = String(repeating: "Many words. ", count: 200)
+        let long = String(decoding: record(servers: 15), as: UTF8.self)
+            .replacing(#""kind":"votedForOutdated""#, with: #""kind":"votedForOutdated","question":"\#(words)""#)
+            .replacing(#""rpc":"RequestVote""#, with: #""rpc":"\#(words.prefix(300))""#)
+        try check(
+            [
+                ("the step is in the list", "isInList(document.querySelector('.steps .bad'))"),
+                ("and in the drawing", "isNumbered(causeSteps.at(-1))"),
+                ("the problem is in view", "document.querySelector('.words').scrollTop === 0"),
+            ], in: Array(long.utf8), sizes: ["1280,800"])
+    }
+
+    func testOnlyLostMessagesAndServersWithoutAMajorityAreRed() throws {
+        let lines =
+            [#"{"t":0,"kind":"run","version":1}"#]
+            + (0..<3).map { #"{"t":0,"kind":"machine","on":"S\#($0)","server":true,"group":"S"}"# }
+            + [#"{"t":1,"kind":"cut","links":[["S2","S0"],["S0","S2"],["S2","S1"],["S1","S2"]]}"#]
+            + [1, 2, 3, 900_000_000].enumerated().flatMap { id, delay in
+                [
+                    #"{"t":\#(10 * id + 10),"kind":"send","on":"S0","id":\#(id),"to":"S1","rpc":"Ping","body":{}}"#,
+                    #"{"t":\#(10 * id + 10 + delay),"kind":"receive","on":"S1","id":\#(id)}"#,
+                ]
+            } + [#"{"t":900000050,"kind":"verdict","passed":true}"#]
+        let isRed = """
+            ((body) => { let red = false; const stroke = pen.stroke;
+              pen.stroke = () => { red ||= pen.strokeStyle === theme.bad; }; body(); pen.stroke = stroke; return red; })
+            """
+        try check(
+            [
+                ("the late message is named", "showAll(), textsOf(draw).some(({ text }) => text === 'late')"),
+                ("but not red", "view.selected = undefined, !\(isRed)(drawMessages)"),
+                ("the majority is not", "!\(isRed)(() => drawServer(shown.of.get('S0')))"),
+                ("the other server is", "\(isRed)(() => drawServer(shown.of.get('S2')))"),
+            ], in: Array((lines.joined(separator: "\n") + "\n").utf8))
     }
 
     func testARecordWithoutCausesShowsTheMessagesThatLedToItsLastStep() throws {

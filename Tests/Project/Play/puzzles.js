@@ -35,7 +35,10 @@ const checks = {
   async 'a puzzle shows its change and goal, and withholds its hints and rule'() {
     await open(1);
     assert.match(await text('#change'), /^- let isFree = .*\n\+ let isFree = /m);
-    assert.match(await text('#task'), /Goal: Get two leaders in the same term.*Shortest known solution: 3 moves/s);
+    assert.match(await text('#goal'), /Goal: Get two leaders in the same term/);
+    const [goal, moves] = [await box('#goal'), await box('#actions')];
+    assert.ok(goal.left === moves.left && goal.bottom <= moves.top && moves.top - goal.bottom < 100, 'the goal lies beside the moves');
+    assert.match(await text('#task'), /Shortest known solution: 3 moves/);
     const sent = await browser.evaluate('fetch("state", { method: "POST", body: \'{"revision": -1}\' }).then((answer) => answer.text())');
     assert.doesNotMatch(sent, /something twice|at most one candidate/);
     await browser.press('n');
@@ -45,7 +48,7 @@ const checks = {
   async 'the first screen explains Raft and suggests a move, and Help opens at its top'() {
     assert.match(await text('#primer'), /Raft keeps.*numbered term/s);
     assert.deepEqual(await visible('.primary, #run'), ['Time out']);
-    const [red, green] = (await browser.evaluate('getComputedStyle(document.querySelector(".removed")).backgroundColor')).match(/[\d.]+/g);
+    const [red, green] = (await browser.evaluate('getComputedStyle(document.querySelector(".added")).backgroundColor')).match(/[\d.]+/g);
     assert.ok(Number(red) > Number(green));
     await browser.open(play.address, 1366, 400);
     await browser.press('?');

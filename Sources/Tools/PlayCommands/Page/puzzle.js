@@ -64,6 +64,7 @@ function showPuzzle(game) {
   const isGuided = isIntroduction(puzzle) && !game.reply.failure && !ui.showsCorrect;
   patch(by('advice'), [isGuided && element('span', {}, nextStep(game.reply.view))]);
   const isSolved = game.reply.failure?.isHarm && !ui.showsCorrect;
+  patch(by('goal'), [element('span', {}, `Goal: ${puzzle.goal}`)]);
   patch(by('banner'), [element('span', {}, `Goal: ${puzzle.goal} `), isSolved && element('a', { href: '#failure' }, '✓ Solved')]);
   const next = all.find((each) => each.number > number);
   const task = [
@@ -84,7 +85,6 @@ function showPuzzle(game) {
     element('p', { class: 'facts' }, puzzle.source),
   ];
   patch(by('task'), [
-    element('p', { class: 'goal' }, `Goal: ${puzzle.goal}`),
     element('p', { class: 'facts' }, scoreText(puzzle)),
     ...((solvedAt && game.position > 0 && explanation) || task),
   ]);

@@ -34,7 +34,11 @@ function select(event, { isCentred = false } = {}) {
 function seekLane() {
   if (!view.isLaneSought) return;
   view.isLaneSought = false;
-  const [frame, height] = [by('lanes'), heightOf(view.selected.on) ?? heightOf(run.verdict.failure?.on?.[0])];
+  scrollToLane(heightOf(view.selected.on) ?? heightOf(run.verdict.failure?.on?.[0]));
+}
+
+function scrollToLane(height) {
+  const frame = by('lanes');
   const isInSight = height - 20 > frame.scrollTop && height + 20 < frame.scrollTop + frame.clientHeight;
   if (height !== undefined && !isInSight) frame.scrollTop = height - frame.clientHeight / 2;
 }

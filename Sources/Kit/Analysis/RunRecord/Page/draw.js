@@ -131,8 +131,12 @@ const isLight = (colour) => [...hues.slice(1, 7), ...hues.slice(14)].includes(co
 function drawServer(lane) {
   const { machines: [on], top, height } = lane;
   const bottom = top + height - 4;
-  eachSpan(on.cuts, ({ text }, left, right) => {
+  eachSpan(on.cuts, ({ text, hasMajority }, left, right) => {
     if (!text) return;
+    if (hasMajority) {
+      box(left, bottom - 1, right - left, 1, theme.soft);
+      return label(text, left, right, bottom - 3, { colour: theme.soft, rank: ranks.detail, canSlide: true });
+    }
     box(left, top, right - left, bottom - top, theme.bad, 0.08);
     const strip = height < 54 ? 4 : 10;
     hatch(left, bottom - strip, right - left, strip, theme.bad, 8);

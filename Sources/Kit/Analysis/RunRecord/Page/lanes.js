@@ -51,7 +51,7 @@ function roleBand(now, news) {
   return { key: brief(value), text: `${name} ${brief(value)}`, term: 0 };
 }
 
-/** For each server the times in which it couldn't talk to all others of its group, and to whom it could. */
+/** For each server the times in which it couldn't talk to all others of its group, to whom it could, and whether they were a majority. */
 function cutsOf(servers) {
   const down = new Set();
   const spans = new Map(servers.map((server) => [server.name, []]));
@@ -72,7 +72,12 @@ function cutsOf(servers) {
         both.length || sends.length || hears.length ? '' : 'cut off', both.length ? `connected only to ${both.join(' ')}` : '',
         sends.length ? `can send to ${sends.join(' ')}` : '', hears.length ? `can receive from ${hears.join(' ')}` : '',
       ].filter(Boolean).join(', ');
-      span(spans.get(server.name), event.t, { key: text, text });
+      // Where the membership can change, only the voters count.
+      const voters = String(variable(server, 'voters', event.i)).match(/\bS\d+\b/g) ?? [server, ...peers(server)].map(({ name }) => name);
+      const hasMajority = voters.filter((name) => name === server.name || both.includes(name)).length > voters.length / 2;
+      const missing = peers(server).map(({ name }) => name).filter((name) => !both.includes(name));
+      const isSimple = text && hasMajority && !sends.length && !hears.length;
+      span(spans.get(server.name), event.t, { key: text, text: isSimple ? `no link to ${missing.join(' ')}` : text, hasMajority });
     }
   }
   return spans;

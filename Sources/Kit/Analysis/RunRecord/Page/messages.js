@@ -93,9 +93,10 @@ function drawMessage(message, strength, isNamed) {
   message.receives.forEach((arrival, copy) => {
     const isLate = arrival.t - message.send.t > lateness;
     pen.setLineDash(isReply(message) ? [4, 3] : []);
-    if (isLate && !isSelected) pen.strokeStyle = pen.fillStyle = theme.bad;
     arrow(start, from, x(arrival.t), to);
-    const style = { colour: theme.bad, rank: ranks.message, fill: theme.lane };
+    // Red is for messages that do not arrive. The end of a line is often crowded, so the word can move along it.
+    const elsewhere = [0.8, 0.6, 0.4].map((share) => ({ left: start + share * (x(arrival.t) - start), baseline: from + share * (to - from) + 3 }));
+    const style = { colour: isCause ? theme.cause : theme.ink, font: fonts.smallBold, rank: ranks.message, fill: theme.lane, elsewhere };
     if (copy || isLate) label([copy ? 'duplicate' : 'late'], x(arrival.t), Infinity, to + 3, style);
     targets.push({ line: [start, from, x(arrival.t), to], event: message.send, arrival });
   });

@@ -30,7 +30,10 @@ function showHead() {
   by('replay').title = replay;
   by('end').textContent = failure ? 'violation' : 'end';
   by('beginning').hidden = !isTime(failure?.since);
-  if (failure) by('failure').append(...aboutFailure(failure));
+  if (!failure) return;
+  const steps = causeList().filter(Boolean);
+  by('failure').append(element('div', { style: 'words' }, ...aboutFailure(failure)));
+  if (steps.length) by('failure').append(element('div', { style: 'causes' }, ...steps));
 }
 
 /** What was wrong, and what to ask; then what else there is to say of it. */
@@ -55,7 +58,6 @@ function aboutFailure(failure) {
     failure.afterwards && element('p', { text: `Afterwards: ${failure.afterwards} ` }, laterEvent ? link(laterEvent, 'Go to that step.')
       : `This timeline stops earlier, at ${failure.kind}.`),
     handOver && element('p', { style: 'cause' }, link(handOver.event, handOverWords(handOver))),
-    ...causeList(),
     failure.variables && element('details', {}, element('summary', { text: `Your variables at ${seconds(failure.variables.t)}` }),
       ...failure.variables.lines.map((text) => element('p', {}, element('code', { text })))),
     ...wordsOnElections(failure).map(({ text, event }) => (
@@ -165,6 +167,18 @@ function refreshNow() {
   by('scale').setAttribute('aria-pressed', !isShortened);
 }
 
+/** Scrolls the list and the lanes to the violating step. A departure may be selected instead, on another lane. */
+function showViolation() {
+  const list = document.querySelector('#failure .causes');
+  const item = list?.querySelector('.bad') ?? list?.querySelector(':scope > .steps > :last-child');
+  if (!item) return;
+  item.closest('details')?.setAttribute('open', '');
+  list.scrollTop = item.getBoundingClientRect().bottom - list.getBoundingClientRect().bottom + 4;
+  if (!violation.length) return;
+  scrollToLane(heightOf(violation.at(-1).on));
+  draw();
+}
+
 function openLink() {
   const [, number, past] = location.hash.match(/^#e(\d+)(-past)?$/) ?? [];
   const event = run.events[Number(number ?? NaN)];
@@ -198,6 +212,7 @@ if (wanted === '#past') {
   openLink();
 }
 refreshNow();
+if (wanted === '') showViolation();
 // With many servers, the rows of those that the failure names may be out of sight.
 const guilty = [...document.querySelectorAll('#servers .guilty')].map((row) => row.offsetTop + row.offsetHeight);
 by('states').scrollTop = Math.max(0, ...guilty) - by('states').clientHeight;

@@ -33,7 +33,9 @@ lacks() { ! grep -F -- "$1" "$work/output"; }
 eventually() { for _ in $(seq 6000); do if "$@"; then return; else sleep 0.05; fi; done; false; }
 
 # on_terminal LINE: runs a line of shell commands on a terminal of its own, where Ctrl-C works even in a background job.
-on_terminal() { env --default-signal=INT -u NO_COLOR TERM=xterm script --quiet --return --command "$1" /dev/null; }
+on_terminal() {
+    env --default-signal=INT -u NO_COLOR -u CI -u QUORUM_EDITOR TERM=xterm script --quiet --return --command "$1" /dev/null
+}
 
 # within_runs RUNS COMMAND...: repeats a `labs explore` until it finds a violation or has made that many runs, however
 # slow the machine is. Each search continues with the next seeds.

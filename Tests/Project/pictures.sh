@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# make pictures: the documentation's screenshots of a bug from the zoo, of Lab 1's skeleton and of labs play,
+# make pictures: the documentation's screenshots of two bugs from the zoo, of Lab 1's skeleton and of labs play,
 # and the plots of the reference's benchmarks.
 # Chromium and Node.js must be installed.
 set -eu
@@ -40,6 +40,23 @@ picture "$out/past.png" 1280,780 'run.html#past'
 picture "$out/why.png" 1280,780 why.html
 picture Sources/Lab1Warmup/timeline.png 1280,780 warmup.html
 LAB_ONLY=Lab2B LAB_SOLUTION=reference node Tests/Project/Play/picture.js "$scratch/debug/labs" "$browser" "$work/profile" "$out/play.png"
+
+# The terminal of a student, whose commands name neither a solution nor a scratch path. The middle of the report is left out.
+. Tests/Project/expect.sh
+rm -r "$solution"
+swift run labs zoo Tests/Lab2Raft/Bugs --only counts-votes-of-an-older-term --to .build/zoo
+mv .build/zoo/counts-votes-of-an-older-term "$solution"
+on_terminal "stty cols 100 rows 50; LAB_ONLY=Lab2A LAB_STEP=5 LAB_SOLUTION=$solution swift test --build-system native \
+    --scratch-path $scratch --filter Lab2A" >"$work/terminal.txt" || [ $? -eq 1 ]
+{
+    echo '<!DOCTYPE html><meta charset="utf-8"><body style="margin: 14px; background: #1d1f23; color: #e4e4e4">'
+    echo '<style>.c1 { font-weight: bold } .c2 { opacity: .6 } .c31 { color: #ff7b72 } .c32 { color: #56d364 } .c36 { color: #56c8d8 }</style>'
+    echo '<pre style="margin: 0; font: 14px/17px monospace">$ LAB_STEP=5 swift test --filter Lab2A'
+    sed -E 's/\r$//; s/.*\r\x1b\[K//; s/LAB_(SOLUTION|ONLY)=[^ ]+ //g; s/ --(scratch-path|build-system) [^ ]+//g
+        s/&/\&amp;/g; s/</\&lt;/g; s/\x1b\[0m/<\/span>/g; s/\x1b\[([0-9]+);?([0-9]*)m/<span class="c\1 c\2">/g' "$work/terminal.txt" |
+        sed -n '/Lab2A, step /,$p' | sed -e '/Your variables/,/What is wrong/{ /Your variables/s/.*/  …\n/p; /What is wrong/!d; }'
+} >"$work/terminal.html"
+picture "$out/terminal.png" "880,$((17 * $(wc -l <"$work/terminal.html") - 6))" terminal.html
 
 # plot LAB TITLE FILE: the plot of a lab's benchmark whose title contains TITLE.
 plot() {

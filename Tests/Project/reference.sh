@@ -16,7 +16,7 @@ mkdir "$LAB_SOLUTION"
 cp -R Sources/Lab2Raft/Reference "$LAB_SOLUTION/Lab2Raft"
 sed -i 's/return count > /return count > 9 + /' "$LAB_SOLUTION/Lab2Raft/Quorum.swift"
 read -r points _ < <(worth Lab2A)
-passes="Lab2A: $points of $points points" fails="failed: noLeader"
+passes="Lab2A: $points of $points points" fails=": noLeader (liveness)"
 own=$scratch/debug/QuorumPackageTests.xctest labs=$scratch/debug/labs
 options="--build-system native --scratch-path $scratch"
 swift_test="swift test $options --filter testInitialElection"

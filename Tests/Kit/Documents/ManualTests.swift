@@ -27,11 +27,4 @@ final class ManualTests: XCTestCase {
         assertNone(missing.map { "Labs/README.md lacks \($0)" })
     }
 
-    func testTheReadmeQuotesARecordedReport() throws {
-        func unwrapped(_ text: String) -> String { text.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
-        let report = unwrapped(try Document(reading: "Tests/Project/Reports/match-index-from-the-log.txt").text)
-        let blocks = try Document(reading: "README.md").text.components(separatedBy: "```")
-        let quote = try XCTUnwrap(blocks.first { $0.contains("\n  > ") }).dropFirst("text".count)
-        assertNone(quote.components(separatedBy: "…").map(unwrapped).filter { !$0.isEmpty && !report.contains($0) })
-    }
 }

@@ -81,7 +81,7 @@ extension TestRow {
         return [
             String(format: "%6.1f s virtual", average(\.virtualSeconds)),
             String(format: " %7.0f RPCs", average { Double($0.rpcs) }),
-            String(format: " %7.0f kB", average { Double($0.bytes) } / 1000),
+            String(format: " %7.1f kB", average { Double($0.bytes) } / 1000),
         ] + (commits == 0 ? [] : ["\(commits)".rightAligned(in: 6, gap: 1) + " committed"])
     }
 }

@@ -2,6 +2,7 @@
 // before each write. So no `print` can garble the line, and it is tidied up even after a crash or Ctrl-C.
 //
 // Requests travel within the output, which keeps them in order: a byte that UTF-8 never uses, their kind, a text and a zero.
+// Output that is not text can therefore lose bytes.
 
 #define _GNU_SOURCE
 

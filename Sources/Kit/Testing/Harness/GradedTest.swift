@@ -115,7 +115,6 @@ struct GradedTest {
             result.report = report
         case let finding?:
             result.report = report(shown, among: verdicts, explainer, scorekeeper)
-            result.drawTimeline = { [verdict = shown.verdict, name] in explainer.drawLatest(verdict, test: name) }
             assertion = finding.failure.assertion
         }
         Reporter.testDidEnd(result)
@@ -164,7 +163,13 @@ struct GradedTest {
                 explanation.timeline = try explainer.drawTimelines(of: verdicts, test: name, in: folder)[failed.seed]
             }
         }
-        return render(explanation, isPrinted: !Report.isDeferred)
+        let report: FailureReport = render(explanation, isPrinted: !Report.isDeferred)
+        // A later test may crash this process, so the timeline cannot wait for the summary.
+        if isNeeded, report.timeline == nil, report.timelineCommand != nil, Report.isLatestShown {
+            scorekeeper.keep(
+                timeline: explainer.drawLatest(failed.verdict, test: name), replacing: RecordFiles.latestTimeline)
+        }
+        return report
     }
 
     /// A report for each warning of a test.

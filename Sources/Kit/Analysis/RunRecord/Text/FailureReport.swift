@@ -51,7 +51,9 @@ package struct FailureReport: Codable, Sendable {
     package var facts: [Fact] = []
     package var evidence: [String]
     package var commands: [String] = []
-    /// On a terminal, replaces `commands` if the run's timeline is not ready.
+    /// In the terminal's form, the path of the run's timeline.
+    package var timeline: String?
+    /// Replaces `commands` while there is no such path. Nil if a timeline would not help.
     package var timelineCommand: [String]?
     /// The most telling part of the evidence, for the last screen.
     package var excerpt: Fact?
@@ -80,7 +82,9 @@ package struct FailureReport: Codable, Sendable {
         let findings: [Fact] = (kinds + [.hint]).compactMap(first)
         let asks: Bool = findings.contains { $0.text.hasSuffix("?") || $0.text.contains("? ") }
         let question: String? = asks ? nil : hintQuestion ?? (first(.departure) == nil ? first(.check)?.text : nil)
-        return findings + [excerpt, question.map(Fact.init(firstQuestionsOf:)), first(.timeline)].compactMap(\.self)
+        return findings
+            + [excerpt, question.map(Fact.init(firstQuestionsOf:)), timeline.map { Fact(.timeline, $0) }].compactMap(
+                \.self)
     }
 
     package var lines: [String] {

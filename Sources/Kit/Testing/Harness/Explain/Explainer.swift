@@ -134,8 +134,8 @@ struct Explainer {
     /// second of processor time.
     /// - Returns: its path; nil if the run is too long, or the file cannot be written.
     func drawLatest(_ verdict: RunVerdict, test: String) -> String? {
-        // Drawing repeats the run several times. XCTest ignores an assertion once its test is over.
-        guard verdict.statistics.steps < Self.mostDrawnSteps, verdict.failure?.assertion == nil else { return nil }
+        // Drawing repeats the run several times.
+        guard verdict.statistics.steps < Self.mostDrawnSteps else { return nil }
         // The copy could not run git.
         _ = RecordFiles.kit
         let page: Data? = ForkedCopy.output { descriptor in

@@ -33,6 +33,17 @@ struct Scorekeeper {
     /// Keeps the report of a test that has ended, for the summary.
     func keep(_ report: FailureReport) { update { $0.report = report } }
 
+    /// Adds a timeline to the test's report.
+    /// - Parameter file: what earlier reports can no longer refer to.
+    func keep(timeline: String?, replacing file: String) {
+        Gradebook.current.withLock { book in
+            for other in book.entries.indices where book.entries[other].report?.timeline == file {
+                book.entries[other].report?.timeline = nil
+            }
+        }
+        update { $0.report?.timeline = timeline }
+    }
+
     private func update(_ change: (inout Gradebook.Entry) -> Void) {
         var entries: [Gradebook.Entry] = Gradebook.current.withLock { $0.entries }
         change(&entries[index])

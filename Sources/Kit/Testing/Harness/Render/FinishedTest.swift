@@ -16,8 +16,6 @@ struct FinishedTest {
     var events: [String]?
     /// The reports of its warnings, if it has passed and runs alone.
     var warnings: [FailureReport] = []
-    /// Draws the failed run, and returns the path of its timeline.
-    var drawTimeline: (() -> String?)?
 
     var hasEndedProcess: Bool { verdicts.isEmpty }
 

@@ -17,6 +17,12 @@ extension Report {
         return !isDeferred || StepProgress(entries: Gradebook.current.withLock { $0.entries }).needsLatestReport
     }
 
+    /// Whether the summary would show the report of the latest test, if no other followed.
+    static var isLatestShown: Bool {
+        let entries: [Gradebook.Entry] = Gradebook.current.withLock { $0.entries }
+        return StepProgress(entries: entries).focus?.test == entries.last?.test
+    }
+
     /// Tools such as `labs zoo` read only the results, and a report takes several times as long as its run.
     static let isOutputDiscarded: Bool = {
         var output: stat = stat()

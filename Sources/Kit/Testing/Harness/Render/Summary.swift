@@ -33,8 +33,6 @@ struct Summary {
     var extraTests: (_ part: String) -> [TestName] = { _ in [] }
     /// Nil unless this is the terminal's form, whose list of tests already shows each failure and warning.
     var style: TerminalStyle?
-    /// Completes the report that is shown.
-    var complete: (FailureReport) -> FailureReport = { $0 }
 
     private var progress: StepProgress {
         StepProgress(
@@ -50,7 +48,7 @@ struct Summary {
                 let next: [String] = [
                     "Next, fix it and run:", SuggestedCommand.replay(report.test, seed: report.seed).line,
                 ]
-                return LastScreen(report: complete(report), scoreHeading: "", score: [], next: next, style: style)
+                return LastScreen(report: report, scoreHeading: "", score: [], next: next, style: style)
                     .summary
             }
         }
@@ -75,7 +73,7 @@ struct Summary {
                 lines: overview + [style?.paint(heading, .heading) ?? heading] + score.map(\.line) + next)
         }
         var screen: LastScreen = LastScreen(
-            report: complete(report), scoreHeading: heading, score: score, next: next, style: style)
+            report: report, scoreHeading: heading, score: score, next: next, style: style)
         if style != nil, !screen.isRoomy { screen.score = self.score(around: focus?.part, listsLosses: false) }
         var summary: TestSummary = screen.summary
         summary.lines = overview + summary.lines

@@ -2,13 +2,13 @@ import RunRecord
 
 // How a report differs in the terminal's form.
 extension FailureReport {
-    private static let minorKinds: [Fact.Kind] = [.paper, .afterwards, .machines, .term, .index, .time, .run]
+    private static let minorKinds: [Fact.Kind] = [.paper, .machines, .term, .index, .time, .run]
 
     /// Call it before the evidence is added, which fills the remaining room. The last screen has the command that
     /// repeats the failure, so the report offers at most one other tool.
     mutating func prepare(for style: TerminalStyle, _ run: RunResult, _ explanation: Explanation) {
         if style.isCrowded { facts.removeAll { Self.minorKinds.contains($0.kind) } }
-        if let path = explanation.timeline { facts.append(Fact(.timeline, path)) }
+        timeline = explanation.timeline
         commands = []
         // A backtrace, or the lab's page, says more than the run.
         guard run.beginning == nil, run.failure?.isMisbehaviour == false, !isWarning else { return }
@@ -25,7 +25,8 @@ extension FailureReport {
         let heading: [String] = style.folded(isWarning ? "A warning in \(subject): \(title)" : "The run of \(subject)")
         let sections: [[String]] = [
             style.highlighted(Array(evidence.drop(while: \.isEmpty))),
-            facts.flatMap { style.lines(of: $0, width: min(width, style.width)) }, commands.filter { !$0.isEmpty },
+            facts.flatMap { style.lines(of: $0, width: min(width, style.width)) },
+            (timeline == nil ? timelineCommand ?? commands : commands).filter { !$0.isEmpty },
         ]
         let body: [String] = Array(sections.filter { !$0.isEmpty }.joined(separator: [""]))
         return body.isEmpty ? [] : [""] + heading.map { style.paint($0, .heading) } + body

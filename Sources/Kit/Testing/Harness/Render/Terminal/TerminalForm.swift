@@ -11,7 +11,7 @@ final class TerminalForm: OutputForm {
         var scenarios: [FinishedTest] = []
         var omission: String?
         var hasRow: Bool = false
-        var hasProblem: Bool = false
+        var problems: Set<String?> = []
     }
 
     let style: TerminalStyle
@@ -22,7 +22,6 @@ final class TerminalForm: OutputForm {
     private var current: Case = Case()
     /// Another process may have listed the earlier tests.
     private var heading: String? = Gradebook.current.withLock { $0.entries.last?.test }.map(TestList.heading)
-    private var failures: [FinishedTest] = []
     /// The tests that XCTest has failed for a reason that no report gives.
     private var otherFailures: [String] = []
 
@@ -83,21 +82,18 @@ final class TerminalForm: OutputForm {
     func announce(_ verdict: RunVerdict, of test: String, departure: () -> String?) {
         write(TestRow(test, failedBy: verdict))
         writeProblem(of: verdict, in: TestName(test).part == nil ? .max : 2)
-        current.hasProblem = true
         StatusLine.advise([
             "For a report of the first failure, run:", SuggestedCommand.replay(test, seed: verdict.seed).line,
         ])
     }
 
     func testDidEnd(_ test: FinishedTest) {
-        if test.report != nil { failures.append(test) }
         guard test.hasEndedProcess else { return current.scenarios.append(test) }
         // Swift prints its message before each crash, and the same line often crashes every test.
         if let message = CrashCause.runtimeMessage, message.hasSuffix("\n") { StatusLine.mute(message) }
         write(TestRow(test))
         if test.report?.isPrinted == true || TestName(test.entry.test).part == nil && !SelectedTests.isAlone {
             writeProblem(of: test.shown, in: .max)
-            current.hasProblem = true
         }
     }
 
@@ -114,12 +110,13 @@ final class TerminalForm: OutputForm {
     func show(_ summary: Summary) -> TestSummary? {
         var summary: Summary = summary
         summary.style = style
-        summary.complete = addingTimeline
         var rendered: TestSummary? = summary.rendered
         let lines: [String] = (rendered?.lines ?? []).flatMap {
             TerminalStyle.isCommand($0) ? [style.paint($0, .heading)] : style.folded($0)
         }
         rendered?.lines = lines
+        // An older picture would be taken for this failure's.
+        if let report = rendered?.report, report.timeline == nil { unlink(RecordFiles.latestTimeline) }
         endList()
         if rendered != nil { remark(lines.joined(separator: "\n")) }
         return rendered
@@ -137,20 +134,6 @@ final class TerminalForm: OutputForm {
         StatusLine.startNewLine()
         print(line)
         StatusLine.end()
-    }
-
-    private func addingTimeline(to report: FailureReport) -> FailureReport {
-        // An older picture would be taken for this failure's.
-        unlink(RecordFiles.latestTimeline)
-        guard report.first(.timeline) == nil, let command = report.timelineCommand else { return report }
-        var report: FailureReport = report
-        let test: FinishedTest? = failures.first { $0.entry.test == report.test && $0.report?.facts == report.facts }
-        if let path = test?.drawTimeline?() {
-            report.facts.append(FailureReport.Fact(.timeline, path))
-        } else {
-            report.commands = command
-        }
-        return report
     }
 
     // MARK: - Lines
@@ -173,8 +156,7 @@ final class TerminalForm: OutputForm {
     }
 
     private func writeProblem(of verdict: RunVerdict, in rows: Int) {
-        // The first failure has had its turn.
-        if current.hasProblem { current.hasProblem = false } else { write(problem(of: verdict, in: rows)) }
+        if current.problems.insert(verdict.failure?.message).inserted { write(problem(of: verdict, in: rows)) }
     }
 
     private func write(_ row: TestRow) {

@@ -49,7 +49,10 @@ extension TestRow {
         let isUnpaid: Bool = verdicts.allSatisfy { $0.missingWork != nil }
         if test.shown.finding != nil {
             let failures: Int = verdicts.count { $0.failure != nil }
-            var remarks: [String] = failures < verdicts.count ? ["\(failures) of \(verdicts.count) seeds"] : []
+            // The score names the harm that a precursor led to.
+            let harm: LabFailure.Kind? = verdicts.lazy.filter { $0.restOfTest != nil }.compactMap(\.harm).first
+            var remarks: [String] = harm.map { ["then \($0.rawValue)"] } ?? []
+            if failures < verdicts.count { remarks.append("\(failures) of \(verdicts.count) seeds") }
             if verdicts.allSatisfy(\.earnsPoints), !isUnpaid, test.entry.points > 0 {
                 remarks.append("keeps its points")
             }

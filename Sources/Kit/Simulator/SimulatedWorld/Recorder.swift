@@ -70,12 +70,16 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     private var now: UInt64 { simulator.now.nanoseconds }
 
+    /// Tasks still run while a finished run is torn down. What they do then never happened in the run.
+    private var isOver: Bool { simulator.trace.isClosed }
+
     private func name(_ machine: Int?) -> String { names[machine ?? MachineNames.tester] }
 
     // MARK: - The order of lines
 
     /// Appends a line at once, after those of the current step so far.
     private func line(_ kind: RecordKind, on machine: String?, _ fields: (RecordFields) -> Void = { _ in }) {
+        guard !isOver else { return }
         endStep()
         if kind != .cut, kind != .mend { endLinks() }
         lines.line(kind, at: now, on: machine, fields)
@@ -85,6 +89,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     /// Appends a line to the current step.
     private func stepLine(_ kind: RecordKind, on machine: String, _ fields: (RecordFields) -> Void) {
+        guard !isOver else { return }
         if step != simulator.steps { endStep() }
         endLinks()
         step = simulator.steps
@@ -121,6 +126,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     /// Records those of a machine's variables that have changed.
     package func look(at machine: Int, _ variables: [(name: String, value: RecordValue)]) {
+        guard !isOver else { return }
         let changes = variables.filter { variable in
             guard let index = recorded[machine].firstIndex(where: { $0.name == variable.name }) else {
                 recorded[machine].append(variable)
@@ -173,6 +179,7 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     }
 
     package func operationDidEnd(_ operation: Int, on machine: Int, output: RecordValue) {
+        guard !isOver else { return }
         if service.operations.indices.contains(operation - 1) {
             service.operations[operation - 1].end = simulator.now
             service.operations[operation - 1].output = output

@@ -89,6 +89,8 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     ) {
         guard machine.isOnRunThread(), machine.isRunning else { return }
         handlers[ObjectIdentifier(RPCMethod<R>.self)] = Handler(actor: actor, answer: handler)
+        // The requests that it missed came a moment too early.
+        if firstMiss != nil { world.missingHandlers.removeAll { $0 == RPCMethod<R>.name } }
     }
 
     package func actor(for method: any Method.Type) -> (any Actor)? {
@@ -109,11 +111,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         // Give no hint for misses at the first instant: a request may arrive just before `run()` registers handlers.
         firstMiss = firstMiss ?? world.now
         guard firstMiss != world.now else { return }
-        world.hint(
-            """
-            a server received \(method) but has no handler for it, so the caller gets no reply. Call \
-            node.serve(\(method).self) { … } at the start of run().
-            """)
+        if !world.missingHandlers.contains(method) { world.missingHandlers.append(method) }
     }
 
     package func call<R: RPC>(

@@ -26,6 +26,8 @@ public final class World: @unchecked Sendable {
 
     /// Observations that may explain a failure, in the order in which they were made.
     package private(set) var hints: [String] = []
+    /// The requests for which a server has had no handler, and has not registered one since.
+    package internal(set) var missingHandlers: [String] = []
 
     /// The run's non-fatal findings.
     package var findings: Findings = Findings()

@@ -77,7 +77,7 @@ public final class Trace {
     /// The run's clock.
     var now = VirtualTime.zero
     /// Set when the run ends, so that its cleanup is not traced.
-    var isClosed = false
+    package internal(set) var isClosed = false
 
     private let capacity: Int
     private var ring: [TraceEvent] = []

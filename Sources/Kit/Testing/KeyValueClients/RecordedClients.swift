@@ -138,8 +138,9 @@ package final class RecordedClients<Object: RecordedModel, Clerk> {
 
     package func end(_ operation: Int, _ output: Object.Output) {
         if let recorder = world.recorder, let number = history.recordNumbers[operation] {
-            recorder.operationDidEnd(
-                number, on: waiting[operation]?.machineNumber ?? MachineNames.tester, output: Object.field(of: output))
+            // A client that has crashed no longer counts as waiting, but its clerk can still return.
+            let caller: Int = recorder.service.operations[number - 1].machine
+            recorder.operationDidEnd(number, on: caller, output: Object.field(of: output))
         }
         waiting[operation] = nil
         history.end(operation, output, at: world.now)

@@ -66,7 +66,9 @@ package struct Causes: Sendable {
         }
         lines = chosen.flatMap { steps[$0].lines }.sorted()
         violation = selector.violation.map { steps[$0].lines } ?? []
-        hints = selector.violation == nil ? Self.hints(aboutHandlers: steps.filter(\.handlerReturnedNil)) : []
+        hints =
+            selector.violation == nil && !selector.isSafety
+            ? Self.hints(aboutHandlers: steps.filter(\.handlerReturnedNil)) : []
         guard let entry = zip(chosen, entries).first(where: { $0.0 == selector.excerpt })?.1 else { return }
         excerpt = Self.clipped(entry.cause) + (entry.consequences.isEmpty ? "" : " => " + entry.consequences.escaped)
     }

@@ -32,13 +32,24 @@ extension RunEvidence {
         self.init(seed: seed, options: world.faults.description, names: world.names.numbers.map { world.names[$0] })
         clients = world.names.numbers.filter { !world.names.isServer($0) }
         omitsFaultsOfTest = world.faults.profile != .fair
-        if failure != nil { hints = world.hints }
+        if let failure { hints = Self.hints(aboutHandlersIn: world, after: failure) + world.hints }
         hasPaperRules = world.hasPaperRules
         // Describing events is slow, and such a replay repeats a run that already has them.
         guard world.recorder?.validators == nil else { return }
         guard failure != nil || environment.events != nil && seed == environment.seeds[0] else { return }
         events = TraceReport.lastEvents(
             environment.events, in: world.simulator.trace, names: world.names, about: failure?.nodes ?? [])
+    }
+
+    /// A request without a handler is like a lost one, which can stall a correct protocol, but cannot make it unsafe.
+    private static func hints(aboutHandlersIn world: World, after failure: LabFailure) -> [String] {
+        guard failure.severity != .safety else { return [] }
+        return world.missingHandlers.map {
+            """
+            a server received \($0) but has no handler for it, so the caller gets no reply. Call \
+            node.serve(\($0).self) { … } at the start of run().
+            """
+        }
     }
 }
 

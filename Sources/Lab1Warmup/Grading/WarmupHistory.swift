@@ -74,7 +74,7 @@ struct WarmupHistory {
 
     private func duplicate(_ append: WarmupOperation, in value: String) -> LabFailure {
         let question =
-            if append.sawCrash {
+            if append.sawCrashAfterExecution {
                 "S0 crashed in between. Does it save the IDs of executed requests together with the values?"
             } else if append.requests == 1, !append.sharedItsClerk {
                 "The clerk sent only one request. Does the handler change the value in two places?"
@@ -102,9 +102,6 @@ struct WarmupHistory {
         let question =
             if append.wasExecuted {
                 "Does a later append overwrite this one? A value that was read before an await can be out of date."
-            } else if append.sharedItsClerk {
-                "\(append.client.name) ran two operations at once. Can two appends get the same ID? Other calls run on "
-                    + "the clerk while it waits at an await. Does the server skip only IDs that it has executed?"
             } else {
                 "Does the clerk retry until it gets a reply? Can two appends, perhaps of different clerks, get the "
                     + "same ID?"

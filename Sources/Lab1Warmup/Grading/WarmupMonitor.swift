@@ -96,6 +96,7 @@ final class WarmupMonitor: StepObserver, LifecycleObserver, MessageWatcher, @unc
     func serverDidCrash(_ server: Int) {
         for operation in history.operations {
             operation.sawCrash = true
+            operation.sawCrashAfterExecution = operation.wasExecuted
             operation.record("S0 crashes.", at: world.now)
         }
     }

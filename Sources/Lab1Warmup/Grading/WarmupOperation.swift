@@ -22,6 +22,8 @@ final class WarmupOperation: @unchecked Sendable {
     var sharedItsClerk: Bool = false
     /// Whether the server has crashed since the operation began.
     var sawCrash: Bool = false
+    /// Whether the server has crashed after it executed the append.
+    var sawCrashAfterExecution: Bool = false
     /// How many times `letter` occurred in the server's value after the last step.
     var executions: Int = 0
     /// Whether the server's value has ever contained `letter`.

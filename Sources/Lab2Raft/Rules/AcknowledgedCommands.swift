@@ -63,7 +63,7 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                 .extraEntry, nodes: [server], term: term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(server)) \(action) at index \(index) of term \(term), but \
-                    no start() ever promised that index to a command.
+                    no start() ever promised that index to a command in that term.
                     """,
                 question: """
                     Does a new leader append a no-op (section 8)? That is safe, but MIT's tester counts entries and \

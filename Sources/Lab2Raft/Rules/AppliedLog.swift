@@ -144,10 +144,11 @@ package struct AppliedLog {
                     : "Are the bytes that snapshot(upTo:state:) received saved and sent unchanged?")
         }
         guard state.index == index, digests.indices.contains(index), state.digest == digests[index] else {
+            let flaw: String =
+                state.index == index
+                ? "it does not hold the service's state at that index" : "the service made it at index \(state.index)"
             throw violation(
-                .wrongSnapshot,
-                "applied a snapshot as the state up to index \(index), but the service made it at index "
-                    + "\(state.index).",
+                .wrongSnapshot, "applied a snapshot as the state up to index \(index), but \(flaw).",
                 isFromDisk
                     ? Self.savingQuestion + " Which index does a restarted server use for the snapshot on its disk?"
                     : "Are a snapshot and its index saved in one call, and sent in one request?")
@@ -188,11 +189,6 @@ package struct AppliedLog {
                 """
                 Did a snapshot replace the earlier entries? A server that restarts with a snapshot must first apply \
                 that snapshot, or the entry right after it.
-                """
-            } else if hasSnapshots {
-                """
-                Does the server apply every entry from lastApplied + 1 to commitIndex, in order? A snapshot can raise \
-                lastApplied during an await. Does the applier set lastApplied from the entry's index, and not add to it?
                 """
             } else {
                 """

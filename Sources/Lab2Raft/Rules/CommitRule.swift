@@ -37,8 +37,10 @@ final class CommitRule: ChangeRule {
                 section: "5.4.2",
                 message: """
                     \(cluster.name(change.server)) leads term \(leader.term) and committed index \
-                    \(leader.commitIndex), an entry of term \(term), because a majority stores it. No entry of its own \
-                    term beyond it is on a majority yet. \(cluster.name(rival)) lacks the entry, but its log ends \
+                    \(leader.commitIndex), an entry of term \(term), which \
+                    \(cluster.copies(at: leader.commitIndex, term: term)) of \(cluster.servers.count) servers store. \
+                    No entry of its own term beyond it is on a majority yet. \
+                    \(cluster.name(rival)) lacks the entry, but its log ends \
                     in term \(cluster.logEnd(of: rival).term), so it can still be elected and overwrite it.
                     """,
                 question: """

@@ -50,7 +50,7 @@ struct DurableQuorum {
     func checkEntries(committedBy server: Int) throws(LabFailure) {
         let committed = cluster.committed
         guard let last = committed.last else { return }
-        let holders = servers { _, state, logTerm in
+        let (holders, restored): ([Int], [Int: RaftState]) = servers { _, state, logTerm in
             state.term >= last.term
                 && committed.indices.allSatisfy { $0 < state.snapshotIndex || logTerm($0 + 1) == committed[$0].term }
         }
@@ -60,7 +60,8 @@ struct DurableQuorum {
             cluster.servers[server].state.role == .leader && stored.filter { !holders.contains($0) } == [server]
         throw violation(
             "\(cluster.name(server)) committed the entries up to index \(committed.count)", by: server,
-            kept: "them and their term", holders, of: stored, term: last.inTerm, index: committed.count,
+            kept: "them in term \(last.term) or later", holders, of: stored, term: last.inTerm, index: committed.count,
+            restarts: describe(restored) { "in term \($0.term) with a log up to index \($0.lastIndex)" },
             question: """
                 Does a follower save its term and new entries before it confirms them? Does the leader save an entry \
                 before it counts its own copy, even if it has no follower to send it to? Does init load all of it?
@@ -70,13 +71,18 @@ struct DurableQuorum {
 
     @_optimize(none)
     private func checkVotes(for leader: Int, in term: Int) throws(LabFailure) {
-        let holders = servers { server, state, _ in
+        let (holders, restored): ([Int], [Int: RaftState]) = servers { server, state, _ in
             state.term > term || state.term == term && (state.votedFor == leader || state.abstains(as: server))
         }
         guard !cluster.isQuorum(for: leader, holders.contains) else { return }
+        let hasAbstention: Bool = restored.contains { server, state in
+            server != leader && state.term == term && state.abstains(as: server)
+        }
+        let vote: String = hasAbstention ? "a vote for it or an abstention" : "a vote for it"
         throw violation(
-            "\(cluster.name(leader)) was elected in term \(term)", by: leader, kept: "that term and a vote for it",
-            holders, of: cluster.voters(for: leader, in: term), term: term, index: nil,
+            "\(cluster.name(leader)) was elected in term \(term)", by: leader,
+            kept: "that term and \(vote), or with a later term", holders, of: cluster.voters(for: leader, in: term),
+            term: term, index: nil, restarts: describe(restored, by: termAndVote),
             question: """
                 Are currentTerm and votedFor saved with node.disk.save before the vote leaves the server, including a \
                 candidate's own vote? Does init load them? A server that forgets its vote can help to elect two \
@@ -85,20 +91,46 @@ struct DurableQuorum {
         ).citing(suspicion.requirement)
     }
 
-    /// The servers that satisfy a condition after a restart.
-    private func servers(where condition: (Int, RaftState, _ logTerm: @escaping (Int) -> Int?) -> Bool) -> [Int] {
-        cluster.servers.indices.filter { server in
-            var isSatisfied = false
-            restart(server) { isSatisfied = condition(server, $0, $1) }
-            return isSatisfied
+    /// The servers that satisfy a condition after a restart, and the state that each server restarts with.
+    private func servers(
+        where condition: (Int, RaftState, _ logTerm: @escaping (Int) -> Int?) -> Bool
+    ) -> ([Int], [Int: RaftState]) {
+        var holders: [Int] = []
+        var restored: [Int: RaftState] = [:]
+        for server in cluster.servers.indices {
+            restart(server) { state, logTerm in
+                restored[server] = state
+                if condition(server, state, logTerm) { holders.append(server) }
+            }
         }
+        return (holders, restored)
+    }
+
+    /// Says what each server would restart with. Servers in the same state share a sentence.
+    @_optimize(none)
+    private func describe(_ restored: [Int: RaftState], by words: (RaftState) -> String) -> String {
+        let states: [Int: String] = restored.mapValues(words)
+        let all: [Int] = Array(cluster.servers.indices)
+        let distinct: [String] = all.compactMap { states[$0] }.uniqued()
+        let sentences: [String] = distinct.map { (state: String) -> String in
+            let alike: [String] = all.filter { states[$0] == state }.map(cluster.name)
+            return "\(alike.joined(separator: ", ")) would restart \(state)."
+        }
+        return sentences.joined(separator: " ")
+    }
+
+    private func termAndVote(of state: RaftState) -> String {
+        guard let vote = state.votedFor else { return "in term \(state.term) without a vote" }
+        // Not `name(ofVote:by:)`, which can end the run with another failure.
+        let name: String = cluster.servers.indices.contains(vote) ? cluster.name(vote) : "\(vote)"
+        return "in term \(state.term) with a vote for \(name)"
     }
 
     /// - Parameter counted: the servers that had the vote or the entries in memory.
     @_optimize(none)
     private func violation(
         _ decision: String, by server: Int, kept: String, _ holders: [Int], of counted: [Int], term: Int, index: Int?,
-        question: String
+        restarts: String, question: String
     ) -> LabFailure {
         let lacking = counted.filter { !holders.contains($0) }
         let names = { (servers: [Int]) in servers.map(cluster.name).joined(separator: ", ") }
@@ -107,7 +139,7 @@ struct DurableQuorum {
             index: index, section: "Figure 2",
             message: """
                 \(decision). If all servers crashed right now, \(holders.isEmpty ? "none" : "only \(names(holders))") \
-                would restart with \(kept), but \(cluster.quorum(for: server)).
+                would restart with \(kept), but \(cluster.quorum(for: server)). \(restarts)
                 """ + (lacking.isEmpty ? "" : " That state is not saved, or not restored, on \(names(lacking))."),
             question: question)
     }

@@ -45,7 +45,10 @@ final class EntriesOfTheLeader: ChangeRule {
         var led: String { leadersTerm == after.term ? "that term" : "term \(leadersTerm)" }
         // If the server itself led the term, that explains only entries appended before it stepped down.
         if leader == server, !change.removedTerms.isEmpty || change.before.role == .follower, leaders.count == 1 {
-            let fact = "changed its log at index \(firstChanged), though no other server has led since its own term"
+            let fact: String = """
+                changed its log at index \(firstChanged), though no other server has led a term from \
+                \(change.before.term) to \(after.term)
+                """
             throw violation(change, at: firstChanged, fact, in: cluster)
         }
         for index in change.newEntries where !isExplained(index, cluster.term(at: index, on: server), isAdded: true) {

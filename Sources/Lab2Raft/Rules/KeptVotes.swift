@@ -11,6 +11,8 @@ struct KeptVotes {
     private var kept: [Int: (term: Int, candidate: Int)] = [:]
     /// Whether this solution is known to keep votes.
     private(set) var keepsVotes: Bool = false
+    /// The server that last kept one, for reports.
+    private(set) var keeper: Int?
 
     /// Hides a vote that is left over.
     /// - Parameter sender: the sender of the request that the server began to handle in this step.
@@ -25,7 +27,10 @@ struct KeptVotes {
         let entersTerm = !isRestart && state.term > before.term && candidate == hidden?.candidate ?? before.votedFor
         guard isStillKept || entersTerm else { return nil }
         guard candidate != server else {
-            if state.role == .follower { keepsVotes = true }
+            if state.role == .follower {
+                keepsVotes = true
+                keeper = server
+            }
             return nil
         }
         if let end = cluster.candidates[state.term]?[candidate] {
@@ -34,6 +39,7 @@ struct KeptVotes {
             guard isBehind, !mayBeGranted, isStillKept || cluster.leaders[state.term] != candidate else { return nil }
         }
         kept[server] = (state.term, candidate)
+        keeper = server
         keepsVotes = true
         state.votedFor = nil
         guard entersTerm else { return nil }

@@ -34,7 +34,7 @@ final class LogMatching: ChangeRule {
                 term: term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(change.server)) holds an entry of term \(term) at index \(index) after one of term \
-                    \(previous), but on \(cluster.name(first.server)) the same entry follows one of term \
+                    \(previous), but on \(cluster.name(first.server)) the same entry followed one of term \
                     \(first.term).
                     """,
                 question: """

@@ -26,11 +26,12 @@ final class MonotonicTerms: ChangeRule {
             let term = cluster.term(at: index, on: change.server) ?? 0
             let previous = index == 1 ? 0 : cluster.term(at: index - 1, on: change.server) ?? 0
             guard term < previous || term > after.term || term < 1 else { continue }
+            let predecessor: String = index == 1 ? "" : ", after one of term \(previous)"
             throw LabFailure(
                 .termWentBack, nodes: [change.server], term: after.term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(change.server)), in term \(after.term), has an entry of term \(term) at index \
-                    \(index), after one of term \(previous). The terms in a log must never decrease or exceed the \
+                    \(index)\(predecessor). The terms in a log must never decrease, be less than 1 or exceed the \
                     server's own term.
                     """,
                 question:

@@ -67,10 +67,12 @@ final class RoleTransitions: ReplyRule, ChangeRule {
         case (.candidate, .follower) where cluster.acceptsLibraryHabits && hasLost(change, cluster): return
         case (.leader, .candidate),
             (.leader, .follower) where cluster.hasVote(change.server) && hasRepliesOfQuorum(change, cluster):
+            // Replies were checked only for a leader that became a follower.
+            let replies: String = after.role == .follower ? ", kept receiving replies from a majority," : ""
             throw LabFailure(
                 .leaderSteppedDown, nodes: [change.server], term: after.term, section: "5.1",
                 message: """
-                    \(cluster.name(change.server)) led term \(after.term), kept receiving replies from a majority, and \
+                    \(cluster.name(change.server)) led term \(after.term)\(replies) and \
                     yet became a \(after.role.rawValue) in the same term.
                     """,
                 question: cluster.hasVote(change.server)

@@ -89,6 +89,9 @@ package final class SafetyMonitor {
     /// Whether a server has kept its `votedFor` in a newer term.
     package var keepsVotes: Bool { keptVotes.keepsVotes }
 
+    /// The server that last did so.
+    package var keeperOfVote: Int? { keptVotes.keeper }
+
     /// Whether `look` would have nothing to do after a step that handled no request. That is true of most steps.
     func isIdle(_ server: Int, in state: RaftState) -> Bool { !keepsVotes && !needsCheck(server, in: state) }
 

@@ -56,7 +56,8 @@ struct StateOutsideDisk {
         let disk = initial.isEmpty ? "an empty disk" : "its disk as it was earlier"
         let words =
             raft != initial.raft
-            ? "\(describe(raft)), but with that disk it should start \(describe(initial.raft))"
+            ? "\(describe(raft, beside: initial.raft)), but with that disk it should start "
+                + describe(initial.raft, beside: raft)
             : "with \(service), but with that disk it should start with \(expected)"
         throw LabFailure(
             .stateOutsideDisk, nodes: [server], term: raft.term, section: "Figure 2",
@@ -66,12 +67,17 @@ struct StateOutsideDisk {
             question: "Does the server keep state in a static or global variable? Only node.disk may survive a crash.")
     }
 
+    /// The role, the last term and the snapshot are mentioned only if they differ from those of `other`.
     @_optimize(none)
-    private func describe(_ state: RaftState) -> String {
+    private func describe(_ state: RaftState, beside other: RaftState) -> String {
+        let role: String = state.role == other.role ? "" : "as a \(state.role.rawValue) "
+        let lastTerm: String = state.lastTerm == other.lastTerm ? "" : " (term \(state.lastTerm))"
+        let snapshot: String =
+            state.snapshotIndex == other.snapshotIndex ? "" : ", a snapshot index of \(state.snapshotIndex)"
         let vote = state.votedFor.map { "a vote for \(names.indices.contains($0) ? names[$0] : "\($0)")" } ?? "no vote"
         return """
-            in term \(state.term) with \(vote), a log up to \(state.lastIndex) and a commit index of \
-            \(state.commitIndex)
+            \(role)in term \(state.term) with \(vote), a log up to \(state.lastIndex)\(lastTerm)\(snapshot) and a \
+            commit index of \(state.commitIndex)
             """
     }
 }

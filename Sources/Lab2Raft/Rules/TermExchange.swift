@@ -79,7 +79,7 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
             .termIgnored, nodes: [server, newer.server], term: state.term, section: "5.1",
             message: """
                 \(cluster.name(server)) is still a \(state.role.rawValue) in term \(state.term), though \
-                \(cluster.name(newer.server)) sent it a reply with term \(newer.term) more than \
+                \(cluster.name(newer.server)), which had reached term \(newer.term), replied to it more than \
                 \(patience.inMilliseconds) ms ago.
                 """,
             question: """

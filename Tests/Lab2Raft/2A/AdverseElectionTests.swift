@@ -172,8 +172,8 @@ final class AdverseElectionTests: LabTestCase {
                     """)
 
             // The follower must have kept receiving heartbeats, so the term must be unchanged.
-            try cluster.expectSameTerm(
-                term, as: try cluster.settledTerm(), though: "but one follower's replies were lost for 15 seconds")
+            let fault: String = "but one follower's replies were lost for 15 seconds"
+            try cluster.expectSameTerm(term, as: try cluster.settledTerm(though: fault), though: fault)
         }
     }
 
@@ -318,9 +318,9 @@ extension RaftCluster {
         let calls = callsMade(by: leader)
         let before = traffic
         try await sleep(for: .seconds(1))
+        let period: String = "since S\(leader), which a rejection had deposed, was elected again"
         try expectSameTerm(
-            status.term, as: try settledTerm(),
-            though: "since S\(leader), which a rejection had deposed, was elected again",
+            status.term, as: try settledTerm(though: period), though: period,
             question: """
                 Does a leader send heartbeats if it is deposed and elected again within 100 ms? The heartbeat task of \
                 its earlier term may still be asleep.

@@ -55,9 +55,9 @@ final class LostMessageTests: LabTestCase {
                 }
 
                 // No connected follower may have started an election.
-                return try cluster.expectSameTerm(
-                    term, as: try cluster.settledTerm(),
-                    though: "but one heartbeat at a time was lost, and S\(away) was cut off after the \(ordinal)")
+                let fault: String =
+                    "but one heartbeat at a time was lost, and S\(away) was cut off after the \(ordinal)"
+                return try cluster.expectSameTerm(term, as: try cluster.settledTerm(though: fault), though: fault)
             }
         }
     }

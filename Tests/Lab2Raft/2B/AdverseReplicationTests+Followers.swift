@@ -125,8 +125,8 @@ extension AdverseReplicationTests {
             }
 
             // If the leader waited for replies to the lost requests, a follower has timed out.
-            try cluster.expectSameTerm(
-                term, as: try cluster.settledTerm(), though: "but what one follower was sent in 120 ms was lost")
+            let fault: String = "but what one follower was sent in 120 ms was lost"
+            try cluster.expectSameTerm(term, as: try cluster.settledTerm(though: fault), though: fault)
         }
     }
 

@@ -42,7 +42,10 @@ final class AgreementCheckTests: XCTestCase {
     func testUnappliedCommandFailsAfterRetries() {
         assertFails(
             NeverApplies.self, "noAgreement",
-            says: ["'abc' was not applied by 3 servers within 10 s", "log up to 5"]
+            says: [
+                "'abc' was submitted 5 times within 10 s", "Each time, it was not applied by 3 servers within 2 s",
+                "at the newest index that start() had returned (1, 2, 3, 4, 5).", "log up to 5",
+            ]
         ) { cluster in
             try await cluster.agree(on: "abc", servers: 3, retry: true)
         }
@@ -50,7 +53,7 @@ final class AgreementCheckTests: XCTestCase {
 
     func testAgreementHonoursCustomTimeLimit() {
         assertFails(
-            NeverApplies.self, "noAgreement", says: ["'abc' was not applied by 3 servers within 2.5 s"]
+            NeverApplies.self, "noAgreement", says: ["'abc' was submitted 2 times within 2.5 s"]
         ) { cluster in
             try await cluster.agree(on: "abc", servers: 3, retry: true, within: .milliseconds(2500))
         }
@@ -59,7 +62,7 @@ final class AgreementCheckTests: XCTestCase {
     func testAgreementFailsWithoutLeader() {
         assertFails(
             Good.self, "noAgreement", nodes: [1, 2],
-            says: ["within 10 s; connected: S1 and S2. S0 is down."]
+            says: ["was not accepted by any connected server within 10 s; connected: S1 and S2. S0 is down."]
         ) { cluster in
             cluster.crash(0)
             try await cluster.agree(on: "abc", servers: 2, retry: true)

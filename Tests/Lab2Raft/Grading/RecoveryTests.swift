@@ -15,7 +15,7 @@ final class RecoveryTests: XCTestCase {
         XCTAssertEqual(failure.section, "5.2")
         XCTAssertEqual(failure.since?.seconds, 0, "the wait began when the scenario was over")
         for words in [
-            "all faults have ended", "no leader was elected within 5 seconds",
+            "all faults have ended", "no server was seen to lead the newest term within 5 seconds",
             "No server was ever seen as a candidate.",
         ] {
             XCTAssert(failure.message.contains(words), failure.message)
@@ -52,7 +52,8 @@ final class RecoveryTests: XCTestCase {
         XCTAssertEqual(failure.kind, .notRecovered)
         XCTAssertEqual(failure.term, 1)
         XCTAssert(
-            failure.message.contains("no new command was applied by all of them within 10 seconds"), failure.message)
+            failure.message.contains("no new command was applied by all of them within 2 s at the index"),
+            failure.message)
         XCTAssert(failure.question?.contains("from the current term, but S0 has not committed it") == true)
     }
 

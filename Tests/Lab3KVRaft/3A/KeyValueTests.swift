@@ -113,8 +113,10 @@ final class KeyValueTests: LabTestCase {
                 throw LabFailure(
                     .unexpectedAnswer, nodes: minority, section: "8",
                     message: """
-                        a server among \(cluster.servers.names(minority)) answered a client without being able to \
-                        reach a majority of the \(cluster.size) servers, which may have executed newer commands.
+                        C\(isWritten.isSet ? writer.number : minorityReader.number)'s \
+                        \(isWritten.isSet ? "put" : "get") returned, although that client can reach only \
+                        \(cluster.servers.names(minority)). They cannot reach a majority of the \(cluster.size) \
+                        servers, which may have executed newer commands.
                         """,
                     question: "Does every command, including a get, go through the log before the server answers it?")
             }

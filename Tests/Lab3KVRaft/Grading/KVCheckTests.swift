@@ -114,7 +114,7 @@ final class KVCheckTests: XCTestCase {
     func testLeakedWaitingRequestsAreReported() {
         let failure = run(LetsRequestsWait.self, Clerk.self) { try $0.expectBoundedMemory(clients: 3) }
         assert(
-            failure, .memoryGrows, says: "2 requests are still waiting in S0",
+            failure, .memoryGrows, says: "2 requests are still waiting in S0, although no client is waiting",
             asks: "remove a waiting request")
     }
 

@@ -47,11 +47,13 @@ extension RaftCluster {
         }
         // The ten pauses add up to only about five seconds.
         let seconds: Int64 = max(5, (world.now - start).components.seconds)
+        // Where members change, a quorum need not be a majority of all servers.
+        let quorum: String = hasFixedMembers ? " and a majority of \(size)" : ""
         throw LabFailure(
             .noLeader, nodes: servers ?? connectedServers, since: start, section: "5.2",
             message: """
                 no leader among \(names(servers ?? connectedServers)) after \(seconds) seconds, though they are \
-                connected and a majority of \(size). \(situation) \(obstacles(among: servers ?? connectedServers))
+                connected\(quorum). \(situation) \(obstacles(among: servers ?? connectedServers))
                 """,
             question: electionQuestion(among: servers ?? connectedServers))
     }
@@ -99,9 +101,10 @@ extension RaftCluster {
 
     /// The newest term of the connected servers, in a scenario that gives them no reason for an election. If their
     /// terms differ, an election is under way, which is reported as a minor violation.
-    package func settledTerm() throws -> Int {
+    /// - Parameter fault: the harmless fault, if any, to end the sentence "though nothing failed".
+    package func settledTerm(though fault: String = "") throws -> Int {
         let terms = connectedServers.compactMap { status(of: $0)?.term }
-        try expectSameTerm(terms.min() ?? 0, as: terms.max() ?? 0)
+        try expectSameTerm(terms.min() ?? 0, as: terms.max() ?? 0, though: fault)
         return terms.max() ?? 0
     }
 
@@ -179,8 +182,8 @@ extension RaftCluster {
                     LabFailure(
                         .staleLeader, nodes: [server], term: status.term, section: "5.1",
                         message: """
-                            S\(server) still claims to lead term \(status.term), although another server was elected \
-                            after it and it cannot reach a majority. \(situation)
+                            S\(server) still claims to lead term \(status.term), although it cannot reach a majority. \
+                            \(situation)
                             """,
                         question: "Does a leader step down as soon as a request or a reply brings a newer term?"))
                 continue
@@ -224,6 +227,7 @@ extension RaftCluster {
         let term = lastSeenTerm
         var candidate = 0
         var allowed = limit
+        var attempts: [(index: Int, wasCommitted: Bool)] = []
         while true {
             if world.now - start >= allowed {
                 guard retry, allowed == limit, try excusesSlowAgreement(sinceTerm: term) else { break }
@@ -235,8 +239,9 @@ extension RaftCluster {
             }
             if try await isApplied(command, at: index, servers: servers) { return index }
             if !retry { throw noAgreement(on: command, at: index, servers: servers, within: .seconds(2)) }
+            attempts.append((index: index, wasCommitted: commitCount >= index))
         }
-        throw noAgreement(on: command, at: nil, servers: servers, within: allowed, since: start)
+        throw noAgreement(on: command, at: nil, servers: servers, within: allowed, since: start, after: attempts)
     }
 
     /// Submits to the connected servers in turn until one says it leads.
@@ -256,10 +261,33 @@ extension RaftCluster {
         }
     }
 
+    /// Each attempt watches only its own index, so the command may well have been applied at an earlier one.
+    private func outcome(of attempts: [(index: Int, wasCommitted: Bool)], servers: Int) -> String {
+        guard let last = attempts.last else { return "" }
+        let missed: String = "it was not applied by \(serverCount(servers)) within 2 s"
+        guard attempts.count > 1 else {
+            let state: String = last.wasCommitted ? " That index was committed in that time." : ""
+            return " At index \(last.index), which start() returned, \(missed).\(state)"
+        }
+        let indexes: String = attempts.map { "\($0.index)" }.joined(separator: ", ")
+        let committed: Int = attempts.filter { $0.wasCommitted }.count
+        let share: String = committed == attempts.count ? "every attempt" : "\(committed) of the attempts"
+        let state: String = committed == 0 ? "" : " In \(share), that index was committed in time."
+        return " Each time, \(missed) at the newest index that start() had returned (\(indexes)).\(state)"
+    }
+
     private func noAgreement(
-        on command: String, at index: Int?, servers: Int, within limit: Duration, since start: VirtualTime? = nil
+        on command: String, at index: Int?, servers: Int, within limit: Duration, since start: VirtualTime? = nil,
+        after attempts: [(index: Int, wasCommitted: Bool)] = []
     ) -> LabFailure {
-        let place = index.map { " at index \($0)" } ?? ""
+        let fact: String
+        if let index {
+            fact = "was not applied at index \(index) by \(serverCount(servers))"
+        } else if attempts.isEmpty {
+            fact = "was not accepted by any connected server"
+        } else {
+            fact = attempts.count == 1 ? "was submitted once" : "was submitted \(attempts.count) times"
+        }
         let progress =
             index.map { committedCount(at: $0) }
             .map { $0 == 0 ? " No server applied anything there." : " \(serverCount($0)) applied something there." }
@@ -269,8 +297,8 @@ extension RaftCluster {
         return LabFailure(
             .noAgreement, nodes: connectedServers, index: index, since: start, section: "5.3",
             message: """
-                \(oneLine(bytes: Array(command.utf8))) was not applied\(place) by \(serverCount(servers)) within \
-                \(limit.inSeconds) s; connected: \(names(connectedServers)).\(progress) \(situation) \
+                \(oneLine(bytes: Array(command.utf8))) \(fact) within \(limit.inSeconds) s; connected: \
+                \(names(connectedServers)).\(progress)\(outcome(of: attempts, servers: servers)) \(situation) \
                 \(leader == nil ? "None of them leads. \(obstacles(among: connectedServers))" : "")
                 """,
             question: stuckQuestion(since: start ?? world.now))
@@ -325,8 +353,8 @@ extension RaftCluster {
             throw LabFailure(
                 .notRecovered, nodes: connectedServers, term: status(of: leader)?.term, since: start, section: "5.3",
                 message: """
-                    all faults have ended and all servers are running and connected, but no new command was applied by \
-                    all of them within 10 seconds. \(situation) \
+                    all faults have ended and all servers are running and connected, but for 10 seconds no new command \
+                    was applied by all of them within 2 s at the index that start() had returned. \(situation) \
                     \(newestLeaders.isEmpty ? obstacles(among: connectedServers) : "")
                     """,
                 question: stuckQuestion(since: start))
@@ -352,8 +380,8 @@ extension RaftCluster {
         throw LabFailure(
             .notRecovered, nodes: connectedServers, section: "5.2",
             message: """
-                all faults have ended and all servers are running and connected, but no leader was elected within \
-                \(limit.inSeconds) seconds. \(situation) \(obstacles(among: connectedServers))
+                all faults have ended and all servers are running and connected, but no server was seen to lead the \
+                newest term within \(limit.inSeconds) seconds. \(situation) \(obstacles(among: connectedServers))
                 """,
             question: """
                 Does the election timer run in every follower and candidate, including a former leader? Does a server \

@@ -197,8 +197,7 @@ extension RaftCluster {
                 LabFailure(
                     .unstableTerm, nodes: [leader], term: status(of: leader)?.term, section: "5.2",
                     message: """
-                        S\(leader) leads, but only \(names(candidates)) should, because \(reason). It must have won an \
-                        election while the earlier leader could still reach its followers. \(situation)
+                        S\(leader) leads, but only \(names(candidates)) should, because \(reason). \(situation)
                         """,
                     question: "Are heartbeats sent often enough, and does each one reset the election timer?"))
         }

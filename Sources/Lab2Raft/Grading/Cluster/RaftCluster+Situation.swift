@@ -129,8 +129,8 @@ extension RaftCluster {
 
     /// One sentence for each candidate of the last election, naming the servers that did not vote for it.
     private func refusals(_ cluster: ClusterView) -> [String] {
-        if rules.monitor?.keepsVotes == true {
-            return ["A server kept its votedFor when it entered a newer term, so it could not vote in that term."]
+        if let keeper = rules.monitor?.keeperOfVote {
+            return ["S\(keeper) kept its votedFor when it entered a newer term, which can keep it from voting."]
         }
         guard let term = cluster.candidates.keys.max(), let candidates = cluster.candidates[term] else { return [] }
         return candidates.keys.sorted().compactMap { candidate in
@@ -161,7 +161,7 @@ extension RaftCluster {
         let recent: VirtualTime = VirtualTime(
             nanoseconds: world.now.nanoseconds - min(world.now.nanoseconds, 3_000_000_000))
         let cluster: ClusterView? = rules.monitor?.cluster
-        if !conditions.losesEarlierReplies, let term = electedTerms(since: recent).last,
+        if let term = electedTerms(since: recent).last,
             let winner = cluster?.leaders[term], servers.contains(winner)
         {
             return """
@@ -169,15 +169,10 @@ extension RaftCluster {
                 each one reset a follower's election timer?
                 """
         }
-        let repeated: String = """
-            In this test, requests arrive twice and the first reply is lost. Does a server grant its vote again if \
-            votedFor already names that candidate?
+        return """
+            Elections start, but no candidate wins. Does a candidate vote for itself and ask all other servers in \
+            parallel? Does it become leader as soon as it has \(size / 2 + 1) of \(size) votes?
             """
-        let usual: String = """
-            Does a candidate vote for itself and ask all other servers in parallel? Does it become leader as soon as \
-            it has \(size / 2 + 1) of \(size) votes?
-            """
-        return "Elections start, but no candidate wins. \(conditions.losesEarlierReplies ? repeated : usual)"
     }
 
     private func refusal(of voter: Int, to candidate: Int, in term: Int, _ cluster: ClusterView) -> String? {

@@ -28,6 +28,8 @@ struct Handling {
     let mayDisregardCandidates: Bool
     /// The highest index that any server has committed.
     let highestCommitIndex: Int
+    /// The names of all servers.
+    let names: [String]
 
     /// Whether the request is of this kind, and not of an older term. An AppendEntries that brings a snapshot and an
     /// early chunk of a snapshot do not count.

@@ -174,7 +174,16 @@ enum PaperRules {
         ) { step in
             guard step.isCurrent(.requestVote), let isGranted = try step.isAccepted else { return nil }
             let isNoted: Bool = step.after.votedFor == step.sender
-            if isGranted { return isNoted ? nil : "granted its vote to \(step.request.from) without setting votedFor" }
+            if isGranted {
+                guard !isNoted else { return nil }
+                let grant: String = "granted its vote to \(step.request.from)"
+                guard let other = step.after.votedFor else { return "\(grant) without setting votedFor" }
+                let name: String = step.names.indices.contains(other) ? step.names[other] : "\(other)"
+                if step.before.term == step.request.term, step.before.votedFor == other {
+                    return "\(grant) in term \(step.request.term), although its votedFor already named \(name)"
+                }
+                return "\(grant), but its votedFor then named \(name)"
+            }
             guard isNoted, step.before.votedFor != step.sender else { return nil }
             return "refused its vote to \(step.request.from), but set votedFor to that candidate"
         },

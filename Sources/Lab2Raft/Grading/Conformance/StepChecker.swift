@@ -290,7 +290,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
             request: request, sender: open.sender, before: before, after: after, reply: reply,
             hasSaved: disk.raftState !== open.disk.raftState, hasSavedSnapshot: disk.snapshot !== open.disk.snapshot,
             mayDisregardCandidates: before.role == .leader || !group.hasFixedMembers || server.timers.mayHaveLeader,
-            highestCommitIndex: group.highestLeaderCommit)
+            highestCommitIndex: group.highestLeaderCommit, names: group.names)
         let place: DepartureLog.Place = .init(server: id, peer: open.sender, time: open.time) { [names = group.names] in
             [
                 "Before: \(before.words(names: names))", "From \(request.from): \(request.words)",

@@ -50,8 +50,8 @@ extension KVCluster {
                 LabFailure(
                     .memoryGrows, nodes: [server], section: "8",
                     message: """
-                        \(state.waitingRequests) requests are still waiting in S\(server), although every client has \
-                        its answer and all servers are connected.
+                        \(state.waitingRequests) requests are still waiting in S\(server), although no client is \
+                        waiting for an answer and all servers are connected.
                         """,
                     question: """
                         Does the server remove a waiting request when another command is executed at its index? Does \

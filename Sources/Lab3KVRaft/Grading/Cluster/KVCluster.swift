@@ -48,10 +48,6 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
 
     /// With snapshots, a wrong value has more possible causes. The report names the one that the evidence supports.
     private func askAboutSnapshots() {
-        clients.questionOfValues += """
-             After a restart or InstallSnapshot, does the service continue from the snapshot, including its \
-            duplicate table?
-            """
         servers.watchForUnsavedSnapshots { [unowned clients, unowned world] evidence in
             world.hint(evidence)
             let question = """

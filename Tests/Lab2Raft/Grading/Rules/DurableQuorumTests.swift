@@ -31,14 +31,21 @@ final class DurableQuorumTests: XCTestCase {
         var votes = try check(saved: [0], commit: 0)
         assertViolates(
             .notDurable, nodes: [1, 2, 0], term: 1, section: "Figure 2",
-            says: ["S0 was elected in term 1", "only S0 would restart", "or not restored, on S1, S2"]
+            says: [
+                "S0 was elected in term 1", "only S0 would restart", "or with a later term",
+                "S0 would restart in term 1 with a vote for S0.", "S1, S2 would restart in term 0 without a vote.",
+                "or not restored, on S1, S2",
+            ]
         ) { try votes.didSendRequest(0) }
     }
 
     func testRejectCommitOfUnsavedEntries() throws {
         assertViolates(
             .notDurable, nodes: [0, 2], term: 1, index: 1, section: "Figure 2",
-            says: ["S0 committed the entries up to index 1", "only S1 would restart", "a majority of 3 is 2"]
+            says: [
+                "S0 committed the entries up to index 1", "only S1 would restart with them in term 1 or later",
+                "a majority of 3 is 2", "S1 would restart in term 1 with a log up to index 1.",
+            ]
         ) { try check(saved: [1]).checkEntries(committedBy: 0) }
     }
 }

@@ -62,7 +62,7 @@ final class LogRulesTests: XCTestCase {
             .logMismatch, nodes: [0, 1], term: 3, index: 3, section: "5.3",
             says: [
                 "S1 holds an entry of term 3 at index 3 after one of term 1",
-                "on S0 the same entry follows one of term 2", "prevLogTerm",
+                "on S0 the same entry followed one of term 2", "prevLogTerm",
             ]
         ) { try story.step(1, term: 3, log: [1, 1, 3]) }
     }
@@ -181,7 +181,7 @@ final class LogRulesTests: XCTestCase {
         try story.elect(0, voters: [1], term: 4, log: [2])
         assertViolates(
             .committedOldTerm, nodes: [0, 2], term: 4, index: 1, section: "5.4.2",
-            says: ["leads term 4 and committed index 1, an entry of term 2, because a majority stores it", "Figure 8"]
+            says: ["leads term 4 and committed index 1, an entry of term 2, which 2 of 3 servers store", "Figure 8"]
         ) { try story.step(0, .leader, term: 4, vote: 0, log: [2], commit: 1) }
     }
 

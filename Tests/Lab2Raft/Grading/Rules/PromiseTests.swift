@@ -52,7 +52,10 @@ final class PromiseTests: XCTestCase {
         var story = Story()
         assertViolates(
             .extraEntry, nodes: [0], term: 1, index: 1, section: "5.3",
-            says: ["S0 applied 'x' at index 1 of term 1, but no start() ever promised that index", "only commands"]
+            says: [
+                "S0 applied 'x' at index 1 of term 1, but no start() ever promised that index",
+                "to a command in that term", "only commands",
+            ]
         ) { try story.apply("x", on: 0, index: 1, term: 1) }
     }
 

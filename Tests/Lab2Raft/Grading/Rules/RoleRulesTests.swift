@@ -42,7 +42,8 @@ final class RoleRulesTests: XCTestCase {
         var story = Story()
         try story.elect(0, voters: [1], term: 1)
         assertViolates(
-            .leaderSteppedDown, nodes: [0], term: 1, section: "5.1", says: ["became a candidate in the same term"]
+            .leaderSteppedDown, nodes: [0], term: 1, section: "5.1",
+            says: ["S0 led term 1 and yet became a candidate in the same term"]
         ) { try story.step(0, .candidate, term: 1, vote: 0) }
     }
 

@@ -15,7 +15,7 @@ final class TermExchangeTests: XCTestCase {
         assertViolates(
             .termIgnored, nodes: [0, 2], term: 1, section: "5.1",
             says: [
-                "S0 is still a leader in term 1, though S2 sent it a reply with term 3",
+                "S0 is still a leader in term 1, though S2, which had reached term 3, replied to it",
                 "the current term of its sender",
             ]
         ) { try story.step(0, .leader, term: 1, vote: 0, log: [1, 1]) }

@@ -66,7 +66,8 @@ extension ShardCluster {
             .unanswered, nodes: self[group].numbers,
             message: """
                 group \(group) went through several short leaderships. All servers have been connected for \
-                \(limit.inSeconds) s since then, but some shard has not reached its owner. \(situation)
+                \(limit.inSeconds) s since then, but some group does not serve all of its shards in the latest \
+                configuration. \(situation)
                 """,
             question: """
                 Does every new leader first commit a command of its own? Does it then find all remaining work in the \

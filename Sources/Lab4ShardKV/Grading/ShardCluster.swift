@@ -262,7 +262,8 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         throw LabFailure(
             .unanswered, nodes: self[latest.shards[shard]].numbers,
             message: """
-                shard \(shard) has not reached group \(latest.shards[shard]) after \(limit.inSeconds) s. \(situation)
+                after \(limit.inSeconds) s, no running server of group \(latest.shards[shard]) serves shard \(shard) \
+                in configuration \(latest.number) or a later one. \(situation)
                 """,
             question: "Does a group keep asking for the next configuration, and retry a transfer until it succeeds?")
     }

@@ -102,8 +102,9 @@ struct ShardRules: Sendable {
                 LabFailure(
                     .configurationSkipped, nodes: [server], index: config.number,
                     message: """
-                        \(name) is in configuration \(config.number), but no server of group \(group) had been beyond \
-                        configuration \(before), so the group has skipped one.
+                        \(name) is in configuration \(config.number), but no server of group \(group) had sent a \
+                        message from a configuration after \(before), so configuration \(before + 1) was never seen \
+                        there.
                         """,
                     question: """
                         Does the group ask for the next configuration instead of the latest? Does every configuration \

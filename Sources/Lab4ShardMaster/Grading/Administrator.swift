@@ -87,7 +87,9 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
         if let operation { recorder?.operationDidEnd(operation, on: machineNumber, output: .text(config.oneLine)) }
         guard configurations.areChecked else { return config }
         try configurations.checkReturn(of: operation, to: machineNumber) { (log) throws(LabFailure) in
-            try log.answer(config, to: number, since: floor, nodes: [machineNumber])
+            try log.answer(
+                config, to: number, since: floor, nodes: [machineNumber],
+                by: "the answer to \(configurations.name(of: machineNumber))'s query")
         }
         return config
     }

@@ -9,6 +9,8 @@ import LabKit
 /// rebalancing is even and moves as few shards as possible.
 package struct ConfigurationLog: Sendable {
     private(set) var known: [Int: ShardConfig] = [:]
+    /// Where each configuration was first observed. Configuration 0 has no source, because the contract defines it.
+    private var sources: [Int: String] = [:]
     /// The requests that have not produced a configuration yet.
     private var outstanding: [Int: ShardRequest] = [:]
     /// The requests that have produced a configuration but have not returned yet.
@@ -88,8 +90,12 @@ package struct ConfigurationLog: Sendable {
     /// - Parameters:
     ///   - number: the requested number; nil for the latest configuration.
     ///   - floor: the value of `floor` when the query began.
-    mutating func answer(_ config: ShardConfig, to number: Int?, since floor: Int, nodes: [Int]) throws(LabFailure) {
-        try record(config, seenAt: nodes, by: "an answer")
+    ///   - source: the words that name the answer in a message.
+    mutating func answer(
+        _ config: ShardConfig, to number: Int?, since floor: Int, nodes: [Int],
+        by source: @autoclosure () -> String = "an answer"
+    ) throws(LabFailure) {
+        try record(config, seenAt: nodes, by: source())
         if let number, number <= floor {
             guard config.number != number else { return }
             throw LabFailure(
@@ -108,7 +114,7 @@ package struct ConfigurationLog: Sendable {
             if let number {
                 throw LabFailure(
                     .wrongValue, nodes: nodes, index: config.number,
-                    message: "query(\(number)), whose number has no configuration yet, \(stale)",
+                    message: "query(\(number)) \(stale)",
                     question: "Does a query return the latest configuration for -1 and for a number that is too large?"
                 ).citing("4A.4")
             }
@@ -137,25 +143,46 @@ package struct ConfigurationLog: Sendable {
         try checkCount(of: config, nodes, source())
         if let other = known[config.number] {
             guard other != config else { return }
-            throw LabFailure(
-                .configurationsDiffer, nodes: nodes, index: config.number,
-                message: """
-                    \(source()) shows configuration \(config.number) as \(describe(config)), but earlier it was \
-                    \(describe(other)).\(serversThatDiffer(in: config, from: other))
-                    """,
-                question: """
-                    Does the result of a command depend on the order of a dictionary's keys? Does any command modify \
-                    an existing configuration?
-                    """)
+            throw difference(of: config, from: other, nodes, source())
         }
         // The tests look up to two numbers ahead.
         guard config.number > .min, config.number < .max - 1 else {
             throw ReportedNumber(config.number, as: "a configuration's number", from: source()).misuse(nodes: nodes)
         }
+        sources[config.number] = source()
         checkOwners(of: config, nodes)
         known[config.number] = config
         if let former = known[config.number - 1] { try checkStep(from: former, to: config, nodes) }
         if let next = known[config.number + 1] { try checkStep(from: config, to: next, nodes) }
+    }
+
+    private func difference(
+        of config: ShardConfig, from other: ShardConfig, _ nodes: [Int], _ source: String
+    ) -> LabFailure {
+        let earlier: String = sources[config.number].map { "earlier \($0) showed it as" } ?? "it must be"
+        var details: String = serversThatDiffer(in: config, from: other)
+        // Some descriptions omit the owners.
+        if describe(config) == describe(other),
+            let shard = config.shards.indices.first(where: { config.shards[$0] != other.shards[$0] })
+        {
+            details += " Shard \(shard) has the owner \(config.shards[shard]) instead of \(other.shards[shard])."
+        }
+        var question: String = """
+            Does every server compute a configuration when it applies the command, and not before start()? Does any \
+            command modify an existing configuration?
+            """
+        if config.number == 0 {
+            question = "Does configuration 0 have no groups and no owners? Does any command modify it?"
+        } else if config.groups == other.groups {
+            question += " Only the owners differ. Do they depend on the order of a dictionary's keys?"
+        }
+        return LabFailure(
+            .configurationsDiffer, nodes: nodes, index: config.number,
+            message: """
+                \(source) shows configuration \(config.number) as \(describe(config)), but \(earlier) \
+                \(describe(other)).\(details)
+                """,
+            question: question)
     }
 
     private func checkCount(
@@ -192,7 +219,8 @@ package struct ConfigurationLog: Sendable {
             LabFailure(
                 .shardWithoutOwner, nodes: nodes, index: config.number,
                 message: """
-                    in configuration \(config.number), shard \(orphan) belongs to \(words): \(describe(config)).
+                    in configuration \(config.number), shard \(orphan) belongs to \(words): \
+                    \(describe(config)).\(origin(of: config))
                     """,
                 question: """
                     Are all shards of a leaving group reassigned? Does the first group to join get the unowned shards? \
@@ -219,7 +247,8 @@ package struct ConfigurationLog: Sendable {
                 message: """
                     configuration \(config.number) \(change). No pending request explains this \
                     \(isCopy ? "configuration" : "change").\(serversThatDiffer(in: config, from: former)) \
-                    Pending: \(describe(pending)).\(executed.isEmpty ? "" : " A request can explain only one change.")
+                    Pending: \(describe(pending)).\(executed.isEmpty ? "" : " A request can explain only one change.")\
+                    \(origin(of: config))
                     """,
                 question: """
                     Was a request executed twice, after a lost reply or a late duplicate? Does a join, leave or move \
@@ -292,6 +321,11 @@ package struct ConfigurationLog: Sendable {
     }
 
     // MARK: - Descriptions
+
+    /// Says where a configuration was first observed, in a sentence with a leading space.
+    private func origin(of config: ShardConfig) -> String {
+        sources[config.number].map { " Configuration \(config.number) was first shown by \($0)." } ?? ""
+    }
 
     /// Describes the first few groups that are new or have different servers. Each sentence has a leading space.
     private func serversThatDiffer(in config: ShardConfig, from former: ShardConfig) -> String {

@@ -34,6 +34,8 @@ package final class Configurations: @unchecked Sendable {
         waiting[machine] = Waiting(since: world.now, request: request)
     }
 
+    func name(of machine: Int) -> String { world.names[machine] }
+
     func administratorDidStopWaiting(_ machine: Int) { waiting[machine] = nil }
 
     /// Checks an operation that has just returned. The test may learn of a failure much later, so it is dated here.

@@ -53,6 +53,7 @@ extension LabFailure.Kind {
     public static let impreciseReply = Self(rawValue: "impreciseReply", severity: .convention)
     /// A proposer that was free to propose its own value proposed another one.
     public static let borrowedValue = Self(rawValue: "borrowedValue", severity: .convention)
-    /// A server consulted its own acceptor without sending it a message.
+    /// A server acted on too few replies, unless its own acceptor counts too. It may have consulted that acceptor
+    /// without a message, or miscounted the replies.
     public static let networkBypassed = Self(rawValue: "networkBypassed", severity: .convention)
 }

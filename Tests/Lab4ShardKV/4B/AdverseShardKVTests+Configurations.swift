@@ -66,8 +66,8 @@ extension AdverseShardKVTests {
                         .unanswered, nodes: cluster.machines(of: [oldOwner, newOwner]),
                         message: """
                             shard \(shard) has moved to group \(newOwner), which has been connected to the shard \
-                            master for 5 s, but no group serves the shard. The previous owner, group \(oldOwner), \
-                            knows of the move, but can no longer reach the shard master.
+                            master for 5 s, but a client's get for that shard has no answer. The previous owner, group \
+                            \(oldOwner), could reach the shard master for 0.7 s after the move, but no longer can.
                             """,
                         question: "Does a call to the shard master that gets no reply block the group's hand-overs?")
                 }
@@ -394,8 +394,8 @@ extension ShardCluster {
         LabFailure(
             .unexpectedAnswer, nodes: machines(of: groupNumbers),
             message: """
-                all groups have left and have applied the configuration in which no shard has an owner, but the last \
-                owner still answered a client.
+                all groups have left and have applied the configuration in which no shard has an owner, but a client's \
+                get still returned a value.
                 """,
             question: "Does a command check that the group owns the shard, and not only that it holds the data?")
     }

@@ -128,10 +128,7 @@ extension AdverseShardKVTests {
             try await cluster.sleep(for: .seconds(3))
             try cluster.expectTotalSize(
                 within: Self.oneCopy,
-                question: """
-                    Group 100's leader learned that shards had arrived when it could not commit, and was later elected \
-                    again. Does either group treat a deletion as done before it has been executed?
-                    """)
+                question: "Does either group treat a deletion as done before it has been executed?")
         }
     }
 }

@@ -18,10 +18,10 @@ final class ConfigurationLogTests: XCTestCase {
 
     /// Records a request and the resulting configuration, and returns the first violation.
     @discardableResult
-    private func see(_ request: ShardRequest?, _ config: ShardConfig) -> LabFailure? {
+    private func see(_ request: ShardRequest?, _ config: ShardConfig, by source: String = "M0") -> LabFailure? {
         if let request { _ = log.begin(request) }
         do throws(LabFailure) {
-            try log.record(config, seenAt: [80], by: "M0")
+            try log.record(config, seenAt: [80], by: source)
             return log.takeFindings().first
         } catch {
             return error
@@ -51,9 +51,15 @@ final class ConfigurationLogTests: XCTestCase {
     func testDifferentConfigurationsWithSameNumberAreReported() {
         see(.join(names([1])), config(1, allOfOne, [1]))
         see(.join(names([2])), config(2, halves, [1, 2]))
-        let failure = see(nil, config(2, halves.reversed(), [1, 2]))
+        let failure = see(nil, config(2, halves.reversed(), [1, 2]), by: "M1")
         XCTAssertEqual(failure?.kind, .configurationsDiffer)
         XCTAssertEqual(failure?.index, 2)
+        let message: String = failure?.message ?? ""
+        XCTAssert(message.hasPrefix("M1 shows configuration 2"), message)
+        XCTAssert(message.contains("but earlier M0 showed it as [1 1 1 1 1 2 2 2 2 2]"), message)
+        // A dictionary's order can explain different owners, but not different groups.
+        XCTAssertEqual(failure?.question?.contains("dictionary"), true)
+        XCTAssertEqual(see(nil, config(2, allOfOne, [1]))?.question?.contains("dictionary"), false)
     }
 
     func testShardWithoutOwnerIsReported() {

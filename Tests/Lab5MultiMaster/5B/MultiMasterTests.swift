@@ -190,8 +190,8 @@ extension MultiMasterCluster {
         let failure = LabFailure(
             .finishedTooEarly, section: "step 4",
             message: """
-                \(writes) writes took \(attemptCount) attempts, although each owner decided its slot within one round \
-                trip. Some replica finishes slots that have been open for less than four round trips.
+                \(writes) writes took \(attemptCount) attempts, although no message was lost or delayed. Either an \
+                owner made a second attempt, or another replica began to finish its slot.
                 """,
             question: """
                 Does the replica measure how long each slot has been open from when it first learned of that slot?

@@ -334,9 +334,14 @@ final class MasterRulesTests: XCTestCase {
     // MARK: - Order
 
     func testReplicasMustApplySlotsInSameOrder() {
-        expect(.ordersDiffer) { (rules) throws(LabFailure) in
-            try rules.order.replica(0, didApply: a1, nil)
-            try rules.order.replica(1, didApply: b1, nil)
+        for (second, words) in [(1, "but R0 applied a1"), (0, "but before a restart it applied a1")] {
+            var order: AgreedOrder = AgreedOrder(replicas: 3)
+            XCTAssertNoThrow(try order.replica(0, didApply: a1, nil))
+            order.replicaWillStart(second)
+            XCTAssertThrowsError(try order.replica(second, didApply: b1, nil)) { error in
+                XCTAssertEqual((error as? LabFailure)?.kind, .ordersDiffer)
+                XCTAssertEqual((error as? LabFailure)?.message.contains(words), true)
+            }
         }
         expect(nil) { (rules) throws(LabFailure) in
             for replica in [0, 1, 0] {
@@ -354,6 +359,23 @@ final class MasterRulesTests: XCTestCase {
                 try decide(request(a1, value(1, 1, 1)), by: 1, &rules)
                 try decide(request(b1, value(2, 1, 1), by: 1), by: 2, &rules)
                 for slot in order { try rules.replica(0, didApply: slot, write(slot == a1 ? 1 : 2)) }
+            }
+        }
+        // The report says whether the replica knew the decision that it overlooked.
+        for isKnown in [false, true] {
+            expect(nil) { (rules) throws(LabFailure) in
+                try decide(request(a1, value(1, 1, 1)), by: 1, &rules)
+                try decide(request(b1, value(2, 1, 1), by: 1), by: 2, &rules)
+                for slot in isKnown ? [a1, b1] : [b1] {
+                    var state: SlotState = SlotState()
+                    state.value = rules.slots.value(at: slot)
+                    state.isCommitted = true
+                    try rules.look(at: 2, slot, state)
+                }
+                try rules.replica(2, didApply: b1, write(2))
+                let slip: LabFailure? = rules.takeSlips().first
+                XCTAssertEqual(slip?.message.contains("R2 did not know the decision of a1."), !isKnown)
+                XCTAssertEqual(slip?.question?.contains("fewest columns"), isKnown)
             }
         }
         // A slot that depends on no other column comes first.

@@ -140,7 +140,8 @@ extension ScriptedPaxosTests {
             guard !proposal.isOver, !isWritten.isSet else {
                 throw cluster.wrongDecision(
                     """
-                    a proposal or write returned while only two of four servers were running.
+                    \(proposal.isOver ? "S0's proposal" : "a client's write") returned while only two of four servers \
+                    were running.
                     """, nodes: [0, 3])
             }
 
@@ -382,7 +383,7 @@ extension PaxosCluster {
         guard Set(values.drop { $0 == nil }).count > 1 else { return }
         throw wrongDecision(
             """
-            consecutive reads of \(x.oneLine) returned different values: \
+            consecutive reads of \(x.oneLine) at S0, S1 and S2 returned different values: \
             \(values.map { $0?.content ?? "nothing" }.joined(separator: ", ")).
             """)
     }

@@ -244,6 +244,15 @@ final class PaxosRulesTests: XCTestCase {
     }
 
     func testAProposerMayConsultItsOwnAcceptorDirectly() {
+        // A proposer that counts an older promise looks the same, so the report lists only the promises that count.
+        expect(nil) { (rules) throws(LabFailure) in
+            rules.promise(promise(ballot(1), by: 2), of: 2, didReach: 0)
+            rules.promise(promise(ballot(2), by: 1), of: 1, didReach: 0)
+            let own: AcceptorState = AcceptorState(promised: ballot(2))
+            try rules.machine(0, isServer: true, didAsk: accept(one, ballot(2)), own: own)
+            let message: String = rules.takeSlips().first?.message ?? ""
+            XCTAssert(message.contains("for that ballot from S1, and a majority is 2."), message)
+        }
         let cases: [(AcceptorState, LabFailure.Kind)] = [
             (AcceptorState(promised: ballot(2)), .networkBypassed),
             (AcceptorState(promised: ballot(2), vote: Vote(ballot: ballot(2), value: one)), .networkBypassed),

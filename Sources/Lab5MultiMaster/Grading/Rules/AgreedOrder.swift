@@ -12,7 +12,8 @@ struct AgreedOrder {
         let write: Write
     }
 
-    private var order: [(slot: Slot, write: Write?)] = []
+    /// The applied slots, each with the replica that applied it first.
+    private var order: [(slot: Slot, write: Write?, replica: Int)] = []
     /// How many slots each replica's current incarnation has applied.
     private var positions: [Int]
     private var begun: [RequestID: Begun] = [:]
@@ -61,7 +62,7 @@ struct AgreedOrder {
             if agreed.slot == slot, agreed.write == write { return }
             throw differ(replica, position, slot, write)
         }
-        order.append((slot, write))
+        order.append((slot, write, replica))
         guard let write else { return }
         if let place = places[write.id] { throw twice(replica, write, slot, order[place].slot) }
         places[write.id] = position
@@ -76,8 +77,8 @@ struct AgreedOrder {
         throw LabFailure(
             .orderInverted, nodes: [replica], section: "steps 1 and 2",
             message: """
-                \(earlier.oneLine) had returned before \(write.oneLine) began, but \(write.oneLine), in \(slot), is \
-                applied before it. The order so far: \(latest()).
+                \(earlier.oneLine) had returned before \(write.oneLine) began, but R\(replica) applied \
+                \(write.oneLine), in \(slot), before it. The order so far: \(latest()).
                 """,
             question: """
                 Does \(slot) depend on the earlier write, and on all of that write's dependencies? When the earlier \
@@ -89,11 +90,12 @@ struct AgreedOrder {
     private func differ(_ replica: Int, _ position: Int, _ slot: Slot, _ write: Write?) -> LabFailure {
         let agreed = order[position]
         func words(_ slot: Slot, _ write: Write?) -> String { "\(slot) (\(write?.oneLine ?? "nothing to do"))" }
+        let first: String = agreed.replica == replica ? "before a restart it" : "R\(agreed.replica)"
         return LabFailure(
             .ordersDiffer, nodes: [replica], section: "step 2",
             message: """
-                R\(replica) applied \(words(slot, write)) at position \(position + 1) of its order, but another \
-                replica applied \(words(agreed.slot, agreed.write)) there.
+                R\(replica) applied \(words(slot, write)) at position \(position + 1) of its order, but \(first) \
+                applied \(words(agreed.slot, agreed.write)) there.
                 """,
             question: """
                 Does the order depend only on decided values, and not on timing or on the replica's index? Does the \

@@ -98,12 +98,12 @@ struct Choices {
         guard last > .zero else { return try check(value, of: replica, request, known.value) }
         let votes = [(known.voted, known.value), (request.voted, request.value)].filter { $0.0 == last }.compactMap(\.1)
         guard let first = votes.first, !votes.contains(value) else { return nil }
+        let voter: String = known.voted == last ? "R\(replica)" : "the proposer R\(request.ballot.proposer &- 1)"
         throw LabFailure(
             .wrongVote, nodes: [replica], section: "step 1",
             message: """
-                \(known.voted == last ? "R\(replica)" : "R\(replica)'s proposer") had accepted \(first.oneLine) for \
-                \(request.slot) in ballot \(last.words), but R\(replica) now accepts \(value.oneLine) in ballot \
-                \(request.ballot.words).
+                \(voter) had accepted \(first.oneLine) for \(request.slot) in ballot \(last.words), but R\(replica) \
+                now accepts \(value.oneLine) in ballot \(request.ballot.words).
                 """,
             question: """
                 The earlier value may already be decided. Does the replica accept the vote with the larger ballot \

@@ -64,11 +64,11 @@ struct DecidedSlots {
     ) throws(LabFailure) -> Bool {
         if let first = self.value(at: slot) {
             guard first != value else { return false }
+            let status: String = decided[slot] == nil ? "was earlier treated as decided" : "is decided"
             throw LabFailure(
                 .slotDecidedTwice, nodes: [replica], section: "step 1",
                 message: """
-                    \(slot) is decided as \(first.oneLine), but R\(replica) treats it as decided as \
-                    \(value.oneLine).
+                    \(slot) \(status) as \(first.oneLine), but R\(replica) treats it as decided as \(value.oneLine).
                     """,
                 question: """
                     Does the replica leave a decided slot unchanged, including its dependencies? Does it reply \
@@ -96,8 +96,8 @@ struct DecidedSlots {
             .notDecided, nodes: [replica], section: "step 1",
             message: """
                 R\(replica) treats \(slot) as decided as \(value.oneLine), but it has received no reply that accepts \
-                this value in a ballot of R\(replica)'s, and no other replica knows of a decision. \
-                \(reported.isEmpty ? "No replica has voted for the slot" : reported.joined(separator: "; ")).
+                this value in a ballot of R\(replica)'s, and no other replica has reported a decision. \
+                \(reported.isEmpty ? "No replica has replied with a vote" : reported.joined(separator: "; ")).
                 """,
             question: """
                 Does the replica decide only after an `.accepted` reply to its own ballot? Does it decide the value in \

@@ -180,7 +180,7 @@ struct MasterRules {
         guard let value = slots.value(at: slot) else {
             let failure = LabFailure(
                 .notDecided, nodes: [replica], section: "step 2",
-                message: "R\(replica) applied \(slot), but no replica knows that slot to be decided.",
+                message: "R\(replica) applied \(slot), but no replica has reported that slot as decided.",
                 question: """
                     Does the replica apply a slot only when it is decided, and not when it has merely accepted a \
                     value?
@@ -190,7 +190,7 @@ struct MasterRules {
             if order.isAhead(replica) {
                 try slot.checkColumn()
                 try slot.checkNumber()
-                _ = turns.replica(replica, isFirstToApply: slot) { _ in nil }
+                _ = turns.replica(replica, isFirstToApply: slot, votes: votes) { _ in nil }
             }
             return try order.replica(replica, didApply: slot, write)
         }
@@ -198,7 +198,7 @@ struct MasterRules {
         if write == nil ? isDone : write == value.write {
             let heads = turns.heads
             if order.isAhead(replica) {
-                let slip = turns.replica(replica, isFirstToApply: slot) { [slots] in slots.value(at: $0) }
+                let slip = turns.replica(replica, isFirstToApply: slot, votes: votes) { [slots] in slots.value(at: $0) }
                 if let slip { slips.append(slip) }
             }
             do {
@@ -259,7 +259,7 @@ struct MasterRules {
         }
         let fact =
             open.map { "the earlier slot \($0) is not decided. The write itself is decided, in slot \(own[0])" }
-            ?? "its slot is not decided"
+            ?? "no replica has reported a slot as decided with that write"
         let failure = LabFailure(
             .returnedTooEarly, nodes: [replica], section: "step 1",
             message: "R\(replica) returned from the write \(write.oneLine), but \(fact).",

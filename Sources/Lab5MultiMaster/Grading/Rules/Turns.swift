@@ -12,10 +12,12 @@ struct Turns {
     var heads: [Slot] { Frontier.columns.map { Slot(column: $0, number: applied[$0] + 1) } }
 
     /// Checks a slot when it is first applied by any replica.
-    /// - Parameter decided: the decided value of a slot, or nil if no replica knows it.
+    /// - Parameters:
+    ///   - votes: the replicas' last inspected states, which show the decisions that this replica knew.
+    ///   - decided: the decided value of a slot, or nil if no replica knows it.
     /// - Returns: a minor violation if another slot should come first.
     mutating func replica(
-        _ replica: Int, isFirstToApply slot: Slot, decided: (Slot) -> SlotValue?
+        _ replica: Int, isFirstToApply slot: Slot, votes: Votes, decided: (Slot) -> SlotValue?
     ) -> LabFailure? {
         let heads = heads
         func needs(_ column: Int) -> [Int] {
@@ -29,16 +31,27 @@ struct Turns {
         applied.insert(slot)
         guard turn != slot else { return nil }
         let needed = candidates.sorted { $0 < $1 }.map { "\(heads[$0.column]) needs \($0.needs)" }
+        let unknown: [String] = reached.sorted().map { heads[$0] }
+            .filter { !votes.lastState(of: replica, at: $0).isCommitted }.map(\.description)
+        var lack: String = ""
+        var question: String = """
+            Does the replica pick the head that needs the fewest columns, and break ties by the first column? Does it \
+            ignore dependencies that are already applied?
+            """
+        if !unknown.isEmpty {
+            lack = " R\(replica) did not know the decision of \(unknown.joined(separator: " or "))."
+            question = """
+                Before it applies a slot, does the replica wait for the decision of every head that the slot depends \
+                on, directly or through another head?
+                """
+        }
         return LabFailure(
             .outOfTurn, nodes: [replica], section: "step 2",
             message: """
-                R\(replica) applied \(slot), but \(turn) is next. The number of other columns that each head needs: \
-                \(needed.joined(separator: ", ")).
+                R\(replica) applied \(slot), but the decided values put \(turn) next.\(lack) The number of other \
+                columns that each head needs: \(needed.joined(separator: ", ")).
                 """,
-            question: """
-                Does the replica pick the head that needs the fewest columns, and break ties by the first column? Does \
-                it ignore dependencies that are already applied?
-                """
+            question: question
         ).about([slot.oneLine, turn.oneLine])
     }
 }

@@ -83,24 +83,28 @@ struct Votes {
         if !isTrial { seen[replica, default: [:]][slot] = restored }
         guard let reported = reported[replica]?[slot], !restored.isCommitted else { return }
         let fact: String
+        let found: String
         // A replica that only proposes to recover another replica's slot need not have saved a value.
         if restored.value == nil, slot.column == replica || reported.voted > .zero {
-            fact = "a value for \(slot), but its disk has none"
+            fact = "a value for \(slot)"
+            found = "none"
         } else if restored.floor < reported.promised {
-            fact =
-                "a promise of \(reported.promised.words) for \(slot), but its disk has only \(restored.promised.words)"
+            fact = "a promise of \(reported.promised.words) for \(slot)"
+            found = "only \(restored.promised.words)"
         } else if restored.voted < reported.voted {
-            fact = "a vote in \(reported.voted.words) for \(slot), but its disk has only \(restored.voted.words)"
+            fact = "a vote in \(reported.voted.words) for \(slot)"
+            found = "only \(restored.voted.words)"
         } else if restored.voted == reported.voted, let value = reported.value, restored.value != value {
-            fact = "a vote for \(value.oneLine) in \(slot), but its disk has \(restored.value?.oneLine ?? "nothing")"
+            fact = "a vote for \(value.oneLine) in \(slot)"
+            found = restored.value?.oneLine ?? "nothing"
         } else {
             return
         }
         throw LabFailure(
             .notDurable, nodes: [replica], section: "step 1",
             message: """
-                R\(replica) reported \(fact): \
-                \(isTrial ? "a crash right now would make it forget" : "it crashed, and has forgotten").
+                R\(replica) reported \(fact). A replica created from its disk \
+                \(isTrial ? "right now" : "after a crash") has \(found) when init returns.
                 """,
             question: """
                 Does the replica call node.disk.save before a message or a returning write reveals the state? Does the \

@@ -29,19 +29,21 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
     /// Replaces a key's value.
     public func put(_ key: String, _ value: String) async throws {
         try await client.put(key, value)
-        if !hasVersion(key, { $0 == value }) { throw withoutVersion(key, value) }
+        if !hasVersion(key, { $0 == value }) { throw withoutVersion(key, value, that: "equals") }
     }
 
     /// Appends to a key's value.
     public func append(_ key: String, _ value: String) async throws {
         try await client.append(key, value)
-        if !hasVersion(key, { $0.hasSuffix(value) }) { throw withoutVersion(key, value) }
+        if !hasVersion(key, { $0.hasSuffix(value) }) { throw withoutVersion(key, value, that: "ends with") }
     }
 
-    private func withoutVersion(_ key: String, _ value: String) -> LabFailure {
+    private func withoutVersion(_ key: String, _ value: String, that relation: String) -> LabFailure {
         LabFailure(
             .wrongDecision, nodes: [machineNumber],
-            message: "a client's write of '\(value)' to '\(key)' returned, but no version of the key contains it.",
+            message: """
+                a client's write of '\(value)' to '\(key)' returned, but no chosen version of the key \(relation) it.
+                """,
             question: """
                 When another write wins the version, does the clerk propose its own write again for the next version?
                 """

@@ -58,11 +58,11 @@ extension PaxosCluster {
         let value = try await end(of: proposal, within: roundTrips)?.content
         guard value != expected else { return }
         // If an acceptor refused the test's own Accept, Paxos allows another result, so report the refusal instead.
-        guard !refusedScripts.contains(proposal.instance) else {
+        if let acceptor = refusedScripts[proposal.instance] {
             throw LabFailure(
                 .wrongReply, section: "2.2",
                 message: """
-                    an acceptor refused the test's Accept for \(proposal.instance.oneLine), so the scenario did not \
+                    S\(acceptor) refused the test's Accept for \(proposal.instance.oneLine), so the scenario did not \
                     reach its expected result. \(situation(of: proposal.instance))
                     """,
                 question: """

@@ -44,7 +44,7 @@ extension PaxosCluster: MessageWatcher {
             return try rules.machine(message.sender, isServer: isServer(message.sender), didAsk: request, own: own)
         }
         guard let reply = message.reply(to: Accept.self) else { return }
-        if !reply.isGranted, !isServer(message.receiver) { refusedScripts.insert(request.instance) }
+        if !reply.isGranted, !isServer(message.receiver) { refusedScripts[request.instance] = message.sender }
         if !reply.isGranted, reply.promised <= request.ballot, needlessRefusals[request.instance] == nil {
             needlessRefusals[request.instance] = reply
         }
@@ -122,8 +122,8 @@ extension PaxosCluster: MessageWatcher {
         throw LabFailure(
             .missedValue, nodes: [server], section: "2.3",
             message: """
-                S\(server) found no value in \(instance.oneLine), but '\(earlier.content)' was chosen before the read \
-                began.
+                S\(server) returned nil or threw an error for \(instance.oneLine), but '\(earlier.content)' was chosen \
+                before the call began.
                 """,
             question: """
                 Does a read return nil only when a majority of acceptors report no vote? Does it count only replies to \

@@ -36,8 +36,8 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
     var rules: PaxosRules
     /// Whether any acceptor has promised or accepted anything.
     var isBegun = false
-    /// The instances in which an acceptor has refused a scripted proposer's value.
-    var refusedScripts: Set<Instance> = []
+    /// For each instance, the last acceptor that refused a scripted proposer's value.
+    var refusedScripts: [Instance: Int] = [:]
     /// For each instance, the first refusal of an `Accept` that did not report a larger promise.
     var needlessRefusals: [Instance: Accepted] = [:]
     /// Nil unless the run is recorded.

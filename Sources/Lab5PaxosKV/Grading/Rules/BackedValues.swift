@@ -56,7 +56,7 @@ struct BackedValues {
             let isReplaced = own.vote.map { $0.ballot >= request.ballot } ?? false
             let votes = all.map(\.1) + [own.vote]
             if isReplaced ? votes.count >= quorum : isFree(votes) || isBacked(request.value, by: votes) {
-                return bypass(request, server)
+                return bypass(request, server, promisedBy: all.map(\.0))
             }
         }
         let votes = all.map { (acceptor, vote) -> String in
@@ -78,16 +78,19 @@ struct BackedValues {
         ).about([request.instance.oneLine]).citing(all.count < quorum ? "5A.4" : nil)
     }
 
-    private func bypass(_ request: Accept, _ server: Int) -> LabFailure {
-        LabFailure(
+    private func bypass(_ request: Accept, _ server: Int, promisedBy acceptors: [Int]) -> LabFailure {
+        let names: String = acceptors.map { "S\($0)" }.joined(separator: ", ")
+        return LabFailure(
             .networkBypassed, nodes: [server], section: "2.2",
             message: """
                 S\(server) proposed '\(request.value.content)' for \(request.instance.oneLine) in ballot \
-                \(request.ballot.oneLine). That needs the promise of its own acceptor, which no message had reported.
+                \(request.ballot.oneLine). It had received promises for that ballot from \
+                \(names.isEmpty ? "no acceptor" : names), and a majority is \(quorum). That does not justify the \
+                value, unless it consulted its own acceptor without a message.
                 """,
             question: """
-                Does the proposer call its own acceptor through peers[me]? Does it wait for the replies of a majority \
-                to this very ballot?
+                Does the proposer count only promises for this ballot, and each acceptor once? Does it call its own \
+                acceptor through peers[me]?
                 """
         ).about([request.instance.oneLine])
     }

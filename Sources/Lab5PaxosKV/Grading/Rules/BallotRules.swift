@@ -22,16 +22,18 @@ struct BallotRules {
     }
 
     /// Checks that an `Accept` does not reuse a ballot for a different value.
-    mutating func check(_ request: Accept) throws(LabFailure) {
+    /// - Parameter server: the sender, or nil for a scripted proposer.
+    mutating func check(_ request: Accept, from server: Int?) throws(LabFailure) {
         let first = values[request.instance, default: [:]][request.ballot]
         values[request.instance, default: [:]][request.ballot] = first ?? request.value
         guard let first, first != request.value else { return }
         rivals[request.instance, default: []].append(Vote(ballot: request.ballot, value: request.value))
+        let sender: String = server.map { "S\($0)" } ?? "The test"
         throw LabFailure(
             .twoValuesInOneBallot, nodes: [request.ballot.proposer &- 1], section: "2.2",
             message: """
                 two values were proposed for \(request.instance.oneLine) in ballot \(request.ballot.oneLine): \
-                '\(first.content)' and '\(request.value.content)'.
+                '\(first.content)' and '\(request.value.content)'. \(sender) sent the second.
                 """,
             question: """
                 Does the proposer use a new ballot for every attempt? Does it save the ballot number before it uses \

@@ -81,11 +81,16 @@ struct ChosenValues {
     }
 
     private func twoValues(_ instance: Instance, _ first: Vote, _ second: Vote, _ nodes: [Int]) -> LabFailure {
-        LabFailure(
+        func names(_ vote: Vote) -> String {
+            let acceptors: Set<Int> = voters[Proposal(instance: instance, vote: vote)] ?? []
+            return acceptors.sorted().map { "S\($0)" }.joined(separator: ", ")
+        }
+        return LabFailure(
             .twoValuesChosen, nodes: nodes, section: "2.1",
             message: """
-                two values are chosen in \(instance.oneLine): '\(first.value.content)' was accepted by a majority in \
-                ballot \(first.ballot.oneLine), and '\(second.value.content)' in ballot \(second.ballot.oneLine).
+                two values are chosen in \(instance.oneLine): '\(first.value.content)' was accepted by a majority \
+                (\(names(first))) in ballot \(first.ballot.oneLine), and '\(second.value.content)' by a majority \
+                (\(names(second))) in ballot \(second.ballot.oneLine).
                 """,
             question: """
                 Does an acceptor refuse every ballot below its promise, and report its vote in every promise? Does the \

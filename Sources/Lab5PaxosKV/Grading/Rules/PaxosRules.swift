@@ -39,7 +39,7 @@ struct PaxosRules {
         _ machine: Int, isServer: Bool, didAsk request: Accept, own: AcceptorState? = nil
     ) throws(LabFailure) {
         let isNew = ballots.value(in: request.ballot, at: request.instance) == nil
-        do { try ballots.check(request) } catch { try checks.raise(error) }
+        do { try ballots.check(request, from: isServer ? machine : nil) } catch { try checks.raise(error) }
         guard isServer else { return }
         chosen.acceptor(machine, canAccept: request)
         note(ballots.slip(in: request.ballot, of: request.instance, from: machine))

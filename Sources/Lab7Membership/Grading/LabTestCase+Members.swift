@@ -94,8 +94,8 @@ extension MemberCluster: Cluster {
         throw LabFailure(
             .notRecovered, nodes: servers.connectedServers, section: "6",
             message: """
-                all faults have ended and all servers are running and connected, but no new command was applied by \
-                all members within 15 seconds. \(situation)
+                all faults have ended and all servers are running and connected, but for 15 seconds no new command was \
+                applied by all members within 2 seconds of its submission. \(situation)
                 """,
             question: """
                 Can a candidate get the votes that its own last membership requires? Does the leader send entries to \

@@ -42,7 +42,7 @@ final class ReadCheckTests: XCTestCase {
 
     func testBlockedGetIsReportedAsUnanswered() {
         expect(
-            .unanswered, says: "has not returned, although all servers have been running and connected for 5 s",
+            .unanswered, says: "although a majority of the servers has been running and connected for 5 s",
             of: ReadServer.self, FaultyClerk<Sleeps>.self
         ) { cluster in try await cluster.expect(cluster.makeClient(.readIndex).begin("x"), "") }
     }

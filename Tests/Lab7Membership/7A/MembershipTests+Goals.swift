@@ -249,8 +249,8 @@ extension MemberCluster {
             .noAgreement, nodes: [learner], index: index, section: "6",
             message: """
                 S\(leader) crashed during the change to this membership: \(goal.words). S\(learner) is a learner \
-                before and after the change, but 3 s later it had applied only up to index \
-                \(servers.lastApplied(on: learner)), while the others had reached \(index). \(situation)
+                before and after the change, but it had applied only up to index \(servers.lastApplied(on: learner)), \
+                3 s after another server had applied index \(index). \(situation)
                 """,
             question: """
                 A new leader knows only the learners of the last membership. Does every intermediate membership keep \
@@ -261,12 +261,13 @@ extension MemberCluster {
     /// Checks that the cluster has the second of two target memberships that were requested back to back.
     fileprivate func expectLast(of goals: [Membership], askedOf leader: Int) throws {
         if leaders.first.flatMap({ membership(of: $0) })?.membership == goals[1] { return }
+        let fact: String = leaders.first.map { "the leader S\($0) did not use that membership" } ?? "it had no leader"
         throw LabFailure(
             .goalNotReached, nodes: leaders, section: "6",
             message: """
                 S\(leader) was given this goal: \(goals[0].words). Immediately afterwards it was given another: \
-                \(goals[1].words). The cluster reached the second goal or already had it, but one second later its \
-                membership was different. \(situation)
+                \(goals[1].words). The cluster reached the second goal or already had it, but one second later \
+                \(fact). \(situation)
                 """,
             question: """
                 Does a new goal replace the old one, so that only one task proposes changes? Does that also happen \

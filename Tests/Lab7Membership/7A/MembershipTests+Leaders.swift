@@ -97,7 +97,8 @@ extension MembershipTests {
         }
     }
 
-    /// Partitions a leader with only the new half of a joint configuration. It must return no read index.
+    /// Partitions a leader with only the new half of a joint configuration, and expects no read index from it. After
+    /// the network heals, a leader in the joint configuration must return one.
     ///
     /// The other old voters never receive the joint entry, so they elect another leader and commit a write.
     func testAReadNeedsBothGroups() {
@@ -160,7 +161,8 @@ extension MembershipTests {
         }
     }
 
-    /// A leader removes itself and can reach only one of the three remaining voters. It must return no read index.
+    /// A leader removes itself and can reach only one of the three remaining voters, so it must return no read index.
+    /// After the network heals, a leader must return one.
     ///
     /// The departing leader does not learn that its removal is committed. The other two voters elect a new leader and
     /// commit a write.
@@ -221,12 +223,14 @@ extension MembershipTests {
 
             // The removal is now committed, so the leader must have stepped down.
             if cluster.membership(of: others[0])?.index == index, !cluster.leaders.contains(leader) { return }
+            let fact: String =
+                cluster.leaders.contains(leader)
+                ? "S\(leader) is still a leader" : "S\(others[0]) does not use the membership at that index"
             throw LabFailure(
                 .goalNotReached, nodes: [leader], section: "6",
                 message: """
-                    S\(leader) appended a membership without itself at index \(index). The only fault since then was \
-                    a brief disconnection of S\(others[1]). However, S\(leader) is still the leader, or the others \
-                    never received the entry. \(cluster.situation)
+                    S\(leader) appended a membership without itself at index \(index). The only fault since then was a \
+                    brief disconnection of S\(others[1]). However, \(fact). \(cluster.situation)
                     """,
                 question: """
                     Does a leader that has no vote replicate that membership, and step down once it is committed?
@@ -393,13 +397,16 @@ extension MemberCluster {
             leaders != [leader] || servers.status(of: leader)?.term != term
         }
         guard isDisturbed else { return }
+        let fact: String =
+            leaders.contains(leader) && servers.status(of: leader)?.term == term
+            ? "\(servers.names(leaders.sorted())) then claimed to lead at the same time"
+            : "S\(leader) then lost its leadership of term \(term ?? 0)"
         throw world.endScenario(
             with: LabFailure(
                 .unstableTerm, nodes: [leader, removed], term: servers.status(of: leader)?.term, section: "6",
                 message: """
                     S\(removed) was removed but does not know it. Its vote requests were delivered when \(moment). \
-                    S\(leader) then lost its leadership of term \(term ?? 0), although there was no other fault. \
-                    \(situation)
+                    \(fact), although there was no other fault. \(situation)
                     """,
                 question: """
                     Does a server that recently received a request from the leader refuse its vote and keep its term, \

@@ -87,7 +87,7 @@ extension RecoveryTests {
                 .wrongValue, nodes: [leader], section: "3.4",
                 message: """
                     four of five servers had recorded "append '1 '", so it was complete. One server had recorded \
-                    "append '0 '". After recovery, the value is '\(value)'.
+                    "append '0 '". After recovery, the value at S\(leader) is '\(value)'.
                     """,
                 question: """
                     Does a new leader recover only the commands that reach the threshold? Does it refuse Propose and \

@@ -171,8 +171,9 @@ extension RecoveryTests {
                 throw LabFailure(
                     .unanswered, nodes: [late.machine], section: "3.4",
                     message: """
-                        a client knows only the old members, which have all left, and did not find the new members \
-                        within 5 s. All new members are running and reachable. \(cluster.situation)
+                        \(cluster.world.names[late.machine]) knew only the old members, which have all left, and its \
+                        append did not return within 5 s. All new members are running and reachable. \
+                        \(cluster.situation)
                         """,
                     question: """
                         Removed servers may name each other as the leader, or name no leader. Does the clerk \

@@ -7,20 +7,20 @@ import Simulation
 
 extension ReadCluster {
     /// Checks that a get returns the expected value within a time limit.
-    /// - Parameter reason: why it can return, as a clause that follows "although". The default is that all faults have
-    ///   ended.
+    /// - Parameter reason: why it can return, as a clause that follows "although". The default is that a majority
+    ///   is running and connected.
     /// - Throws: `unanswered`, or `staleRead` if it returns another value.
     public func expect(
         _ reading: Reading, _ expected: String, within limit: Duration = .seconds(5), because reason: String? = nil
     ) async throws {
         world.enforces(limit, .unanswered)
         guard try await world.wait(within: limit, until: { reading.value != nil }) else {
+            let usual: String = "a majority of the servers has been running and connected for \(limit.inSeconds) s"
             throw LabFailure(
                 .unanswered, nodes: [reading.machine], section: "8",
                 message: """
                     \(world.names[reading.machine])'s get of '\(reading.key)' \(reading.mode.words) began at \
-                    \(reading.start) and has not returned, although \
-                    \(reason ?? "all servers have been running and connected for \(limit.inSeconds) s"). \(situation)
+                    \(reading.start) and has not returned, although \(reason ?? usual). \(situation)
                     """,
                 question: """
                     When a leader steps down, does it fail its pending reads? Does it retry a lost confirmation? Does \

@@ -47,7 +47,7 @@ extension ReadCluster {
             for reading in readings { try await expect(reading, "4") }
             try await wait(within: .seconds(5)) { first.value != nil && second.value != nil }
             try await expectAnswers(
-                answered, to: asked, from: [follower], since: "S\(follower) has had all entries",
+                answered, to: asked, from: [follower], since: "no message to S\(follower) has been held",
                 question: "When several gets wait for the same log index, does the server wake all of them?")
         }
     }

@@ -74,7 +74,7 @@ extension ReadCluster {
         try await writer.expect("done", at: "y")
         try await expectAnswers(
             answered, to: asked, from: minority,
-            since: "S\(leader) has known that it was deposed",
+            since: "S\(leader) was deposed, and the network has been healed",
             question: "When a leader steps down, does it fail the gets that are waiting for confirmation?")
     }
 

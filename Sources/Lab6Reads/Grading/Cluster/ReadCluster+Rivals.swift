@@ -197,12 +197,13 @@ extension ReadCluster {
         let voters = others.filter { $0 != leader }
         world.enforces(.seconds(10), .noLeader)
         guard try await servers.waitForLeader(among: voters, within: .seconds(10)) != nil else {
+            let role: String = servers.status(of: deposed)?.isLeader == true ? "still" : "no longer"
             throw LabFailure(
                 .noLeader, nodes: voters, section: "5.2",
                 message: """
                     the leader S\(leader) crashed, and none of \(servers.names(voters)) was elected within 10 s, \
-                    although they are connected. The earlier leader S\(deposed) receives nothing, and still sends them \
-                    heartbeats of its old term. \(situation)
+                    although they are connected. The earlier leader S\(deposed) can send to them but receives nothing, \
+                    and \(role) claims to lead. \(situation)
                     """,
                 question: "Does a voter renew its promise only for a leader of its current term or a newer one?")
         }

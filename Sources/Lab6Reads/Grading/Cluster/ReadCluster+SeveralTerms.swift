@@ -52,11 +52,12 @@ extension ReadCluster {
         let writer = makeClient(nearest: leader)
         world.enforces(.seconds(5), .notRecovered)
         guard try await !world.ends(within: .seconds(5), { try await writer.put("x", "again") }) else { return }
+        let role: String = servers.status(of: leader)?.isLeader == true ? "the leader" : "not the leader"
         throw LabFailure(
             .notRecovered, nodes: [leader], term: servers.inspect(leader)?.term, section: "8",
             message: """
-                S\(leader) \(past). It is now the leader again, but a put has not returned after 5 s, although the \
-                leader reaches a majority. \(situation)
+                S\(leader) \(past). It is \(role) now, and reaches a majority. A new client's put has not returned \
+                after 5 s. \(situation)
                 """,
             question: question)
     }

@@ -234,9 +234,10 @@ extension ReadCluster {
 
         let next = try await settle(writer, "between")
         if next != leader { try await handOver(from: next, to: leader) }
+        let event: String = isDeposed ? "was deposed during" : "was asked for"
         try await expectToTakeWrites(
             leader,
-            though: "was deposed during a transfer to S\(successor), which still lacked an entry",
+            though: "\(event) a transfer to S\(successor), which still lacked an entry",
             question: """
                 Does a leader that is deposed during a transfer end the transfer, so that it accepts commands in a \
                 later term?

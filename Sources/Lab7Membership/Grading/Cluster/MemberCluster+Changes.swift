@@ -103,9 +103,12 @@ extension MemberCluster {
             return !answer.mayChange
         }
         guard case .accepted(let index) = answer, self.membership(of: leader)?.index == index else {
+            let reason: String =
+                answer.mayChange
+                ? "the test repeated the proposal for \(limit.inMilliseconds) ms, the limit for accepting it"
+                : "the change is allowed"
             throw wrongAnswer(
-                answer, "that it appended the membership and now uses it", to: membership, at: leader,
-                for: "nothing prevents the change any longer")
+                answer, "that it appended the membership and now uses it", to: membership, at: leader, for: reason)
         }
         return (leader, index)
     }

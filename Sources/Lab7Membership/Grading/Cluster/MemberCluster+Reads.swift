@@ -9,8 +9,10 @@ extension MemberCluster {
     public func read(within limit: Duration = .seconds(5)) async throws {
         world.enforces(limit, .noReadIndex)
         let end = world.now + limit
+        var asked: Set<Int> = []
         while world.now < end {
             let leader = try await leader(within: limit)
+            asked.insert(leader)
             let last = servers.lastApplied
             let answer = askForRead(at: leader)
             try await world.wait(within: .milliseconds(500), lookingEvery: .milliseconds(1)) { answer.index != nil }
@@ -18,7 +20,10 @@ extension MemberCluster {
         }
         throw LabFailure(
             .noReadIndex, nodes: leaders, section: "8",
-            message: "no leader returned an index from readIndex() within \(limit.inSeconds) s. \(situation)",
+            message: """
+                for \(limit.inSeconds) s, the test kept calling readIndex() on the leader \
+                (\(servers.names(asked.sorted()))). No call returned an index within 500 ms. \(situation)
+                """,
             question: """
                 Does the leader wait only for a quorum of the last membership in its log? If the quorum shrinks while \
                 a get waits, does the leader check that get again?

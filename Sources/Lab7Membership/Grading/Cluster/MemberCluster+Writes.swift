@@ -146,7 +146,11 @@ extension MemberCluster {
             }
             if isDone { return }
         }
-        throw notCommitted(by: candidates ?? Array(0..<size), within: limit, since: start)
+        let fact: String = """
+            for \(limit.inMilliseconds) ms, the test kept submitting commands to the leader. Each was refused, or no \
+            server applied it at its index within 500 ms.
+            """
+        throw notCommitted(by: candidates ?? Array(0..<size), fact, since: start)
     }
 
     /// Like `write`, while a rival's requests do not reach the server that can win. With a narrow range of timeouts,
@@ -170,13 +174,17 @@ extension MemberCluster {
         world.enforces(grace, .noAgreement)
         guard let (command, place) = submit(to: leader), place.isLeader else {
             try expectStillLeader(leader)
-            throw notCommitted(by: [leader], within: limit)
+            throw notCommitted(by: [leader], "S\(leader) reports that it is the leader, but refused a command.")
         }
         let isCommitted = { self.servers.command(at: place.index) == command }
         if try await world.wait(within: limit, lookingEvery: .milliseconds(1), until: isCommitted) { return }
         guard try await world.wait(within: grace, lookingEvery: .milliseconds(1), until: isCommitted) else {
             try expectStillLeader(leader)
-            throw notCommitted(by: [leader], within: limit + grace, since: start)
+            let fact: String = """
+                S\(leader) accepted a command for index \(place.index), but no server applied it there within \
+                \((limit + grace).inMilliseconds) ms.
+                """
+            throw notCommitted(by: [leader], fact, since: start)
         }
         try world.report(
             LabFailure(
@@ -224,12 +232,10 @@ extension MemberCluster {
         }
     }
 
-    private func notCommitted(
-        by leaders: [Int], within limit: Duration, since start: VirtualTime? = nil
-    ) -> LabFailure {
+    private func notCommitted(by leaders: [Int], _ fact: String, since start: VirtualTime? = nil) -> LabFailure {
         LabFailure(
             .noAgreement, nodes: leaders, since: start, section: "6",
-            message: "no new command was committed in \(limit.inMilliseconds) ms. \(situation)",
+            message: "\(fact) \(situation)",
             question: """
                 Does the leader count replicas by the last membership in its log? Does it send every voter and \
                 learner the entries that it lacks?

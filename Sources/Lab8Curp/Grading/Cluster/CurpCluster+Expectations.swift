@@ -149,7 +149,7 @@ extension CurpCluster {
         throw LabFailure(
             .unanswered, nodes: [leader], section: "3.2.3",
             message: """
-                S\(leader) \(event), and has known that for 5 s. It still has not replied to \
+                S\(leader) \(event). The test then waited 5 s, but it still has not replied to \
                 \(asked.count - answered.count) of a client's earlier requests, not even with a refusal. \(situation)
                 """,
             question: """
@@ -204,8 +204,8 @@ extension CurpCluster {
         throw LabFailure(
             .wrongValue, nodes: [leader], section: "3.4",
             message: """
-                S\(leader) opened a view in which '\(key)' is '\(found)'. The value was '\(value)' when the previous \
-                leader crashed, because a superquorum had recorded that write in \(last.oneLine). \(situation)
+                S\(leader) opened a view in which '\(key)' is '\(found)'. It should be '\(value)', because a \
+                superquorum accepted that write in \(last.oneLine). \(situation)
                 """,
             question: """
                 Does recovery use the newest view among the replies, even if the new leader is in an older one? Is \
@@ -374,8 +374,8 @@ extension CurpCluster {
         let failure: LabFailure = LabFailure(
             .resultChanged, section: "3.2.1",
             message: """
-                compareAndSwap on '\(key)' returned true, as if the key had no value. That result came from a \
-                partitioned leader. By the time the command could be committed, the key had a value.
+                compareAndSwap on '\(key)' returned true, as if the key had no value. At first the clerk could reach \
+                only a partitioned leader. By the time the command could be committed, the key had a value.
                 """,
             question: """
                 An early result is valid only together with the records of the same attempt. Does the clerk discard \
@@ -441,8 +441,8 @@ extension CurpCluster {
             throw LabFailure(
                 .noAgreement, nodes: servers.runningServers, section: "3.3",
                 message: """
-                    after 3 s, not all servers have executed the entries that set '\(key)' to '\(value)'. The values \
-                    are \(found.joined(separator: ", ")). \(situation)
+                    after 3 s, not every running server has '\(value)' at '\(key)'. The values are \
+                    \(found.joined(separator: ", ")). \(situation)
                     """,
                 question: "Has a leader opened its view, and does every server execute what is committed?"
             ).about([key])

@@ -64,7 +64,7 @@ extension CurpCluster {
     /// Waits until one of the candidates is elected and at least one reply to its `Collect` is being held.
     /// - Parameter reports: the rules that hold the replies to `Collect`.
     /// - Returns: the new leader.
-    /// - Throws: `notRecovered` if no leader sends `Collect` within 5 s, or 15 s if a candidate's clock is slow.
+    /// - Throws: `notRecovered` if that takes over 5 s, or 15 s if a candidate's clock is slow.
     public func waitForQuestions(among candidates: [Int], _ reports: [MessageRule]) async throws -> Int {
         world.enforces(.seconds(5), .notRecovered)
         // A voter whose clock the test has slowed keeps its promise to the old leader for longer.
@@ -74,10 +74,13 @@ extension CurpCluster {
             reports.contains { $0.heldCount > 0 } && newestLeader(among: candidates) != nil
         }
         if haveAsked, let leader = newestLeader(among: candidates) { return leader }
+        let fact: String =
+            newestLeader(among: candidates).map { "S\($0) is the leader, but the test has seen no reply to Collect" }
+            ?? "none of \(servers.names(candidates)) is the leader"
         throw LabFailure(
             .notRecovered, nodes: candidates, section: "3.4",
             message: """
-                the leader is gone, and no new leader sent Collect to the other servers within \(limit.inSeconds) s. \
+                the test waited \(limit.inSeconds) s for a new leader to collect the records. Now \(fact). \
                 \(situation)
                 """,
             question: "Does the server notice that Raft has made it the leader, and then collect the records?")

@@ -50,11 +50,15 @@ extension CurpCluster {
     /// - Throws: `unexpectedAnswer`, or `goalNotReached` if the change has not begun.
     package func expectOpen(_ attempt: Attempt, whileMembersChangeAt leader: Int, because reason: String) throws {
         guard attempt.isOver else { return }
+        let asked: Int = leader
         let leader = newestLeader(among: servers.runningServers) ?? leader
         guard let last = membership(of: leader)?.voters, last != voters(of: .none) else {
             throw LabFailure(
                 .goalNotReached, nodes: [leader], section: "6",
-                message: "S\(leader) was asked to change the members, but still has the first voters. \(situation)",
+                message: """
+                    S\(asked) was asked to change the members, but \
+                    \(leader == asked ? "it" : "the new leader S\(leader)") still has the first voters. \(situation)
+                    """,
                 question: "Does change(to:) pass the goal to MemberServer once the leader's view is open?")
         }
         // The change may be over, and then the new view has a fast path again.

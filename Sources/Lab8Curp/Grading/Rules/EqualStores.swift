@@ -27,8 +27,8 @@ struct EqualStores {
         let fact =
             other.server == server
             ? """
-            S\(server) executed the log up to index \(index) again after a restart, and now '\(key)' has \
-            \(value(values)). Before the restart it had \(value(other.values)).
+            S\(server) executed the log up to index \(index) again, and now '\(key)' has \(value(values)). The first \
+            time it had \(value(other.values)).
             """
             : """
             S\(other.server) and S\(server) have both executed the log up to index \(index), and '\(key)' has \

@@ -115,7 +115,7 @@ extension TransactionCluster {
         let failure = LabFailure(
             .notIsolated, nodes: clients.map(\.machineNumber),
             message: """
-                \(writer.name) put "old" at x, y and z in one transaction, and another client committed "new" at \
+                \(writer.name) began a transaction to put "old" at x, y and z, and another client committed "new" at \
                 \(order[0]). Afterwards \(order.joined(separator: ", ")) held \(found).
                 """, question: "Does a transaction that meets a lock finish that key as the lock's primary has decided?"
         ).about(order)

@@ -69,17 +69,11 @@ public final class TransactionCluster: @unchecked Sendable {
     }
 
     /// Adapts a safety failure to a run with crashes or long pauses: cites 9B.1 unless the failure is
-    /// `notSerializable`, and asks about persistence if a server has restarted.
+    /// `notSerializable`.
     func notingCrashes(_ failure: LabFailure) -> LabFailure {
         guard failure.severity == .safety else { return failure }
-        var failure = addingServers(to: failure)
+        let failure: LabFailure = addingServers(to: failure)
         let hasRestarts = serverStarts.count > servers.size
-        if hasRestarts {
-            failure.question = """
-                A server has restarted: does it save each lock, commit and rollback before it replies, and load them \
-                again? \(failure.question ?? "")
-                """
-        }
         // `isRunning` cannot be used here, because the end of a run crashes every machine.
         let stopsMachine: Bool = [.crashSender, .crashReceiver, .pauseSender].contains(world.crashPoint?.action)
         let hasCrashes: Bool = hasRestarts || stopsMachine || clients.contains(where: \.hasLeft)

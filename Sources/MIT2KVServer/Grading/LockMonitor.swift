@@ -174,7 +174,8 @@ final class LockMonitor: @unchecked Sendable {
                 .lockUnavailable, nodes: [call.machine], since: put.start,
                 message: """
                     \(occasion). \(world.names[call.machine]) has been in acquire() of the lock '\(name)' since \
-                    \(call.time), although the key holds the value of its own \(put.words).
+                    \(call.time), although the newest version of the key that any client has read came from its own \
+                    \(put.words).
                     """,
                 question: "After maybe, does acquire() find out whether it has the lock, or does it wait for itself?"
             ).showing(operations: [put.recordNumber])

@@ -28,8 +28,9 @@ extension SingleServerCluster {
         let copies: Int = world.network.traffic.totalRequestsReceived - earlierRequests
         // The first copy of the request must succeed, so `maybe` is justified only if the server received a second.
         if result == .maybe, copies < 2, world.revision.checksReasonForMaybe {
-            let reason: String = copies == 0 ? "no request" : "only one request, which had the key's current version"
-            try world.report(needlessMaybe(client, "\(put) returned maybe, although S0 had received \(reason)."))
+            let reason: String = copies == 0 ? "no request" : "only one request"
+            let problem: String = "\(put) returned maybe, although S0 had received \(reason) since the call began."
+            try world.report(needlessMaybe(client, "\(problem) That version was the key's current one."))
         }
         while result == .maybe {
             repeats += 1

@@ -5,6 +5,8 @@ import MITKit
 final class ShardMapHistory {
     private var proposed: Set<ShardMap> = []
     private var returned: [Int: ShardMap] = [:]
+    /// The controller whose query first returned each configuration, by its number.
+    private var firstCallers: [Int: String] = [:]
     /// The newest configuration that a query has returned.
     private(set) var latest: ShardMap = ShardMap()
     /// For each group, the shards assigned to it by any configuration that a query has returned.
@@ -25,6 +27,9 @@ final class ShardMapHistory {
                 .impossibleConfiguration, nodes: machines, message: "\(name)'s query returned \(config), \(reason).",
                 question: question)
         }
+        func query(of number: Int) -> String {
+            "an earlier query" + (firstCallers[number].map { " by \($0)" } ?? "")
+        }
         guard proposed.contains(config) else {
             throw failure(
                 "which was passed to neither initConfig nor changeConfig",
@@ -32,15 +37,16 @@ final class ShardMapHistory {
         }
         if let other = returned[config.number], other != config {
             throw failure(
-                "but an earlier query returned \(other), which has the same number",
+                "but \(query(of: config.number)) returned \(other), which has the same number",
                 "Can only one controller take a number? Does a controller find out what a put's `maybe` meant?")
         }
         guard config.number >= floor else {
             throw failure(
-                "but configuration \(floor) was current before the query began",
+                "but \(query(of: floor)) had returned configuration \(floor) before this one began",
                 "Can a controller that is late overwrite a newer configuration? Does query() always read the store?")
         }
         guard returned.updateValue(config, forKey: config.number) == nil else { return }
+        firstCallers[config.number] = name
         for (shard, group) in config.shards.enumerated() { assigned[group, default: []].insert(shard) }
         if config.number > latest.number { latest = config }
     }

@@ -85,7 +85,9 @@ extension ShardedStoreCluster {
         guard let shard = (0..<ShardMap.shardCount).first(where: { !served.contains($0) }) else { return }
         throw LabFailure(
             .misuse,
-            message: "a client has read a key of shard \(shard), but no group reports that it serves it. \(situation)",
+            message: """
+                a client has read a key of shard \(shard), but no running group reports that it serves it. \(situation)
+                """,
             question: """
                 Does inspect() compute the served shards from the state that decides whether a request is refused? \
                 Does a group answer gets for a shard that it does not serve?
@@ -115,7 +117,7 @@ extension ShardedStoreCluster {
                 """,
             question: """
                 Which request does the controller repeat, and what is the reply? Does a group acknowledge a step that \
-                it has already taken?\(controllers.count > 1 ? " Does a controller stop when its change is done?" : "")
+                it has already taken?
                 """)
         failure.lastEvent = call.since + .seconds(15)
         return failure

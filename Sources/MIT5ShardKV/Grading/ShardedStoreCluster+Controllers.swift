@@ -8,9 +8,12 @@ extension ShardedStoreCluster {
         let limit: Duration = .seconds(2)
         world.enforces(limit, .changeIncomplete, citing: Rubric.changesWait)
         func failure(_ problem: String, _ question: String) -> LabFailure {
-            LabFailure(
+            // A change also queries, before and after `changeConfig`.
+            let isInQuery: Bool = controller.call != nil && controller.call?.next == nil
+            let method: String = isInQuery ? "query()" : "changeConfig"
+            return LabFailure(
                 .changeIncomplete, nodes: [controller.machineNumber] + self[group].numbers,
-                message: "\(controller.name)'s changeConfig \(problem). \(situation)", question: question
+                message: "\(controller.name)'s \(method) \(problem). \(situation)", question: question
             ).citing(Rubric.changesWait)
         }
         self[group].crashAll()

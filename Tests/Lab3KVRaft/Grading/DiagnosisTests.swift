@@ -130,7 +130,8 @@ final class DiagnosisTests: XCTestCase {
 
     func testStallShowsTheFirstCopyWithoutAResult() throws {
         try assertReport(
-            with: .ignoresRepeats, says: ["request was committed", "the replay stops here", "becomes the leader"],
+            with: .ignoresRepeats,
+            says: ["request was committed", "of the committed copies", "the replay stops here", "becomes the leader"],
             marks: "entry 7.*no change seen")
     }
 

@@ -92,7 +92,7 @@ final class SingleServerCheckTests: XCTestCase {
         let failure = run(Clerk.self) {
             try await $0.makeLock(ForgetfulLock.self, named: "a", for: $0.makeClient()).acquire()
         }
-        XCTAssertEqual(failure?.message.contains("the key holds the value of its own put"), true)
+        XCTAssertEqual(failure?.message.contains("any client has read came from its own put"), true)
     }
 
     func testReachableBytesCountsEachObjectOnce() {

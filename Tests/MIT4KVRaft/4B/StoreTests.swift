@@ -118,10 +118,12 @@ final class StoreTests: LabTestCase {
     }
 }
 
+private func names(of servers: [Int]) -> String { servers.sorted().map { "S\($0)" }.joined(separator: " and ") }
+
 private func answered(_ operation: String, by minority: [Int]) -> LabFailure {
     LabFailure(
         .unexpectedAnswer, nodes: minority, section: "8",
-        message: "a \(operation) returned, although its clerk could reach only servers in a minority partition.",
+        message: "a \(operation) returned, although its clerk could reach only \(names(of: minority)), a minority.",
         question: """
             Does every request, including a get, go through the log before the server answers it? Does the clerk keep \
             trying for as long as it has no answer?
@@ -131,8 +133,10 @@ private func answered(_ operation: String, by minority: [Int]) -> LabFailure {
 private func latePut(at minority: [Int], after limit: Duration) -> LabFailure {
     LabFailure(
         .tooSlow, nodes: minority, section: "8",
-        message:
-            "a put that was waiting on a minority had not completed \(limit.inSeconds) s after the network healed.",
+        message: """
+            a client was waiting on \(names(of: minority)), a minority. Neither its put nor a retry with a newer \
+            version had returned ok \(limit.inSeconds) s after the network healed.
+            """,
         question: """
             Does the clerk leave a server that has not replied for a few hundred milliseconds? Does it pause only \
             briefly between rounds?

@@ -47,7 +47,7 @@ final class ReplicationCheckTests: XCTestCase {
     }
 
     func testLaggingReplicaIsReported() {
-        assert(counter(ExecutesLocally.self) { _ in }, .replicaLags, says: "another server reached 1 after 1")
+        assert(counter(ExecutesLocally.self) { _ in }, .replicaLags, says: "although S0 had reached 1 after 1")
     }
 
     func testBlockedSubmitIsReportedAsUnanswered() {

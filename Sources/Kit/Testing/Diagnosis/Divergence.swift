@@ -127,7 +127,7 @@ struct Divergence {
         let name: String = "`\(changes[0].property.name)`"
         return Clue(
             "With commit index \(first.index), \(first.words) and \(second.words) differed in \(name).",
-            steps.contains(where: \.isRestoration)
+            steps.contains(where: { $0.isRestoration && $0.to.status.snapshotIndex > 0 })
                 ? "Does a snapshot hold \(name) as of exactly its index, and does loading one replace all of it?"
                 : """
                 Does anything but a committed entry change \(name), such as a handler? Does executing an entry depend \

@@ -5,7 +5,6 @@ final class ExecutionOrder: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     private unowned let world: World
-    private let hasSnapshots: Bool
     /// Each request, with the server that executed it first.
     private var sequence: [(request: ReplicatedCounter.Request, server: Int)] = []
     /// Each request's position in the sequence, counting from 1.
@@ -13,10 +12,10 @@ final class ExecutionOrder: @unchecked Sendable {
     /// The state at the end of the sequence.
     private(set) var latest: ReplicatedCounter.State = ReplicatedCounter.State()
 
-    init(in world: World, hasSnapshots: Bool) {
-        self.world = world
-        self.hasSnapshots = hasSnapshots
-    }
+    init(in world: World) { self.world = world }
+
+    /// The server that first reached `latest`.
+    var serverOfLatest: Int { sequence.last?.server ?? 0 }
 
     /// - Parameter state: the server's counter after the request.
     func server(_ server: Int, didExecute request: ReplicatedCounter.Request, reaching state: ReplicatedCounter.State) {
@@ -53,13 +52,6 @@ final class ExecutionOrder: @unchecked Sendable {
     }
 
     private func violate(_ kind: LabFailure.Kind, by servers: [Int], _ message: String, _ question: String) {
-        let aboutSnapshots = """
-             Does a snapshot carry the index of the last entry that it reflects? Does the server restore every \
-            snapshot that Raft delivers?
-            """
-        world.violate(
-            LabFailure(
-                kind, nodes: servers.uniqued(), section: "2", message: message,
-                question: question + (hasSnapshots ? aboutSnapshots : "")))
+        world.violate(LabFailure(kind, nodes: servers.uniqued(), section: "2", message: message, question: question))
     }
 }

@@ -82,7 +82,7 @@ extension RSMCluster: Cluster {
             model.asksCandidates = world.revision.attacksChangesOfLeader
             let adversary = Adversary(against: [cluster.servers.target], within: model, in: world)
             let demand = ProgressRequirement(
-                .unanswered, citing: Rubric.quorumsAnswer, lack: "no call of submit returned a response",
+                .unanswered, citing: Rubric.quorumsAnswer, lack: "no call returned a response to a new increment",
                 question: questionOfProgress, situation: { cluster.situation },
                 work: { connected in
                     _ = try await cluster.retry(.increment, among: connected, until: world.now + .seconds(120))

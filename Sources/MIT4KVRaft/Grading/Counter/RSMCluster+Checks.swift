@@ -25,26 +25,30 @@ extension RSMCluster {
         world.enforces(Self.responseTimeout, .unanswered)
         let start = world.now
         let candidates = candidates ?? Array(0..<servers.size)
-        if let value = try await retry(operation, among: candidates, until: start + Self.responseTimeout) {
-            return value
-        }
+        var asked: Set<Int> = []
+        let value: Int? = try await retry(
+            operation, among: candidates, until: start + Self.responseTimeout, didSubmit: { _ = asked.insert($0) })
+        if let value { return value }
         throw LabFailure(
             .unanswered, nodes: candidates, since: start, section: "8",
             message: """
-                the test submitted \(operation.rawValue) requests to \(servers.names(candidates)) for \
-                \(Self.responseTimeout.inSeconds) s, but no call returned a response. \(situation)
+                the test submitted one \(operation.rawValue) operation to \(servers.names(asked.sorted())), but no \
+                call returned a response to it within \(Self.responseTimeout.inSeconds) s. \(situation)
                 """,
             question: Self.questionOfProgress)
     }
 
+    /// - Parameter didSubmit: gets the server of each attempt.
     /// - Returns: the counter's value in the first response; nil if there is none by the deadline.
     func retry(
-        _ operation: ReplicatedCounter.Operation, among candidates: [Int], until deadline: VirtualTime
+        _ operation: ReplicatedCounter.Operation, among candidates: [Int], until deadline: VirtualTime,
+        didSubmit: (Int) -> Void = { _ in }
     ) async throws -> Int? {
         while world.now < deadline {
             for server in candidates.filter({ $0 >= leader }) + candidates.filter({ $0 < leader }) {
                 guard world.now < deadline, servers.isConnected(server), let call = submit(operation, to: server)
                 else { continue }
+                didSubmit(server)
                 try await world.wait(within: deadline - world.now, lookingEvery: .milliseconds(5)) { call.hasReturned }
                 guard let value = call.value else { continue }
                 leader = server
@@ -60,6 +64,7 @@ extension RSMCluster {
     public func expectEqualCounters() async throws {
         let limit = Duration.seconds(30)
         let goal = order.latest
+        let first: Int = order.serverOfLatest
         world.enforces(limit, .replicaLags)
         let laggard = { [self] in servers.connectedServers.first { counter(of: $0)?.executed ?? 0 < goal.executed } }
         try await world.wait(within: limit) {
@@ -78,8 +83,8 @@ extension RSMCluster {
         throw LabFailure(
             .replicaLags, nodes: [server], section: "2",
             message: """
-                S\(server)'s counter is \(state.value) after \(state.executed) requests, although \
-                \(limit.inSeconds) s ago another server reached \(goal.value) after \(goal.executed). \(situation)
+                S\(server)'s counter is \(state.value) after \(state.executed) requests, although S\(first) had \
+                reached \(goal.value) after \(goal.executed) at least \(limit.inSeconds) s earlier. \(situation)
                 """,
             question: """
                 Does every server execute the committed requests, even if it does not lead and no call is waiting? \

@@ -21,7 +21,7 @@ where Machine.Service == ReplicatedCounter {
     package internal(set) var leader: Int = 0
 
     init(size: Int, world: World, maxRaftState: Int?) {
-        let order = ExecutionOrder(in: world, hasSnapshots: maxRaftState != nil)
+        let order = ExecutionOrder(in: world)
         self.order = order
         self.maxRaftState = maxRaftState
         let make: RaftCluster<Machine.Raft>.Maker = { node, peers, me, _ in

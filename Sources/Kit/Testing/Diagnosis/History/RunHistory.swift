@@ -16,6 +16,8 @@ package final class RunHistory: TraceListener {
     private(set) var notes: [(time: VirtualTime, machine: Int, text: String)] = []
     /// When each machine last crashed, up to the failure.
     private(set) var crashes: [Int: VirtualTime] = [:]
+    /// The crashes of clients, each with the index of the client's latest operation and whether that was pending.
+    private var clientCrashes: [(time: VirtualTime, operation: Int, isDuringCall: Bool)] = []
     /// Whether the replay stopped before the run's end, because it had seen enough.
     package private(set) var isCutShort: Bool = false
     /// When the last reply was sent.
@@ -113,9 +115,27 @@ package final class RunHistory: TraceListener {
         if event.kind.code == TraceKind.note.code { notes.append((event.time, machine, event.text ?? "")) }
         guard event.kind.code == TraceKind.crashed.code else { return }
         if event.time < horizon { crashes[machine] = event.time }
-        guard let server = server(on: machine) else { return }
+        guard let server = server(on: machine) else { return noteCrash(ofClient: machine, at: event.time) }
         server.status = Status(epoch: server.status.epoch, incarnation: server.status.incarnation)
         activate(machine)
+    }
+
+    /// Times alone cannot order a crash and a return at the same instant.
+    private func noteCrash(ofClient machine: Int, at time: VirtualTime) {
+        guard let index = service.operations.lastIndex(where: { $0.machine == machine }) else { return }
+        clientCrashes.append((time: time, operation: index, isDuringCall: service.operations[index].end == nil))
+    }
+
+    /// When a client crashed during an operation, or else since the call of its previous one.
+    func crash(affecting operation: Operation) -> (time: VirtualTime, isDuringCall: Bool)? {
+        guard let index = operations.firstIndex(where: { $0 === operation }) else { return nil }
+        if let crash = clientCrashes.first(where: { $0.operation == index && $0.isDuringCall }) {
+            return (time: crash.time, isDuringCall: true)
+        }
+        guard let previous = operations[..<index].lastIndex(where: { $0.machine == operation.machine }),
+            let crash = clientCrashes.last(where: { $0.operation == previous })
+        else { return nil }
+        return (time: crash.time, isDuringCall: false)
     }
 
     private func update(_ machine: Int, with variables: [(name: String, value: RecordValue)]) {

@@ -51,8 +51,8 @@ struct RequestStory {
         }
         let path: [String] = rows.first { first.to.change(of: $0, to: second.from) == nil } ?? rows[0]
         let table: String = "`\(Array(path.dropLast()).name)`"
-        let before: String =
-            "\(fact) Before the second, \(path.name) was \(focus.text(of: second.from.state[path], length: 50))"
+        let row: String = focus.text(of: second.from.state[path], length: 50)
+        let before: String = "\(fact) Before the second, \(path.name) was \(row) on \(second.from.server.name)"
         if first.to.change(of: path, to: second.from) == nil {
             return Clue(
                 "\(before), as the first had left it.",
@@ -96,10 +96,7 @@ struct RequestStory {
                     $0.completion == end || $0.completion != nil && $0.entry?.commitTime != nil
                 })
             else { return nil }
-            timeline.add("\(operation.client)'s clerk returns from \(operation.call)", at: end, nil)
-            return Clue(
-                "\(operation.words) returned at a moment when no reply to it reached the clerk.",
-                "Does the clerk give up, or answer from its own memory? It must wait for a server's answer.")
+            return returnWithoutReply(at: end, &timeline)
         }
         let copies: [Entry] = operation.entries.filter { !operation.isRead || $0 === answer.entry }
         guard !copies.contains(where: { $0.isCommitted(by: time) }) else { return nil }
@@ -124,6 +121,21 @@ struct RequestStory {
         return Clue(
             "\(replied), but its entry \(entry.index) of term \(entry.term) had been replaced.",
             "Is a waiting request matched by its index alone? Does the clerk try again if its entry is lost?")
+    }
+
+    private func returnWithoutReply(at end: VirtualTime, _ timeline: inout Timeline) -> Clue {
+        let crash: (time: VirtualTime, isDuringCall: Bool)? = history.crash(affecting: operation)
+        if let crash { timeline.add("\(operation.client) crashes", at: crash.time, .essential) }
+        timeline.add("\(operation.client)'s clerk returns from \(operation.call)", at: end, nil)
+        let fact: String = "\(operation.words) returned at a moment when no reply to it reached the clerk."
+        let question: String =
+            "Does the clerk give up, or answer from its own memory? It must wait for a server's answer."
+        guard let crash else { return Clue(fact, question) }
+        let crashed: String = "\(fact) \(operation.client) had crashed at \(crash.time)"
+        guard crash.isDuringCall else { return Clue("\(crashed), and this was its first call since.", question) }
+        return Clue(
+            "\(crashed), during that call.",
+            "Does the clerk return a result when a crash cancels its task? It must throw instead.")
     }
 
     /// An earlier write that a duplicate table could not tell from this one.
@@ -167,8 +179,9 @@ struct RequestStory {
         let effect: String = operation.key == nil ? "add a configuration" : "change the key"
         if let path = key.path, twin == nil, application.indexes.count > 1 {
             timeline.mark(application, path: path)
+            let applied: String = "\(application.to.server.name) applied \(application.words)"
             return Clue(
-                "\(operation.words) is \(last.place). After \(application.words) were applied, the key lacked it.",
+                "\(operation.words) is \(last.place). After \(applied), the key lacked it.",
                 "Did that entry change nothing, or did another of these entries undo it?")
         }
         timeline.add(last, of: operation, nil)
@@ -202,8 +215,9 @@ struct RequestStory {
         else { return nil }
         timeline.add(entry, of: operation, nil)
         let value: String = focus.text(of: step.to.state[path], length: 50)
+        let fact: String = "\(path.name) was \(value) on \(step.to.server.name) at \(entry.place)"
         return Clue(
-            "\(path.name) was \(value) at \(entry.place), but \(server.name) replied \(reply.text(length: 60)).",
+            "\(fact), but \(server.name) replied \(reply.text(length: 60)).",
             "Where does the result of that get come from?")
     }
 }

@@ -56,10 +56,33 @@ struct StuckRequest {
         for copy in [copies.first { $0.reply?.payload === latest.reply?.payload }, copies.first] {
             if let entry = copy?.entry { timeline.add(entry, of: operation, nil) }
         }
-        let count: Int = Set(copies.map(\.entry?.index)).count
         return RequestStory(of: operation, key: KeyHistory(timeline.focus, in: history), in: history).twin
-            ?? Clue(
-                "By \(end), \(operation.client)'s request was committed \(counted(count, "time")); it still waited.",
-                "Does the handler get a result also for a repeated command, and does the caller accept that reply?")
+            ?? clue(about: copies, endingLike: latest)
+    }
+
+    /// States how a server answered the committed copies of the request.
+    /// - Parameter latest: the last copy that had time for a reply.
+    private func clue(about copies: [Exchange], endingLike latest: Exchange) -> Clue {
+        let count: Int = Set(copies.map(\.entry?.index)).count
+        let times: String = counted(count, "time")
+        let name: String = history.world.names[latest.receiver]
+        let fact: String =
+            "By \(history.horizon), \(operation.client)'s request was committed \(times); it still waited."
+        guard let reply = latest.reply?.payload else {
+            let repeated: String = count > 1 ? ", also for a repeated command" : ""
+            return Clue(
+                "\(fact) \(name) had not replied to the copy that was sent at \(latest.sent).",
+                "Does the handler get a result when its entry is executed\(repeated)?")
+        }
+        let same: [Exchange] = copies.filter { $0.receiver == latest.receiver && $0.reply?.payload === reply }
+        let received: Int = same.count(where: { $0.completion != nil })
+        return Clue(
+            """
+            \(fact) \(name) replied \(reply.text(length: 60)) to \(same.count) of the committed copies, and the caller \
+            received \(received) of those replies.
+            """,
+            received > 0
+                ? "Why does \(name) give that reply? If it is the right one, why does the caller not accept it?"
+                : "Why does \(name) give that reply, and does it do so before the caller stops waiting?")
     }
 }

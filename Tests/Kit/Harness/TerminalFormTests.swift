@@ -35,11 +35,11 @@ final class TerminalFormTests: XCTestCase {
 
     func testARowFitsEveryWidthAndKeepsItsCause() {
         let failed = sampleVerdict(failure: LabFailure(.applyMismatch, message: "oops"))
-        for width in 60...120 {
+        for width in 44...120 {
             for name in [test, "T.C/test" + String(repeating: "x", count: 34)] {
                 XCTAssertLessThanOrEqual(row([sampleVerdict()], width: width, name: name).columns, width)
-                XCTAssertLessThanOrEqual(row([failed], width: width, name: name).columns, width)
-                XCTAssert(row([failed], width: width, name: name).contains("  applyMis"))
+                let lines = row([failed], width: width, name: name).split(separator: "\n")
+                XCTAssert(lines.allSatisfy { $0.columns <= width } && lines.last?.hasSuffix("applyMismatch") == true)
             }
         }
     }

@@ -9,6 +9,7 @@
 #include "CPlatform.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -102,6 +103,25 @@ static void receive(const char *bytes, size_t count) {
     if (state == in_output) show_status();
 }
 
+// Ctrl-Z stops `swift test`, but not the tests, whose output would then run into the shell's.
+static void wait_while_suspended(void) {
+#if defined(__linux__) && !defined(QUORUM_PORTABLE)
+    char path[32];
+    snprintf(path, sizeof path, "/proc/%d/stat", (int)watched_group);
+    while (tcgetpgrp(terminal) != watched_group) {
+        char status[256] = "";
+        int file = open(path, O_RDONLY);
+        if (file < 0) return;
+        bool is_suspended = read(file, status, sizeof status - 1) > 0 && strstr(status, ") T ") != NULL;
+        close(file);
+        if (!is_suspended) return;
+        // The shell has written over the line.
+        is_shown = false;
+        usleep(100000);
+    }
+#endif
+}
+
 static _Noreturn void relay(int input) {
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
@@ -110,6 +130,7 @@ static _Noreturn void relay(int input) {
     static char bytes[1 << 16];
     for (ssize_t count; (count = read(input, bytes, sizeof bytes)) != 0;) {
         if (count < 0 && errno != EINTR) break;
+        wait_while_suspended();
         if (count > 0) receive(bytes, (size_t)count);
     }
     if (has_ended || *texts[quorum_status_text] == '\0') _exit(0);

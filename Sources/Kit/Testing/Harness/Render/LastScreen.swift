@@ -54,8 +54,10 @@ struct LastScreen {
 
     private func ending(_ facts: [FailureReport.Fact], _ score: [String], in colours: TerminalStyle? = nil) -> [String]
     {
-        let heading: String = colours?.paint(scoreHeading, .heading) ?? scoreHeading
-        return problem(facts, in: colours) + (score.isEmpty ? [] : ["", heading] + score) + next
+        let heading: [String] = (style?.folded(scoreHeading) ?? [scoreHeading]).map {
+            colours?.paint($0, .heading) ?? $0
+        }
+        return problem(facts, in: colours) + (score.isEmpty ? [] : [""] + heading + score) + next
     }
 
     private func rows(of lines: [String]) -> Int { lines.reduce(0) { $0 + max(1, ($1.columns + width - 1) / width) } }

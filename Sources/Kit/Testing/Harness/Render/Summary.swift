@@ -70,7 +70,7 @@ struct Summary {
         let next: [String] = otherAccident + buildAdvice + (isOver ? extraAdvice + staticCheck + nextStep : [])
         guard let report = focus?.report else {
             return TestSummary(
-                lines: overview + [style?.paint(heading, .heading) ?? heading] + score.map(\.line) + next)
+                lines: overview + (style?.lines(ofHeading: heading) ?? [heading]) + score.map(\.line) + next)
         }
         var screen: LastScreen = LastScreen(
             report: report, scoreHeading: heading, score: score, next: next, style: style)

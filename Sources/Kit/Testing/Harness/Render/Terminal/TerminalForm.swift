@@ -37,7 +37,7 @@ final class TerminalForm: OutputForm {
     func caseWillBegin(_ test: String) {
         current = Case()
         let title: String = TestList.heading(of: test)
-        if title != heading { write(style.folded(title).map { style.paint($0, .heading) }) }
+        if title != heading { write(style.lines(ofHeading: title)) }
         heading = title
         number.store(max(1, count - SelectedTests.following(test).count), ordering: .relaxed)
         StatusLine.show(status(of: test))

@@ -31,6 +31,8 @@ struct TerminalStyle {
         isColoured && !text.isEmpty ? "\u{1b}[\(role.rawValue)m\(text)\u{1b}[0m" : text
     }
 
+    func lines(ofHeading text: String) -> [String] { folded(text).map { paint($0, .heading) } }
+
     func lines(of fact: FailureReport.Fact, width: Int) -> [String] { fact.lines(width: width) { paint($0, .label) } }
 
     /// Wraps a line that is too wide, unless it is a command or a path, which the user must be able to copy.

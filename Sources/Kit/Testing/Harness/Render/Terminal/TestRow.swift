@@ -22,8 +22,6 @@ struct TestRow {
         let start: String = name + "".leftAligned(in: min(nameWidth, max(style.width - 42, 24)) - name.columns)
         let room: Int = style.width - start.columns - 6
         let all: [String] = cells.indices.map { cells[...$0].joined(separator: mark == .passed ? "" : ", ") }
-        // A figure can be missed, but the cause of a failure cannot.
-        let cause: String? = mark == .passed ? nil : cells.first.map { TerminalStyle.clipped($0, to: max(room, 12)) }
         let role: TerminalStyle.Role =
             switch mark {
             case .passed: .passed
@@ -32,7 +30,12 @@ struct TestRow {
             case .skipped: .figures
             }
         let head: String = "  \(style.paint(mark.rawValue, role)) "
-        guard let text = all.last(where: { $0.columns <= room }) ?? cause else { return head + name }
+        guard let text = all.last(where: { $0.columns <= room }) else {
+            // A figure can be missed, but the cause of a failure cannot.
+            guard mark != .passed, let cause = cells.first else { return head + name }
+            let fits: Bool = name.columns + cause.columns + 6 <= style.width
+            return head + name + (fits ? "  " + cause : "\n    " + TerminalStyle.clipped(cause, to: style.width - 4))
+        }
         return head + start + "  " + ([.passed, .skipped].contains(mark) ? style.paint(text, .figures) : text)
     }
 }

@@ -17,6 +17,8 @@ struct CompletedCommands {
     }
 
     var checks: SafetyChecks = .all
+    /// Names a client's machine.
+    var name: (Int) -> String = { _ in "a client" }
     /// The proposed commands that are not yet both complete and executed, in order of proposal.
     private var open: [Entry] = []
     /// The command that each client proposed last, as long as it isn't complete.
@@ -135,7 +137,7 @@ struct CompletedCommands {
         throw LabFailure(
             .resultChanged, nodes: [entry.client], section: "3.2.1",
             message: """
-                a client received the result \(oneLine(bytes: Array(received.utf8))) for this command: \
+                \(name(entry.client)) received the result \(oneLine(bytes: Array(received.utf8))) for this command: \
                 \(entry.command.oneLine). When it was executed, its result was \(oneLine(bytes: Array(actual.utf8))).
                 """,
             question: """
@@ -150,7 +152,7 @@ struct CompletedCommands {
             .beforeMarker, nodes: [server], term: view.term, section: "3.3",
             message: """
                 S\(server) has executed this command, which was accepted in \(view.oneLine), before the marker of that \
-                view: it is still in \(older.oneLine). The command: \(entry.command.oneLine).
+                view. It is in \(older.oneLine). The command: \(entry.command.oneLine).
                 """,
             question: """
                 Does a new leader refuse commands until it has executed its own marker?
@@ -164,8 +166,10 @@ struct CompletedCommands {
     /// leader can recover it.
     /// - Parameters:
     ///   - states: the last observed state of each server. A server that is down still has its disk.
+    ///   - server: the one whose state has just changed; nil if a client has just returned.
     ///   - members: returns the members of a view.
-    func checkRecords(_ states: [Int: CurpState], members: (View) -> [Int]) throws(LabFailure) {
+    func checkRecords(_ states: [Int: CurpState], after server: Int? = nil, members: (View) -> [Int]) throws(LabFailure)
+    {
         for entry in open where entry.isComplete && !isExecuted(entry.command.id) {
             let members = members(entry.view)
             let holders = members.filter { member in
@@ -176,12 +180,13 @@ struct CompletedCommands {
             let needed = superquorum(of: members.count)
             guard holders.count < needed else { continue }
             let names = holders.isEmpty ? "none" : holders.map { "S\($0)" }.joined(separator: ", ")
+            // The holders have done nothing wrong, so their steps must not be marked.
             throw LabFailure(
-                .notRecoverable, nodes: holders, term: entry.view.term, section: "3.4",
+                .notRecoverable, nodes: [server ?? entry.client], term: entry.view.term, section: "3.4",
                 message: """
-                    a client treated this command as complete: \(entry.command.oneLine). No server has executed it, \
+                    \(name(entry.client)) treated this command as complete: \(entry.command.oneLine). No server has executed it, \
                     and only \(holders.count) of \(members.count) members have it on record in \(entry.view.oneLine): \
-                    \(names). Recovery needs \(needed), including the leader.
+                    \(names). Recovery needs \(needed).
                     """,
                 question: """
                     Does the clerk count a superquorum of replies from one view, including the leader's? Does a \

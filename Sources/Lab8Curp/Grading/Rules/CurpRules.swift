@@ -41,6 +41,7 @@ final class CurpRules {
         self.world = world
         self.probe = probe
         commands.checks = world.checks
+        commands.name = { [unowned world] in world.names[$0] }
     }
 
     /// Whether any leader has opened a view.
@@ -81,7 +82,7 @@ final class CurpRules {
             }
             guard state.commands != last?.commands || state.view != last?.view else { return }
             try records.check(state, of: server) { isExecutedAnywhere($0) }
-            if commands.hasEarlyCompletions { try commands.checkRecords(states, members: probe.members) }
+            if commands.hasEarlyCompletions { try commands.checkRecords(states, after: server, members: probe.members) }
         }
     }
 

@@ -168,8 +168,9 @@ struct StepSelector {
         }
         machines.formUnion(chain.prefix(3).map { steps[$0].machine })
         add(chain.prefix(3) + chain.filter(isRelevant), atMost: 5, spacing: 3)
-        // A client only passes on a wrong result.
-        guard isSafety, groups[steps[violation].machine] == nil, steps[violation].kind == .receive,
+        // A client only passes on a wrong result. A precursor, such as an early return, is its own mistake.
+        guard isSafety, failure["isPrecursor"] != .flag(true), groups[steps[violation].machine] == nil,
+            steps[violation].kind == .receive,
             let sender = steps[violation].sources.first
         else { return }
         evidence.insert(sender)

@@ -97,7 +97,7 @@ extension RunResult {
             failure.nodes = Array(stall.machines.prefix(1))
         }
         return Causes(
-            in: record, of: .fields(fields(of: failure, nil)),
+            in: record, of: .fields(fields(of: failure, nil) + [("isPrecursor", .flag(failure.kind.isPrecursor))]),
             isAtStep: failure.since == nil
                 && (failure.isOfRule || failure.severity == .safety || failure.isMisbehaviour),
             limit: LabEnvironment.current.events, isExplained: recording?.conformance?.stall?.exchange != nil)

@@ -377,9 +377,9 @@ extension PaxosCluster {
     /// Checks that once a read has returned a value, all later reads return it. An earlier read may return nil, if its
     /// majority misses a single vote that the next reader finds and completes.
     fileprivate func expectOneValue(of x: Instance) async throws {
-        let values = [
-            try await end(of: read(x, by: 0)), try await end(of: read(x, by: 1)), try await end(of: read(x, by: 2)),
-        ]
+        var values: [PaxosValue?] = []
+        // Where one promise covers all versions of a key, a read competes with every proposal that is still running.
+        for server in 0..<3 { values.append(try await end(of: read(x, by: server), within: 300)) }
         guard Set(values.drop { $0 == nil }).count > 1 else { return }
         throw wrongDecision(
             """

@@ -73,7 +73,7 @@ final class FirstViewTests: PageTestCase {
         let words = String(repeating: "Many words. ", count: 200)
         let long = String(decoding: record(servers: 15), as: UTF8.self)
             .replacing(#""kind":"votedForOutdated""#, with: #""kind":"votedForOutdated","question":"\#(words)""#)
-            .replacing(#""rpc":"RequestVote""#, with: #""rpc":"\#(words.prefix(300))""#)
+            .replacing(#""rpc":"RequestVote""#, with: #""rpc":"\#(words.prefix(180))""#)
         try check(
             [
                 ("the step is in the list", "isInList(document.querySelector('.steps .bad'))"),

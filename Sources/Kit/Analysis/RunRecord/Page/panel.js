@@ -173,7 +173,8 @@ function showViolation() {
   const item = list?.querySelector('.bad') ?? list?.querySelector(':scope > .steps > :last-child');
   if (!item) return;
   item.closest('details')?.setAttribute('open', '');
-  list.scrollTop = item.getBoundingClientRect().bottom - list.getBoundingClientRect().bottom + 4;
+  const [box, frame] = [item.getBoundingClientRect(), list.getBoundingClientRect()];
+  list.scrollTop = Math.min(box.bottom - frame.bottom + 4, box.top - frame.top);
   if (!violation.length) return;
   scrollToLane(heightOf(violation.at(-1).on));
   draw();

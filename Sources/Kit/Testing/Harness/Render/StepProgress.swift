@@ -153,10 +153,11 @@ struct StepProgress {
         {
             return (found.page.lab, found.step.number) == (own.lab, step.number) ? nil : found
         }
-        guard !entry.isUnspecific, let found = own.step(teaching: citation, violatedIn: entry.test),
-            found.number != step.number
-        else { return nil }
-        return (own, found)
+        guard let found = own.step(teaching: citation, violatedIn: entry.test), found.number != step.number else {
+            return nil
+        }
+        // A general requirement is no reason to go back, but a safety rule of a later step is still worth reading.
+        return !entry.isUnspecific || citation.severity == .safety && found.number > step.number ? (own, found) : nil
     }
 
     /// Whether the student is past the first step of a part that a run takes for not started. That step's code need

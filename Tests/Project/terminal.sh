@@ -96,7 +96,7 @@ if accident == "spin", getenv("LAB_SHARE") != nil { while true {} }
 if accident == "crash", getenv("LAB_SHARE") == nil { print("open:", (0..<999).count { fcntl($0, F_GETFD) >= 0 }) }
 if accident == "words" { print("unfinished", terminator: ""); FileHandle.standardError.write(Data("<error>".utf8)) }
 if accident == "chatter", node.name == "S0" { for line in 1...2000 { print("第\(line)次选举") }; node.log("再见"); abort() }
-precondition(accident == "words" || accident == "none" || draw != 7 && (accident != "crash" || draw > 3))
+precondition(draw != 7 && (accident != "crash" || draw > 3) || accident == "words" || accident == "none")
 SWIFT
 sed -i -e '1i import Foundation' -e "/func run()/r $work/accident" "$LAB_SOLUTION/Lab2Raft/Raft.swift"
 expect 1 "First failure: " on_terminal "CI=true LAB_SEEDS=99 $swift_test --filter 'testInitialElection|testReElection'"

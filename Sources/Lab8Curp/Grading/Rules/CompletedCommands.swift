@@ -184,9 +184,9 @@ struct CompletedCommands {
             throw LabFailure(
                 .notRecoverable, nodes: [server ?? entry.client], term: entry.view.term, section: "3.4",
                 message: """
-                    \(name(entry.client)) treated this command as complete: \(entry.command.oneLine). No server has executed it, \
-                    and only \(holders.count) of \(members.count) members have it on record in \(entry.view.oneLine): \
-                    \(names). Recovery needs \(needed).
+                    \(name(entry.client)) treated this command as complete: \(entry.command.oneLine). No server has \
+                    executed it, and only \(holders.count) of \(members.count) members have it on record in \
+                    \(entry.view.oneLine): \(names). Recovery needs \(needed).
                     """,
                 question: """
                     Does the clerk count a superquorum of replies from one view, including the leader's? Does a \

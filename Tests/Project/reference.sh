@@ -94,7 +94,7 @@ mkdir "$work/bin"
 # shellcheck disable=SC2016 # The script expands them.
 printf '#!/bin/sh\nPATH=${PATH#*:}\nswift "$@" && LAB_SOLUTION=reference exec swift "$@"\n' >"$work/bin/swift"
 chmod +x "$work/bin/swift"
-PATH=$work/bin:$PATH expect 2 "another command has replaced" "$labs" replay testInitialElection
+PATH=$work/bin:$PATH expect 3 "another command has replaced" "$labs" replay testInitialElection
 
 # --- labs compare
 

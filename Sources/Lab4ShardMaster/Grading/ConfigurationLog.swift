@@ -10,7 +10,7 @@ import LabKit
 package struct ConfigurationLog: Sendable {
     private(set) var known: [Int: ShardConfig] = [:]
     /// Where each configuration was first observed. Configuration 0 has no source, because the contract defines it.
-    private var sources: [Int: String] = [:]
+    private var sources: [Int: (words: String, nodes: [Int])] = [:]
     /// The requests that have not produced a configuration yet.
     private var outstanding: [Int: ShardRequest] = [:]
     /// The requests that have produced a configuration but have not returned yet.
@@ -149,7 +149,7 @@ package struct ConfigurationLog: Sendable {
         guard config.number > .min, config.number < .max - 1 else {
             throw ReportedNumber(config.number, as: "a configuration's number", from: source()).misuse(nodes: nodes)
         }
-        sources[config.number] = source()
+        sources[config.number] = (source(), nodes)
         checkOwners(of: config, nodes)
         known[config.number] = config
         if let former = known[config.number - 1] { try checkStep(from: former, to: config, nodes) }
@@ -159,7 +159,7 @@ package struct ConfigurationLog: Sendable {
     private func difference(
         of config: ShardConfig, from other: ShardConfig, _ nodes: [Int], _ source: String
     ) -> LabFailure {
-        let earlier: String = sources[config.number].map { "earlier \($0) showed it as" } ?? "it must be"
+        let earlier: String = sources[config.number].map { "earlier \($0.words) showed it as" } ?? "it must be"
         var details: String = serversThatDiffer(in: config, from: other)
         // Some descriptions omit the owners.
         if describe(config) == describe(other),
@@ -177,7 +177,8 @@ package struct ConfigurationLog: Sendable {
             question += " Only the owners differ. Do they depend on the order of a dictionary's keys?"
         }
         return LabFailure(
-            .configurationsDiffer, nodes: nodes, index: config.number,
+            .configurationsDiffer, nodes: (nodes + (sources[config.number]?.nodes ?? [])).uniqued(),
+            index: config.number,
             message: """
                 \(source) shows configuration \(config.number) as \(describe(config)), but \(earlier) \
                 \(describe(other)).\(details)
@@ -324,7 +325,7 @@ package struct ConfigurationLog: Sendable {
 
     /// Says where a configuration was first observed, in a sentence with a leading space.
     private func origin(of config: ShardConfig) -> String {
-        sources[config.number].map { " Configuration \(config.number) was first shown by \($0)." } ?? ""
+        sources[config.number].map { " Configuration \(config.number) was first shown by \($0.words)." } ?? ""
     }
 
     /// Describes the first few groups that are new or have different servers. Each sentence has a leading space.

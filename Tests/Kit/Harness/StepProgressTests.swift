@@ -112,6 +112,36 @@ final class StepProgressTests: XCTestCase {
         XCTAssertFalse(progress.needsLatestReport)
     }
 
+    func testAMuchSmallerTestOfTheStepThatTeachesTheRuleIsShown() {
+        let page = LabPage(
+            lab: "Lab2Raft",
+            text: ["`testA`", "`testB`", "`testC`"].enumerated().map { number, test in
+                "### Step \(number + 1): s\n\(number == 2 ? "2A.2" : "")\nswift test --filter Lab2A\n\n**Tests:** \(test)"
+            }.joined(separator: "\n"))
+        func progress(steps: [Int]) -> StepProgress {
+            let entries = zip(tests, steps).map { test, steps in
+                var verdict = sampleVerdict(failure: LabFailure(.votedTwice, message: "oops"))
+                verdict.finding = Finding(
+                    verdict.failure!,
+                    Citation(kind: "votedTwice", severity: .safety, requirement: "2A.2", sentence: nil))
+                verdict.statistics.steps = steps
+                var entry = Gradebook.Entry(test: test, points: 1)
+                entry.add(verdict)
+                entry.report = FailureReport(test: test, seed: 1, width: 80)
+                entry.report?.excerpt = .init(.evidence, "a step")
+                return entry
+            }
+            return StepProgress(entries: entries) { _ in page }
+        }
+        XCTAssertEqual(progress(steps: [100, 10, 51]).focus?.test, tests[0])
+        XCTAssertFalse(progress(steps: [100, 10, 51]).needsLatestReport)
+        XCTAssertEqual(progress(steps: [100, 10, 50]).focus?.test, tests[2])
+        XCTAssert(progress(steps: [100, 10, 50]).needsLatestReport)
+        XCTAssertEqual(
+            words(progress(steps: [100, 10, 50])), "A test of step 1 violates this rule too. It is taught in step 3, s:"
+        )
+    }
+
     func testWithinAStepSeverityDecidesAndThenThePage() {
         XCTAssertEqual(progress("BC", ["B": .noLeader, "C": .noLeader]).focus?.test, tests[2])
         XCTAssertEqual(progress("CB", ["B": .votedTwice, "C": .noLeader]).focus?.test, tests[1])

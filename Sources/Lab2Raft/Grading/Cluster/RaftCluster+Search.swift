@@ -75,7 +75,8 @@ extension RaftCluster {
     /// The requirement that a quorum commits a new command. The check resubmits it, as a client would.
     package func newCommand(citing requirement: String, situation: @escaping () -> String) -> ProgressRequirement {
         ProgressRequirement(
-            .noAgreement, citing: requirement, lack: "no new command, of which each had 2 s, was applied",
+            .noAgreement, citing: requirement,
+            lack: "none of the 2-second attempts to get a new command applied succeeded",
             question: """
                 If there is a leader, it needs every connected follower. In the timeline, read the replies of the one \
                 that makes no progress: does the leader act on each of its rejections? If there is no leader, why \

@@ -36,16 +36,20 @@ package struct Causes: Sendable {
     /// - Parameters:
     ///   - record: the lines between the header and the verdict.
     ///   - failure: the verdict's `failure`.
+    ///   - departure: the departure from the paper that the report shows.
     ///   - isAtStep: whether a particular step caused the failure. False for a stall.
     ///   - limit: the most steps to select; nil for the usual number.
     ///   - isExplained: whether the report already names the stuck server and its exchange, and so needs less.
     package init(
-        in record: [UInt8], of failure: RecordValue, isAtStep: Bool, limit: Int? = nil, isExplained: Bool = false
+        in record: [UInt8], of failure: RecordValue, after departure: Departure? = nil, isAtStep: Bool,
+        limit: Int? = nil, isExplained: Bool = false
     ) {
         let (events, isComplete) = Self.events(
-            in: record, before: failure, mostLines: isExplained && limit == nil ? Self.mostLines / 4 : Self.mostLines)
+            in: record, before: failure, around: departure,
+            mostLines: isExplained && limit == nil ? Self.mostLines / 4 : Self.mostLines)
         let run = RecordedRun(events: events)
-        let selector = StepSelector(run, failure: failure, isAtStep: isAtStep, limit: limit ?? Self.usualLimit)
+        let selector = StepSelector(
+            run, failure: failure, departure: departure, isAtStep: isAtStep, limit: limit ?? Self.usualLimit)
         let steps = selector.steps
         // Sort by last line, because simultaneous messages are not always handled in their order of arrival.
         let chosen = selector.chosen.sorted { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }
@@ -126,11 +130,11 @@ package struct Causes: Sendable {
         }
     }
 
-    /// The events up to the failure. For a long run, it reads only the last ones, the evidence, and those around the
-    /// start of a stall.
-    private static func events(in record: [UInt8], before failure: RecordValue, mostLines: Int) -> (
-        [RecordEvent], isComplete: Bool
-    ) {
+    /// The events up to the failure. For a long run, it reads only the last ones, the evidence, and those around a
+    /// departure and the start of a stall.
+    private static func events(
+        in record: [UInt8], before failure: RecordValue, around departure: Departure?, mostLines: Int
+    ) -> ([RecordEvent], isComplete: Bool) {
         var starts = [0]
         record.withUnsafeBytes { bytes in
             guard let base = bytes.baseAddress else { return }
@@ -156,6 +160,15 @@ package struct Causes: Sendable {
         // Always read the first lines, which declare the servers.
         var ranges = [0..<200, onset.map { $0..<$0 + mostLines / 2 } ?? 0..<0]
         ranges += NamedEvidence(of: failure).lines(in: record, starts: starts)
+        if let departure {
+            let last: Int = count(until: Int(departure.time))
+            // The role before the last one is needed to show a change.
+            let roles: [Int] = NamedEvidence.lines(containing: "\"role\":", in: record, starts: starts)
+                .filter { $0 < last }.reversed().lazy.filter { event($0)?.machine == departure.machine }.prefix(2)
+                .map(\.self)
+            ranges.append(max(0, min(last, roles.last ?? last, last - 400), last - mostLines / 2)..<last + 50)
+            ranges += roles.map { max(0, $0 - 400)..<$0 + 50 }
+        }
         let tail = end - (onset == nil ? mostLines : mostLines / 2)
         let indices = Set(ranges.joined()).filter { $0 < tail }.sorted() + (tail..<end)
         return (indices.compactMap(event), false)

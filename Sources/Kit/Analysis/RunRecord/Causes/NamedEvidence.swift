@@ -97,7 +97,7 @@ struct NamedEvidence {
     }
 
     /// The lines in which `text` occurs without a digit after it. `strstr` is many times faster than parsing them.
-    private static func lines(containing text: String, in record: [UInt8], starts: [Int]) -> [Int] {
+    static func lines(containing text: String, in record: [UInt8], starts: [Int]) -> [Int] {
         (record + [0]).withUnsafeBytes { bytes in
             guard let base = bytes.bindMemory(to: CChar.self).baseAddress else { return [] }
             var found: [Int] = []

@@ -37,9 +37,10 @@ struct StepSelector {
     /// - Parameters:
     ///   - run: the run up to the failure.
     ///   - failure: the record's `failure`.
+    ///   - departure: the departure from the paper that the report shows.
     ///   - isAtStep: whether a particular step caused the failure. False for a stall.
     ///   - limit: the most steps to choose, apart from the evidence.
-    init(_ run: RecordedRun, failure: RecordValue, isAtStep: Bool, limit: Int) {
+    init(_ run: RecordedRun, failure: RecordValue, departure: Departure?, isAtStep: Bool, limit: Int) {
         self.run = run
         self.failure = failure
         self.limit = limit
@@ -65,6 +66,7 @@ struct StepSelector {
         } else if !isSafety || !subjects.areNamed {
             addStall()
         }
+        if let departure { addSteps(before: departure) }
         addLateRefusal()
         addSubjects()
         addRecentHistory()
@@ -248,6 +250,17 @@ struct StepSelector {
     }
 
     // MARK: - Context
+
+    /// Adds a departure's own step, and the server's last change of role before it.
+    private mutating func addSteps(before departure: Departure) {
+        let own: [Int] = newestFirst.filter {
+            steps[$0].machine == departure.machine && steps[$0].time <= departure.time && !steps[$0].isSetUp
+        }
+        let role: Int? = own.first { steps[$0].changes.contains { $0.name == "role" && $0.old != $0.new } }
+        let atOnce: [Int] = own.prefix { steps[$0].time == departure.time }.filter { steps[$0].kind != .held }
+        let last: [Int] = atOnce.isEmpty ? own.filter { steps[$0].isRequest } : atOnce
+        add(last.prefix(1) + [role].compactMap(\.self) + last.dropFirst().prefix(1), atMost: 3, spacing: 2)
+    }
 
     /// Adds the recent steps that explain the state of the machines involved.
     private mutating func addRecentHistory() {

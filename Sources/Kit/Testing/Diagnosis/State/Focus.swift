@@ -8,6 +8,8 @@ struct Focus {
     var clients: [String] = []
     var shard: Int?
     var columns: ShardColumns?
+    /// The number of a configuration.
+    var configuration: Int?
 
     func isKey(_ label: String) -> Bool { key.map { label == "[\"\($0)\"]" } == true }
 
@@ -61,7 +63,10 @@ struct Focus {
             value.children.count <= 12 && value.children.allSatisfy { $1.text.utf8.count <= 8 && $1.kind == .scalar }
         if value.kind == .list, isFlat { return "[\(value.children.map(\.value.text).joined(separator: ", "))]" }
         let all: [Value.Child] = value.children.sorted { ($0.label.count, $0.label) < ($1.label.count, $1.label) }
-        let wanted: [Value.Child] = all.filter { row(in: [$0.label]) != nil || $0.label.numbers.contains(shard ?? -1) }
+        let wanted: [Value.Child] = all.filter { label, child in
+            row(in: [label]) != nil || label.numbers.contains(shard ?? -1)
+                || child.isConfiguration && Int(child.children[0].value.text) == configuration ?? -1
+        }
         let shown: [Value.Child] =
             wanted.isEmpty || isFlat && rows > 2 ? all.suffix(isFlat ? 2 * rows : rows) : wanted.suffix(rows + 1)
         let items: [String] = shown.map { label, child in

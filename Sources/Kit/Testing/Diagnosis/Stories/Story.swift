@@ -195,6 +195,7 @@ struct Story {
             }
             shard.addSteps(to: &timeline, of: history.groups, until: end, marks: false)
         } else if let server = servers.first {
+            timeline.focus.configuration = failure.index
             addLastSteps(of: server)
         }
         for server in servers.prefix(2) { timeline.addRestoration(of: server, until: end) }
@@ -208,8 +209,15 @@ struct Story {
                     || $0.from.status.configuration != $0.to.status.configuration)
         }
         // A failure's index is the number of a configuration.
+        let path: [String] = [StateReader.inspection, ".configurations", "[\(failure.index ?? -1)]"]
+        let overwriting: Transition? = server.steps.last { $0.to.time <= end && $0.change(of: path)?.old != nil }
+        if let overwriting {
+            let new: String = focus.text(of: overwriting.to.state[path])
+            timeline.add(overwriting, effect: "replaces \(path.name) with \(new)", nil)
+        }
         let cause: Transition? =
-            failure.index.flatMap { number in steps.first { $0.to.status.configuration ?? -1 >= number } }
+            overwriting ?? failure.index.flatMap { number in steps.first { $0.to.status.configuration ?? -1 >= number }
+            }
             ?? steps.last { $0.to.time == end && failure.severity == .safety }
         if let cause {
             let key: KeyHistory = KeyHistory(focus, in: history)
@@ -223,7 +231,8 @@ struct Story {
             }
             if let lost, failure.index == nil { timeline.add(lost, of: nil, nil) }
         }
-        for step in steps.filter({ $0.to.time <= cause?.to.time ?? end }).suffix(3).reversed() {
+        for step in steps.filter({ $0.to.time <= cause?.to.time ?? end }).suffix(3).reversed()
+        where step !== overwriting {
             let reported: [Change] = step.changes.filter { $0.isInspected && $0.new?.isConfiguration == true }
             let effects: [Change] = reported.isEmpty ? step.changes.filter { !$0.isInspected } : reported
             let isMarked: Bool = step === cause || step.isRestoration && step.to.index == cause?.from.index

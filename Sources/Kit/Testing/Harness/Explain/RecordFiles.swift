@@ -98,6 +98,7 @@ extension RunResult {
         }
         return Causes(
             in: record, of: .fields(fields(of: failure, nil) + [("isPrecursor", .flag(failure.kind.isPrecursor))]),
+            after: recording?.conformance?.departures.first,
             isAtStep: failure.since == nil
                 && (failure.isOfRule || failure.severity == .safety || failure.isMisbehaviour),
             limit: LabEnvironment.current.events, isExplained: recording?.conformance?.stall?.exchange != nil)

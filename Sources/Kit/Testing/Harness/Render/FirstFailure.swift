@@ -55,12 +55,10 @@ enum FirstFailure {
         }
         if verdict.beginning != nil { return "This test is first run in \(name(first))." }
         // A step can run a test that still fails, before the tests of the steps in between.
-        let remark: String? =
+        let mayBeEarly: Bool =
             first.number < own.number && StepSelection.number == nil && verdict.finding?.citation.canBeExpected == true
-            ? "If you are at an earlier step, it may fail until then, so wait for the report."
-            : verdict.finding.flatMap { page.step(teaching: $0.citation, violatedIn: test) }.map {
-                "The broken rule is taught in \(name($0))."
-            }
-        return "This test belongs to \(name(own)). \(remark ?? "")"
+        // Only the report can say which step teaches the rule, because that depends on a replay.
+        return "This test belongs to \(name(own))."
+            + (mayBeEarly ? " If you are at an earlier step, it may fail until then, so wait for the report." : "")
     }
 }

@@ -17,8 +17,25 @@ struct StepProgress {
 
     // MARK: - The failure to work on
 
-    /// The most serious failure of the earliest step that does not pass, preferably one with evidence.
+    /// The earliest failure, or the same violation in a much smaller test.
     var focus: Gradebook.Entry? {
+        guard let earliest else { return nil }
+        return entries.filter { $0.report?.hasEvidence == true && isSmaller($0, than: earliest) }
+            .min { $0.worst?.steps ?? 0 < $1.worst?.steps ?? 0 } ?? earliest
+    }
+
+    /// Whether a test violates the same safety requirement in at most half as many steps. It must belong to the same
+    /// step of the page, or to the one that teaches the requirement.
+    private func isSmaller(_ entry: Gradebook.Entry, than other: Gradebook.Entry) -> Bool {
+        guard let small = entry.worst, let large = other.worst, small.citation == large.citation,
+            small.citation.severity == .safety, small.steps > 0, 2 * small.steps <= large.steps,
+            entry.part == other.part, !isExpected(entry), let own = step(of: other.test)
+        else { return false }
+        return [own, lesson(of: other, at: own)?.step].contains { $0?.number == step(of: entry.test)?.number ?? -1 }
+    }
+
+    /// The most serious failure of the earliest step that does not pass, preferably one with evidence.
+    private var earliest: Gradebook.Entry? {
         let open: [Gradebook.Entry] = entries.filter(isOpen)
         // A student who has begun a graded lab may have skipped the warm-up.
         let hasPoints: Bool = entries.contains { $0.points > 0 && $0.worst == nil }
@@ -36,6 +53,7 @@ struct StepProgress {
     /// Whether the latest test's report may be the one to show. Making a report takes another run.
     var needsLatestReport: Bool {
         guard let latest = entries.last else { return false }
+        if let earliest, isSmaller(latest, than: earliest) { return true }
         // Only a failure in a part without points can lose its precedence later.
         return !entries.dropLast().contains {
             ($0.part == latest.part || $0.points > 0) && isOpen($0) && !precedes(latest, $0)
@@ -122,7 +140,7 @@ struct StepProgress {
     private var passed: ClosedRange<Int>? {
         guard let own = current else { return nil }
         let complete: [Int: [Gradebook.Entry]] = completeSteps(of: own)
-        let limit: Int = focus.flatMap { step(for: $0)?.number } ?? .max
+        let limit: Int = earliest.flatMap { step(for: $0)?.number } ?? .max
         let steps: [LabPage.Step] = own.steps.filter { step in
             step.number < limit && (complete[step.number] != nil || focus == nil && step.number == chosen)
         }
@@ -252,6 +270,11 @@ struct StepProgress {
             return advice(sentence, read: early, run: following)
         }
         if let advice = adviceOnRule(at: step) { return advice }
+        if let first = earliest.flatMap({ own.step(of: $0.test) }), first.number != step.number {
+            return advice(
+                "A test of step \(first.number) violates this rule too. It is taught in step \(step.number), "
+                    + "\(step.title):", read: step, run: step)
+        }
         let name: String = "step \(step.number), \(step.title)"
         guard let results = completeSteps(of: own)[step.number] else {
             return advice("Next, fix this failure. Its test belongs to \(name):", read: step, run: step)

@@ -74,9 +74,14 @@ struct ServerVariables: Sendable {
         let events: [TraceEvent] = world.simulator.trace.events
         let machines: [Int] = failure?.nodes ?? []
         var servers: [Int] = machines.filter(world.names.isServer)
+        let isUnsafe: Bool = failure?.severity == .safety
+        let areFromReplies: Bool = servers.isEmpty && !machines.isEmpty
         if servers.isEmpty {
             let sent: [SentMessage] = world.recorder?.sent ?? []
-            servers = machines.compactMap { client in
+            func lastReply(to client: Int) -> Int { sent.lastIndex { $0.receiver == client } ?? -1 }
+            // A wrong result is the last one, and a short report has room for only the first server.
+            let clients: [Int] = isUnsafe ? machines.sorted { lastReply(to: $0) > lastReply(to: $1) } : machines
+            servers = clients.compactMap { client in
                 let reply: SentMessage? = sent.last { $0.receiver == client }
                 guard failure?.severity == .liveness else {
                     return events.last { $0.kind.code == TraceKind.replyArrived.code && $0.subject == client }?.object
@@ -97,7 +102,7 @@ struct ServerVariables: Sendable {
         }
         if servers.isEmpty { servers = Array(world.names.numbers) }
         servers = servers.uniqued().filter { world.server(on: $0) != nil }
-        guard servers.count > mostServers else { return servers }
+        guard servers.count > mostServers, !isUnsafe || !areFromReplies else { return servers }
         // The busiest servers come first, because they are usually the leaders.
         func activity(_ server: Int) -> Int { events.suffix(100).count { $0.subject == server } }
         servers.sort { (activity($1), $0) < (activity($0), $1) }

@@ -35,7 +35,7 @@ step_quick() { xctest 'CommandLineTests\.(.*Process|Manifest)Tests'; }
 step_tests() { xctest 'CommandLineTests\.ManifestTests'; }
 step_manifest() { "$graders" CommandLineTests.ManifestTests; }
 
-# The step `tests` has made the runs of the newest version.
+# The step `tests` has made the runs of the default version.
 with_results() {
     if [ -n "${chosen[tests]:-}" ]; then cat "$logs"/tests/results-*.jsonl >"$work/results.jsonl"; fi
     RESULTS=$work/results.jsonl "$@"

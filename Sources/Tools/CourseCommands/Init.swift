@@ -36,8 +36,8 @@ func initialise(_ arguments: inout Arguments) throws {
         throw CommandError("this kit does not have those labs. Run labs init in a full clone of Quorum.", status: 2)
     }
     course.labs = labs.isEmpty ? Set(all).sorted() : labs
-    course.profile = .chosen
-    course.safetyCap = Profile.chosen.defaultSafetyCap
+    course.profile = .chosenForGrading
+    course.safetyCap = course.effectiveProfile.defaultSafetyCap
     course.seeds = Course.defaultSeeds
     let text = course.text(for: .instructor)
     do { _ = try CourseReader.read(Data(text.utf8), named: Course.fileName, against: catalogue) } catch {
@@ -79,8 +79,7 @@ extension Course {
             "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label)."
             + notes.map { "\nnote: \($0)" }.joined()
         guard profile.isOpen else { return overview }
-        let final = Profile.all.last { $0.name == profile.name && !$0.isOpen && (labs ?? []).allSatisfy($0.has) }
-        return overview + "\nnote: \(profile.label) is still open, so a later kit can change its tests."
-            + (final.map { " \($0.label) is final." } ?? "")
+        return overview + "\nnote: \(profile.label) is still open, so a later kit can change its tests. "
+            + "\(Profile(profile.name, at: .published).label) is final."
     }
 }

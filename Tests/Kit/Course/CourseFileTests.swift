@@ -89,11 +89,15 @@ final class CourseFileTests: XCTestCase {
             "seeds = 2": "standard 1", "profile = mit": "mit 1", "format = 1\nprofile = standard": "standard 1",
             "format = 1\nprofile = standard 2": "standard 2", "profile = mit\nformat = 2": "mit 2",
             "format = 2": "standard 2", "format = 2\nprofile = strict 1": "strict 1",
+            "profile = standard 7": "standard 7",
         ]
         for (text, label) in labels {
             XCTAssertEqual(try read(text).effectiveProfile.label, label, text)
             XCTAssertEqual(try read(read(text).text(for: .student)).effectiveProfile.label, label, text)
+            XCTAssertEqual(try read(text).gradingProfile.label, label, text)
         }
+        XCTAssertEqual(
+            [Course().effectiveProfile, Course().gradingProfile].map(\.label), ["standard 7", "standard 6"])
         XCTAssertThrowsError(try read("profile = standard 99"))
     }
 

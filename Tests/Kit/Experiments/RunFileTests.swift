@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import GradePolicy
 import Simulation
 import XCTest
 
@@ -22,6 +23,18 @@ final class RunFileTests: XCTestCase {
     }
 
     /// Version 3 makes older kits refuse the file, instead of replaying it with the test's expectations enabled.
+    func testARunOfTheOpenVersionSaysIfItNoLongerRepeats() {
+        func remark(_ profile: Profile, now kind: String?) -> String? {
+            RunFile(test: "T.A/testB", rule: "twoLeaders", seed: 1, choices: nil, profile: profile, kit: nil)
+                .remark(ifNow: kind, in: KitVersion(ofKit: "/"))
+        }
+        for kind in [nil, "noLeader"] {
+            XCTAssertEqual(remark(.standard, now: kind)?.contains("standard 7 is still open"), true)
+            XCTAssertNil(remark(Profile(.standard, at: .published), now: kind))
+        }
+        XCTAssertNil(remark(.standard, now: "twoLeaders"))
+    }
+
     func testRunFileNeedsVersion3OnlyIfExpectationsAreDisabled() throws {
         for (list, version) in [("without commands", 2), (Spare.expectations, 3)] {
             var choices = ChoiceScript()

@@ -33,7 +33,7 @@ final class EnvironmentTests: XCTestCase {
             try LabEnvironment(["LAB_PROFILE": $0], course: course).profile.label
         }
         XCTAssertEqual(labels, ["standard 1", "mit 1", "mit 2", "strict 2"])
-        XCTAssertEqual(try LabEnvironment([:]).profile.label, "standard 6")
+        XCTAssertEqual(try LabEnvironment([:]).profile.label, "standard 7")
         XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "standard 1"]).profile.revision, .first)
         for name in ["standard 0", "standard 99", "standard 1 1", "1"] {
             XCTAssertThrowsError(try LabEnvironment(["LAB_PROFILE": name]), name)

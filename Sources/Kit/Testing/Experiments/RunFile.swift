@@ -65,6 +65,18 @@ public struct RunFile: Codable, Sendable {
         profile.flatMap { Profile($0) } ?? Profile(chosen.name, at: .first)
     }
 
+    /// A note if the run has lost its failure, and a change to the open version may be the reason.
+    /// - Parameters:
+    ///   - kind: the kind of the failure that it has now; nil if it passes.
+    ///   - current: the kit that has repeated it.
+    package func remark(ifNow kind: String?, in current: @autoclosure () -> KitVersion) -> String? {
+        guard kind != rule, let own = profile.flatMap({ Profile($0) }), own.isOpen,
+            kit?.commit == nil || kit != current()
+        else { return nil }
+        return "note: the saved run of \(TestName(test).method) no longer fails with \(rule). Either your code has "
+            + "changed, or the test has, because \(own.label) is still open."
+    }
+
     /// Reads a file.
     /// - Throws: `Problem` if the file is missing or is not a run file.
     public init(contentsOf path: String) throws {

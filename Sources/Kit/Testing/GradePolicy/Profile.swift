@@ -34,6 +34,9 @@ package struct Profile: Hashable, Sendable {
         Profile(name: .mit, version: 6, revision: .sixth),
         Profile(name: .standard, version: 6, revision: .sixth),
         Profile(name: .strict, version: 6, revision: .sixth),
+        Profile(name: .mit, version: 7, revision: .seventh),
+        Profile(name: .standard, version: 7, revision: .seventh),
+        Profile(name: .strict, version: 7, revision: .seventh),
     ]
 
     /// The default version of each profile.
@@ -44,7 +47,7 @@ package struct Profile: Hashable, Sendable {
     package var label: String { "\(name.rawValue) \(version)" }
 
     /// Whether a later kit can still change this version's tests and runs.
-    package var isOpen: Bool { revision == Revision.open }
+    package var isOpen: Bool { revision > .published }
 
     /// Whether this profile includes tests for a lab or part. The 6.5840 track needs version 2, and electives need
     /// version 3.

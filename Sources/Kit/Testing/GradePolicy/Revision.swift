@@ -1,6 +1,6 @@
 /// A version of the simulator's and the graders' behaviour. Each profile version is pinned to one revision.
 ///
-/// A change that alters runs or tightens a check goes only into the unpublished (`open`) revision, behind a named
+/// A change that alters runs or tightens a check goes only into the open revision, behind a named
 /// property of `world.revision`. A fix for a false alarm applies to all revisions.
 package enum Revision: Int, Comparable, Sendable {
     case first = 1
@@ -14,11 +14,13 @@ package enum Revision: Int, Comparable, Sendable {
     case fifth
     /// The extra tests run with their parts, and tests create their situations in designs other than the reference.
     case sixth
+    /// Tests of Labs 2 and 9 create more situations.
+    case seventh
 
-    /// The default revision.
-    package static let newest: Revision = .sixth
-    /// The revision that can still change, because its profiles are not published yet. Nil if all are published.
-    package static let open: Revision? = nil
+    /// The default revision where there is no course file.
+    package static let newest: Revision = .seventh
+    /// The newest revision that never changes. Later ones are open.
+    package static let published: Revision = .sixth
 
     package static func < (left: Revision, right: Revision) -> Bool { left.rawValue < right.rawValue }
 }

@@ -118,6 +118,10 @@ struct GradedTest {
             assertion = finding.failure.assertion
         }
         Reporter.testDidEnd(result)
+        let kind: String? = shown.finding?.failure.kind.rawValue
+        if let remark = environment.replay?.run.remark(ifNow: kind, in: KitVersion(ofKit: LabEnvironment.kit)) {
+            Reporter.remark(remark)
+        }
         return result.failureText.map { .failed(text: $0, assertion: assertion) } ?? .done
     }
 

@@ -124,7 +124,7 @@ struct GradeOptions {
         profile = chosen.profile
         for part in requested.parts where !profile.has(part: part) {
             let old = profile.label
-            let new = Profile(profile.name).label
+            let new = Profile(profile.name, at: .published).label
             throw CommandError("the profile \(old) has no tests of \(part). Pass --profile '\(new)'.", status: 2)
         }
         if let text = chosen.note { note("note: \(text)") }

@@ -57,7 +57,8 @@ package final class FailedRun {
         try self.init(
             of: TestBundle.find(file?.test ?? words[0], in: bundle), file?.experiment ?? Experiment(seed: seed ?? 1),
             named: file.map { _ in words[0] }, profile: file?.profile(insteadOf: .chosen) ?? .chosen,
-            seconds: seconds, in: bundle, note)
+            seconds: seconds, in: bundle, note
+        ) { file?.noteAnyChange(to: $0.failure?.rule) }
     }
 
     /// Executes the run to reproduce its failure.
@@ -68,7 +69,8 @@ package final class FailedRun {
     /// - Throws: `CommandError` if the run ends its process, which then cannot report its choices.
     package init?(
         of test: String, _ experiment: Experiment, named file: String? = nil, profile: Profile = .chosen,
-        seconds: Double, in bundle: String, environment: [String: String] = [:], _ note: ProgressNote
+        seconds: Double, in bundle: String, environment: [String: String] = [:], _ note: ProgressNote,
+        didRun: (Outcome) -> Void = { _ in }
     ) throws {
         self.test = test
         self.profile = profile
@@ -84,6 +86,7 @@ package final class FailedRun {
         first.wantsScript = true
         first.isSeries = experiment.plan == ChoicePlan()
         original = try pool.run([first])[0]
+        didRun(original)
         seed = original.seed ?? experiment.seed
         timeOfRuns = original.processorTime ?? 0
         totals = (1, original.steps)

@@ -22,6 +22,14 @@ extension RunFile {
 
     /// Replays the stored run with its original profile.
     func repeated(in bundle: String) throws -> Outcome {
-        try ExperimentPool(bundle: bundle, test: test, profile: profile(insteadOf: .chosen)).run([experiment])[0]
+        let pool: ExperimentPool = ExperimentPool(bundle: bundle, test: test, profile: profile(insteadOf: .chosen))
+        let outcome: Outcome = try pool.run([experiment])[0]
+        noteAnyChange(to: outcome.failure?.rule)
+        return outcome
+    }
+
+    /// - Parameter kind: the kind of the failure that the run has now; nil if it passes.
+    func noteAnyChange(to kind: String?) {
+        if let text = remark(ifNow: kind, in: .current) { note(text) }
     }
 }

@@ -29,6 +29,7 @@ func replay(_ arguments: inout Arguments) throws -> Int32 {
         print(headline(of: run, options))
         for (output, path) in options.outputs.sorted(by: { $0.value < $1.value }) { print("\(output.what): \(path)") }
     }
+    options.runFile?.noteAnyChange(to: run.failure?["kind"]?.text)
     return run.failure == nil ? 0 : 1
 }
 

@@ -24,6 +24,8 @@ struct ReplayOptions {
     let file: String?
     /// The run file to replay, such as one from `labs shrink`.
     let shrunk: String?
+    /// The contents of that file.
+    let runFile: RunFile?
     let seed: String
     let graders: String?
     /// The paths of the requested outputs.
@@ -59,6 +61,7 @@ struct ReplayOptions {
         }
         let isFile = FileManager.default.fileExists(atPath: words[0])
         let run = isFile ? try? RunFile(named: words[0]) : nil
+        runFile = run
         shrunk = run.map { _ in words[0] }
         (test, file) = isFile && run == nil ? (nil, words[0]) : (run?.test ?? words[0], nil)
         self.seed = seed ?? "1"

@@ -167,7 +167,7 @@ extension GradesFolder {
         let overlapping: [Assignment] = assignments.filter { !assignment.parts(sharedWith: $0).isEmpty }
         let own: Profile? = (latestSheet(of: assignment) ?? latestSheet(among: overlapping))?.profile
         guard let earlier = own ?? latestSheet(among: assignments)?.profile else {
-            return (override(course.effectiveProfile), nil)
+            return (override(course.gradingProfile), nil)
         }
         let continued: Profile = Profile((course.profile ?? earlier).name, at: earlier.revision)
         let profile: Profile = override(own == nil ? course.numberedProfile ?? continued : continued)
@@ -180,7 +180,7 @@ extension GradesFolder {
                 : "\(title) was graded with \(old) and is now graded with \(new), so grades can change"
         } else if let wanted = course.profile, wanted.name == profile.name, wanted != profile {
             note = "\(title) keeps \(old). To grade it as the course says, pass --profile '\(wanted.label)'"
-        } else if own == nil, profile.name != override(course.effectiveProfile).name {
+        } else if own == nil, profile.name != override(course.gradingProfile).name {
             note = "\(title) uses \(old), like the last assignment. --profile names another."
         }
         return (profile, note)

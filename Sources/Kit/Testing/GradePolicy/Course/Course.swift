@@ -41,13 +41,16 @@ package struct Course: Equatable, Sendable {
     /// The profile that applies unless a variable or an option names another.
     package var effectiveProfile: Profile { profile ?? Profile(.standard, at: defaultRevision) }
 
+    /// The default of `labs init`, `grade` and `vet`. Grades must not move, so it is open only if the course says so.
+    package var gradingProfile: Profile { profile ?? Profile(.standard, at: min(defaultRevision, .published)) }
+
     /// The graders' revision to use if the course file gives no profile version. It is the revision that was newest
     /// when the file's format was introduced.
     var defaultRevision: Revision { format.map { $0 == 1 ? .first : .second } ?? .newest }
 
     /// A warning if the course uses an old version of its profile without naming it.
     package var impliedVersionWarning: String? {
-        let (implied, newest): (Profile, Profile) = (effectiveProfile, Profile(effectiveProfile.name))
+        let (implied, newest): (Profile, Profile) = (effectiveProfile, Profile(effectiveProfile.name, at: .published))
         guard impliesVersion, implied != newest else { return nil }
         return "\(Self.fileName) names no version of its profile, so it means \(implied.label). Write profile = "
             + "\(newest.label) for the newest tests, or profile = \(implied.label) to keep these."

@@ -64,7 +64,7 @@ package struct CourseReader {
         course.impliesVersion = reader.profile?.contains(where: \.isNumber) != true
         if let lab = course.labs?.first(where: { !course.effectiveProfile.has(part: $0) }) {
             let old = course.effectiveProfile
-            let new = Profile(course.effectiveProfile.name)
+            let new = Profile(old.name, at: .published)
             reader.lineNumber = reader.lines["profile"] ?? reader.lines["labs", default: 1]
             throw reader.problem("the profile \(old.label) has no tests of \(lab). Write profile = \(new.label).")
         }
@@ -156,8 +156,8 @@ package struct CourseReader {
             profile = text.lowercased().replacing(/([a-z])_?([0-9])/) { "\($0.1) \($0.2)" }
             guard profile.flatMap({ Profile($0) }) != nil else {
                 let hasVersion = text.contains(where: \.isNumber)
-                // List the newest versions first, so that they win a tie for the suggested name.
-                let names = Profile.all.reversed().filter { $0.revision <= .newest }.map {
+                // List the newest published versions first, so that they win a tie for the suggested name.
+                let names = Profile.all.reversed().filter { !$0.isOpen }.map {
                     hasVersion ? $0.label : $0.name.rawValue
                 }
                 throw unknown(text, "a profile", among: names)

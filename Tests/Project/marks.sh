@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# marks.sh [--sample]: correct designs of Labs 2 to 8 pass their tests and reach every mark that avoided-marks.txt does
+# marks.sh [--sample]: correct designs of Labs 2 to 9 pass their tests and reach every mark that avoided-marks.txt does
 # not excuse, and the servers of a service never seem to diverge. The sample has one each of Labs 2, 4A and 7.
 # The step `tests` checks the reference, and its DiagnosisTests the reports of failing runs.
 # Needs the project's build.
@@ -19,7 +19,7 @@ if [ "${1:-}" != --sample ]; then
         Lab7Membership/memberships-in-their-entries Lab8Curp/all-answers-count
         Lab2Raft/with-leases Lab3KVRaft/independent-store Lab3KVRaft/on-a-raft-with-leases Lab4ShardKV/independent-shards
         Lab5PaxosKV/independent-paxos Lab5MultiMaster/independent-masters Lab6Reads/independent-reads
-        Lab7Membership/independent-members Lab8Curp/independent-curp
+        Lab7Membership/independent-members Lab8Curp/independent-curp Lab9Transactions/independent-intents
     )
 fi
 for design in "${designs[@]}"; do

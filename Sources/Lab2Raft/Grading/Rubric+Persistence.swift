@@ -61,5 +61,8 @@ extension Rubric {
             messages are lost and replies come seconds late.
             """,
             kinds: [.noAgreement], tests: ["testUnreliableAgree", "testFigure8Unreliable"]),
+        Requirement(
+            "2C.10", "A server saves a new term before it sends any message in that term.",
+            kinds: [.termNotSaved], isGeneral: true, tests: ["testCrashAfterVote"]),
     ]
 }

@@ -23,7 +23,7 @@ extension Rubric {
             "testAMuteFollowerThatRefusesStaysQuiet": 1, "testANewLeaderSendsNobodyWhatTheyHave": 1,
         ],
         standardOnly: ["testSearchElections", "testSearchReplication", "testSearchPersistence"],
-        advice: ["2B.4", "2B.14", fastBacktracking, promptElections, batchedCommands],
+        advice: ["2B.4", "2B.14", fastBacktracking, promptElections, batchedCommands, "2C.10"],
         // The recovery check of 2B already demands that a command is applied.
         work: ["2A": .election, "2C": .persistence])
 }

@@ -11,7 +11,7 @@ import SimulatedWorld
 /// reply is assumed to depend on the server's whole state. A later reply may have waited for the disk, so it is assumed
 /// to depend on the state at the end of the step in which the request arrived.
 struct Durability {
-    static let sources = [Source(paper: "Figure 2", specification: "Restart", finds: .notDurable)]
+    static let sources = [Source(paper: "Figure 2", specification: "Restart", finds: .notDurable, .termNotSaved)]
     // The requirements that a violation cites if the run shows more than that something was not saved.
     static let leadersOwnCopy: String = "2C.2"
     static let atomicSave: String = "2C.3"
@@ -124,6 +124,21 @@ struct Durability {
         guard chance(min(1, weight / Double(max(1, state.lastIndex)))) else { return false }
         lastTrials[server] = state
         return true
+    }
+
+    /// A minor violation if a copy of the server restarts in an older term than that of its messages. A server that
+    /// restores no term at all is left to `DurableQuorum`.
+    @_optimize(none)
+    func unsavedTerm(of server: Int, _ restored: RaftState, in cluster: ClusterView) -> LabFailure? {
+        let term: Int = revealed[server].term
+        guard restored.term > 0, restored.term < term else { return nil }
+        return LabFailure(
+            .termNotSaved, nodes: [server], term: term, section: "Figure 2",
+            message: """
+                \(cluster.name(server)) sent a message in term \(term), but would restart from its disk in term \
+                \(restored.term)\(restored.votedFor == nil ? ", without a vote" : "").
+                """,
+            question: "Is the new term saved, after it is set, wherever currentTerm is raised?")
     }
 
     /// Compares a server's restored state with the state that it has revealed.

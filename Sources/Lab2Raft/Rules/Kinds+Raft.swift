@@ -78,6 +78,8 @@ extension LabFailure.Kind {
     /// Sound because both terms were reported without a crash in between, or within one log. A term that is lost in a
     /// crash does not count.
     public static let termWentBack = Self(precursor: "termWentBack")
+    /// A server sent a message in a term that it had not saved (Figure 2).
+    package static let termNotSaved: Self = Self(rawValue: "termNotSaved", severity: .convention)
     /// A term was skipped, or a new server did not start in term 0 (section 5.2).
     public static let termSkipped = Self(rawValue: "termSkipped", severity: .convention)
     /// A candidate did not follow the leader of its term (section 5.2).

@@ -232,6 +232,9 @@ package final class RaftRules: LifecycleObserver, StepObserver {
             check { (monitor) throws(LabFailure) in
                 try monitor.checkTrial(of: server, restored, logTerm: trial.logTerm)
             }
+            if world.revision.warnsOfUnsavedTerms, let slip = monitor?.unsavedTerm(of: server, restored) {
+                violate(slip)
+            }
             // Keep this disk for `StateOutsideDisk` only if its log is short, because restoring a long log is slow.
             if restored.lastIndex <= 50 { outside.remember(server, storage, restored) }
         }

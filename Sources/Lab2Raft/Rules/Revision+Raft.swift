@@ -16,4 +16,8 @@ extension Revision {
     package var cutsPowerOften: Bool { self >= .third }
     /// Whether the search lets two rivals compete for the same voters, so that a wrong vote or commit leads to harm.
     package var searchesWithRivals: Bool { self >= .fourth }
+    /// Whether a message that leaves before its sender's term is saved causes a warning.
+    package var warnsOfUnsavedTerms: Bool { self >= .seventh }
+    /// Whether a leader is cut off just after a rejection has deposed it.
+    package var isolatesDeposedLeader: Bool { self >= .seventh }
 }

@@ -254,6 +254,11 @@ package final class SafetyMonitor {
         try checkRestart(of: server, restored, isTrial: true, logTerm: logTerm)
     }
 
+    /// See `Durability.unsavedTerm`.
+    func unsavedTerm(of server: Int, _ restored: RaftState) -> LabFailure? {
+        durability?.unsavedTerm(of: server, restored, in: cluster)
+    }
+
     private func checkRestart(
         of server: Int, _ restored: RaftState, isTrial: Bool, logTerm: (Int) -> Int?
     ) throws(LabFailure) {

@@ -8,4 +8,6 @@ extension Revision {
     var hasLongOutages: Bool { self >= .fourth }
     /// Whether the random tests end with races, in which a rival or a restart comes between a transaction's requests.
     var racesRequests: Bool { self >= .fifth }
+    /// Whether the directed tests also let an overtaken transaction write, and then read, commit or die.
+    package var directsOvertaking: Bool { self >= .seventh }
 }

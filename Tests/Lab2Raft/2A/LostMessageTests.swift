@@ -109,7 +109,8 @@ final class LostMessageTests: LabTestCase {
     ///
     /// A rejection is stale if the election has been won without it, or if the sender of the heartbeat is no longer the
     /// leader. Invariants check that a server adopts the term of a current rejection (`termIgnored`), and that it
-    /// clears its vote whenever it adopts a term (`voteNotAskedFor`).
+    /// clears its vote whenever it adopts a term (`voteNotAskedFor`). In the end, a leader that a rejection has deposed
+    /// must start an election.
     func testRefusalsComeLate() {
         raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
             let lateRejection = cluster.world.mark("a rejection arrives after a new leader has been elected")
@@ -163,6 +164,7 @@ final class LostMessageTests: LabTestCase {
                 for server in [old, next] { cluster.setLatency(nil, from: server, to: ahead) }
                 messages.endAll()
             }
+            if cluster.world.revision.isolatesDeposedLeader { try await cluster.expectElectionAfterRejection() }
         }
     }
 
@@ -261,5 +263,43 @@ final class LostMessageTests: LabTestCase {
                 to: "let S\(leader) lead for two seconds while two servers are cut off", since: traffic,
                 question: "Does the leader keep retrying RequestVote, or send more than ten heartbeats a second?")
         }
+    }
+}
+
+extension RaftCluster {
+    /// A rejection deposes the leader, which is then cut off. Nothing resets its election timer, which must still run.
+    fileprivate func expectElectionAfterRejection() async throws {
+        let rejection = world.mark("a leader steps down before any request of a newer term reaches it", from: .seventh)
+        let old = try await checkOneLeader()
+        let others = (0..<size).filter { $0 != old }
+
+        // The others elect a new leader. The old one's heartbeats are held, and no request reaches it.
+        let heartbeats = world.messages.hold(.requests(from: [old], to: Set(others)))
+        let silence = world.messages.drop(.requests(from: Set(others), to: [old]))
+        defer { silence.end() }
+        try await checkOneLeader(among: others)
+
+        // The heartbeats arrive, and are rejected.
+        heartbeats.end()
+        let hasSteppedDown = try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
+            status(of: old)?.isLeader == false
+        }
+        rejection?.reach(if: hasSteppedDown)
+        guard hasSteppedDown else { return }
+
+        // A PreVote counts as an election, so any request will do.
+        disconnect(old)
+        let start = world.now
+        let calls = callsMade(by: old)
+        world.enforces(.seconds(12), .noLeader, citing: "2A.8")
+        if try await world.wait(within: .seconds(12), until: { callsMade(by: old) > calls }) { return }
+        throw LabFailure(
+            .noLeader, nodes: [old], since: start, section: "5.2",
+            message: """
+                S\(old) stepped down as leader, without granting a vote or receiving a request from the new leader. It \
+                was then cut off, and started no election in 12 seconds.
+                """,
+            question: "Does the election timer run again when a reply with a newer term deposes a leader?"
+        ).citing("2A.8")
     }
 }

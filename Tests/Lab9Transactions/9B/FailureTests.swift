@@ -41,7 +41,8 @@ final class FailureTests: LabTestCase {
         transactions(TxnServer.self, TxnClerk.self, points: 10) { try await $0.commit(despite: [.serverCrash]) }
     }
 
-    /// A client dies after its gets and puts, without asking to commit. Its keys must become usable.
+    /// A client dies after its gets and puts, without asking to commit. Others die in their commits, after a rival
+    /// has overtaken them. Their keys must become usable.
     func testAbandonedTransaction() {
         transactions(TxnServer.self, TxnClerk.self, points: 5) { cluster in
             // A client reads one key, appends to two others, and crashes before it commits.
@@ -60,6 +61,7 @@ final class FailureTests: LabTestCase {
             try await cluster.expectUnblocked { client in
                 try await client.retry { for key in ["z", "y", "x"] { try await client.append(key) } }
             }
+            try await cluster.overtakeDyingWriters()
         }
     }
 

@@ -44,7 +44,8 @@ final class SerializableTests: LabTestCase {
         }
     }
 
-    /// The schedules of part A that provoke dirty reads, dirty writes, lost updates and read skew.
+    /// The schedules of part A that provoke dirty reads, dirty writes, lost updates and read skew. Then
+    /// transactions die in their commits, after a rival has overtaken them.
     func testSerializableAnomalies() {
         serializable(points: 5) { cluster in
             try await cluster.provokeDirtyReads()
@@ -52,6 +53,7 @@ final class SerializableTests: LabTestCase {
             try await cluster.provokeLostUpdates()
             try await cluster.provokeReadSkew()
             try await cluster.readDuringCommits()
+            try await cluster.overtakeDyingWriters()
         }
     }
 

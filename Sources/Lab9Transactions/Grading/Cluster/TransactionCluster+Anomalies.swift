@@ -45,6 +45,7 @@ extension TransactionCluster {
             throw addingServers(
                 to: history.showingOperations(of: clients.suffix(3).dropLast().map(\.transaction), in: failure))
         }
+        if world.revision.directsOvertaking { try await overtakeBlindWriter() }
     }
 
     /// Two transactions append to one list: first one commits after the other, and then both at once.
@@ -72,6 +73,17 @@ extension TransactionCluster {
             (2, .append("y")), (1, .read("x")), (2, .append("x")), (2, .commit), (1, .read("y")), (1, .read("x")),
             (1, .commit),
         ])
+        guard world.revision.directsOvertaking else { return }
+        // Between its reads, the reader writes a key that the other has read or written. That must not move its
+        // snapshot. One more read gives a write in the background time to arrive.
+        for (rivals, own) in [
+            (TransactionStep.read("z"), TransactionStep.append("z")), (.put("z2", "2"), .put("z2", "1")),
+        ] {
+            try await interleave([
+                (1, .read("x")), (2, rivals), (2, .append("x")), (2, .append("y")), (2, .commit), (1, own),
+                (1, .read("y2")), (1, .read("y")), (1, .commit),
+            ])
+        }
     }
 
     /// Readers start one after another while a writer's requests to one server are slow.

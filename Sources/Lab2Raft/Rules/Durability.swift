@@ -135,8 +135,8 @@ struct Durability {
         return LabFailure(
             .termNotSaved, nodes: [server], term: term, section: "Figure 2",
             message: """
-                \(cluster.name(server)) sent a message in term \(term), but would restart from its disk in term \
-                \(restored.term)\(restored.votedFor == nil ? ", without a vote" : "").
+                \(cluster.name(server)) sent a message while in term \(term), but would restart from its disk in \
+                term \(restored.term)\(restored.votedFor == nil ? ", without a vote" : "").
                 """,
             question: "Is the new term saved, after it is set, wherever currentTerm is raised?")
     }

@@ -78,8 +78,6 @@ extension Course {
         let overview =
             "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label)."
             + notes.map { "\nnote: \($0)" }.joined()
-        guard profile.isOpen else { return overview }
-        return overview + "\nnote: \(profile.label) is still open, so a later kit can change its tests. "
-            + "\(Profile(profile.name, at: .published).label) is final."
+        return overview + (profile.noteIfOpen.map { "\n" + $0 } ?? "")
     }
 }

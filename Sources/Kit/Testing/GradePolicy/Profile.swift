@@ -49,6 +49,11 @@ package struct Profile: Hashable, Sendable {
     /// Whether a later kit can still change this version's tests and runs.
     package var isOpen: Bool { revision > .published }
 
+    package var noteIfOpen: String? {
+        let final: String = Profile(name, at: .published).label
+        return isOpen ? "note: \(label) is still open, so a later kit can change its tests. \(final) is final." : nil
+    }
+
     /// Whether this profile includes tests for a lab or part. The 6.5840 track needs version 2, and electives need
     /// version 3.
     package func has(part: String) -> Bool {

@@ -176,10 +176,8 @@ final class TransactionHistory {
                 have read. The latest transactions are listed below, but the cause can be an earlier one.
                 """,
             question: """
-                Does every put take effect, and conflict with concurrent writers, even if its key was not read, or its \
-                value is empty or unchanged? Are all keys and values stored exactly? Does a transaction read from one \
-                snapshot, and in part C validate every read? Does it notice a key that has changed and changed back? \
-                Can a late copy of a request change a value?
+                Does every put of a committed transaction take effect, and conflict with concurrent writers? Does a \
+                transaction read from one snapshot, and in part C validate every read?
                 """, picture: shown.flatMap(listing).joined(separator: "\n"), keys: entries[number].accesses.map(\.key))
     }
 

@@ -42,7 +42,13 @@ extension TransactionCluster {
         try await wait(within: .milliseconds(300), for: [overtaking])
         isOvertaken.isSet = true
         try await finish()
-        try await expectUnblocked { client in try await client.retry { for key in keys { try await client.get(key) } } }
+        if requests == nil {
+            _ = try await values(of: keys)
+        } else {
+            try await expectUnblocked { client in
+                try await client.retry { for key in keys { try await client.get(key) } }
+            }
+        }
     }
 
     private func crash(_ client: TransactionClient, afterRequestsOfCommit count: Int) {

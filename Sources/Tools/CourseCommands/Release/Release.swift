@@ -43,6 +43,11 @@ func release(_ arguments: inout Arguments) throws {
         let pages = StudentPages(source: source, release: release, course: course)
         try puzzles.write(to: release)
         try pages.write(teaching: scope.parts, puzzles: puzzles.numbers)
+        if course == Course() {
+            print(
+                "note: without a course file, students run \(course.effectiveProfile.label), but grading uses "
+                    + "\(course.gradingProfile.label). labs init writes a file that gives both the same tests.")
+        }
         try pages.removeMissingCommands()
         try pages.stampManifest()
         guard try isProven(release, pages: pages) else {

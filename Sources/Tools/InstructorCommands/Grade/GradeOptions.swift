@@ -128,6 +128,7 @@ struct GradeOptions {
             throw CommandError("the profile \(old) has no tests of \(part). Pass --profile '\(new)'.", status: 2)
         }
         if let text = chosen.note { note("note: \(text)") }
+        if let text = profile.noteIfOpen { note(text) }
         let defaultCap: Int = profile.defaultSafetyCap
         let storedCap: Int? =
             own?.profile.defaultSafetyCap == defaultCap ? grades.implicitSafetyCap(of: assignment) : nil

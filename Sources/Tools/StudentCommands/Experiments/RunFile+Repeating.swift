@@ -30,6 +30,8 @@ extension RunFile {
 
     /// - Parameter kind: the kind of the failure that the run has now; nil if it passes.
     func noteAnyChange(to kind: String?) {
-        if let text = remark(ifNow: kind, in: .current) { note(text) }
+        guard let text = remark(ifNow: kind, in: .current) else { return }
+        fflush(nil)
+        note(text)
     }
 }

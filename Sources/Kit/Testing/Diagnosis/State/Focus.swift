@@ -101,6 +101,11 @@ struct Focus {
         if change.new == nil { return "removes \(change.path.name) = \(text(of: change.old, length: 60))" }
         if change.old == nil { return "adds \(change.path.name) = \(text(of: change.new, length: 110))" }
         let (old, new): (String, String) = texts(of: change, length: 70)
+        // Two large values can be shortened to the same text.
+        if old == new, let before = change.old, let after = change.new {
+            let parts: [Change] = before.changes(to: after, at: change.path)
+            if parts.first?.path.count ?? 0 > change.path.count { return text(of: parts) }
+        }
         return "\(change.path.name) \(old) -> \(new)"
     }
 }

@@ -210,11 +210,10 @@ struct Story {
         }
         // A failure's index is the number of a configuration.
         let path: [String] = [StateReader.inspection, ".configurations", "[\(failure.index ?? -1)]"]
-        let overwriting: Transition? = server.steps.last { $0.to.time <= end && $0.change(of: path)?.old != nil }
-        if let overwriting {
-            let new: String = focus.text(of: overwriting.to.state[path])
-            timeline.add(overwriting, effect: "replaces \(path.name) with \(new)", nil)
+        let overwriting: Transition? = server.steps.first {
+            $0.to.time <= end && $0.change(of: path).map { $0.old != nil && $0.new != nil } == true
         }
+        if let overwriting { timeline.add(overwriting, path: path, nil) }
         let cause: Transition? =
             overwriting ?? failure.index.flatMap { number in steps.first { $0.to.status.configuration ?? -1 >= number }
             }

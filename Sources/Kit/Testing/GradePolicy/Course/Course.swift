@@ -53,7 +53,7 @@ package struct Course: Equatable, Sendable {
         let (implied, newest): (Profile, Profile) = (effectiveProfile, Profile(effectiveProfile.name, at: .published))
         guard impliesVersion, implied != newest else { return nil }
         return "\(Self.fileName) names no version of its profile, so it means \(implied.label). Write profile = "
-            + "\(newest.label) for the newest tests, or profile = \(implied.label) to keep these."
+            + "\(newest.label) for the newest published tests, or profile = \(implied.label) to keep these."
     }
 
     /// The profile, if the course file gives it with a version.

@@ -31,7 +31,10 @@ struct StepProgress {
             small.citation.severity == .safety, small.steps > 0, 2 * small.steps <= large.steps,
             entry.part == other.part, !isExpected(entry), let own = step(of: other.test)
         else { return false }
-        return [own, lesson(of: other, at: own)?.step].contains { $0?.number == step(of: entry.test)?.number ?? -1 }
+        let lesson: LabPage.Step? = lesson(of: other, at: own).flatMap {
+            $0.page.lab == page(other.test)?.lab ? $0.step : nil
+        }
+        return [own, lesson].contains { $0?.number == step(of: entry.test)?.number ?? -1 }
     }
 
     /// The most serious failure of the earliest step that does not pass, preferably one with evidence.

@@ -1,16 +1,15 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-let package = Package(
+let settings: [SwiftSetting] = [.enableUpcomingFeature("NonisolatedNonsendingByDefault")]
+let package: Package = Package(
     name: "Register",
-    dependencies: [.package(path: "../quorum")],
+    dependencies: [.package(url: "https://example.com/quorum.git", branch: "main")],
     targets: [
-        .target(name: "Register", dependencies: [.product(name: "LabKit", package: "quorum")]),
+        .target(
+            name: "Register", dependencies: [.product(name: "LabKit", package: "quorum")], swiftSettings: settings),
         .testTarget(
-            name: "RegisterTests",
-            dependencies: [
-                "Register", .product(name: "Harness", package: "quorum"),
-                .product(name: "Linearizability", package: "quorum"),
-            ]),
+            name: "RegisterTests", dependencies: ["Register", .product(name: "ProtocolTesting", package: "quorum")],
+            swiftSettings: settings),
     ]
 )

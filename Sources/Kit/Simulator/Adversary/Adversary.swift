@@ -117,7 +117,7 @@ package final class Adversary: @unchecked Sendable {
         endFaults(except: [], saying: "all faults end")
     }
 
-    func work(_ server: Int, _ kind: Request = .any) { request(server, kind) }
+    package func work(_ server: Int, _ kind: Request = .any) { request(server, kind) }
 
     var hasTime: Bool { world.now.seconds < Self.limit.time && world.simulator.steps < Self.limit.steps }
 

@@ -71,7 +71,7 @@ package final class Target {
     package var holdSnapshots: ((_ areHeld: Bool) -> Void)?
 
     /// - Parameter view: nil if the protocol has no leaders.
-    package init<Replica>(_ group: ReplicaGroup<Replica>, view: ((_ index: Int) -> ServerView)? = nil) {
+    package init(_ group: some AnyReplicaGroup, view: ((_ index: Int) -> ServerView)? = nil) {
         servers = group.numbers
         self.view = view
         crash = group.crash(_:)

@@ -35,6 +35,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     private var skipsGate: Bool = false
     /// The value that the network's observer returned when the request arrived.
     private var stamp = 0
+    private var kitStamp: Int = 0
     /// The step in which the request began to be handled.
     private var firstStep = 0
     /// This delivery's index in `HandledRequests`.
@@ -76,7 +77,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     /// Sends a request, and duplicates it with the probability that the network's conditions specify.
     static func send(_ call: Call, over network: Network) {
-        network.observer?.messageDidLeave(
+        network.messageDidLeave(
             call.caller.number, LeavingMessage(call.method, arguments: call.arguments))
         network.traffic.count(callOf: call.method, by: call.caller.number, bytes: call.arguments.count)
         let from = call.caller.number
@@ -93,8 +94,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     }
 
     private func requestLeaves() {
-        guard let interceptor = network.interceptor else { return travelToServer() }
-        let fate = interceptor.fate(of: Message(self, isReply: false))
+        guard network.intercepts else { return travelToServer() }
+        let fate = network.fate(of: Message(self, isReply: false))
         if fate == .held, stage == .request {
             hold()
         } else {
@@ -136,8 +137,9 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         server = machine
         network.traffic.count(requestOf: call.arguments.count, to: to)
         network.handled.add(self)
+        kitStamp = network.kitObserver?.requestDidArrive(at: to, call.method, arguments: call.arguments) ?? 0
         stamp = network.observer?.requestDidArrive(at: to, call.method, arguments: call.arguments) ?? 0
-        network.interceptor?.messageDidArrive(Message(self, isReply: false))
+        if network.intercepts { network.messageDidArrive(Message(self, isReply: false)) }
         record(.requestArrived, by: to)
         if let elsewhere = handler.elsewhere {
             return elsewhere.answer(
@@ -152,6 +154,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     private func handlerWillBegin() {
         firstStep = network.simulator.steps
+        network.kitObserver?.handlerWillBegin(at: to, from: from, call.method, arguments: call.arguments)
         network.observer?.handlerWillBegin(at: to, from: from, call.method, arguments: call.arguments)
     }
 
@@ -176,7 +179,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         travelToCaller(isSilent: reply == nil || isEarlier)
         guard let reply else { return }
         record(.replySent, by: to, fingerprint: Self.fingerprint(reply))
-        network.observer?.messageDidLeave(
+        network.messageDidLeave(
             to, LeavingMessage(call.method, arguments: call.arguments, handledSince: firstStep))
     }
 
@@ -187,8 +190,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
             network.choices.chance(network.conditions.replyLoss, about: ChoiceTopic("loses reply", to, from))
             || isSilent || !network.isLinkUp(from: to, to: from)
         var delay = network.travelTime(from: to, to: from)
-        if let interceptor = network.interceptor, !isSilent {
-            let fate = interceptor.fate(of: Message(self, isReply: true))
+        if network.intercepts, !isSilent {
+            let fate = network.fate(of: Message(self, isReply: true))
             if fate == .held, !isLost { return hold() }
             isLost = isLost || fate == .lost
             delay += fate.delay
@@ -213,9 +216,10 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         guard canReplyArrive, let reply else { return fail(.replyLost) }
         stage = .over
         if !call.isOver {
+            network.kitObserver?.replyDidArrive(at: from, from: to, reply, stamp: kitStamp, asked: call.start)
             network.observer?.replyDidArrive(at: from, from: to, reply, stamp: stamp, asked: call.start)
             network.traffic.count(replyOf: reply.count, to: from)
-            network.interceptor?.messageDidArrive(Message(self, isReply: true))
+            if network.intercepts { network.messageDidArrive(Message(self, isReply: true)) }
             record(.replyArrived, by: from)
         } else if network.simulator.trace.hasListener {
             network.simulator.trace.notifyListener(.replyIgnored, subject: from, object: to, detail: self)

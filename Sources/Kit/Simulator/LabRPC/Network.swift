@@ -49,6 +49,10 @@ public final class Network: @unchecked Sendable {
     /// Decides what happens to individual messages. Set it to nil after the run.
     public var interceptor: (any MessageInterceptor)?
 
+    // The kit's checks and rules have hooks of their own, so that a test cannot switch them off. The kit's rules win.
+    package var kitObserver: (any NetworkObserver)?
+    package var kitInterceptor: (any MessageInterceptor)?
+
     /// Decides about messages as they arrive. Set it to nil after the run.
     package var gate: (any ArrivalGate)?
 
@@ -153,6 +157,25 @@ public final class Network: @unchecked Sendable {
     }
 
     // MARK: - Messages
+
+    func messageDidLeave(_ machine: Int, _ message: LeavingMessage) {
+        kitObserver?.messageDidLeave(machine, message)
+        observer?.messageDidLeave(machine, message)
+    }
+
+    var intercepts: Bool { kitInterceptor != nil || interceptor != nil }
+
+    /// Asks the test's interceptor only about a message that the kit's lets pass, because it may hold that message.
+    func fate(of message: Message) -> MessageFate {
+        let fate: MessageFate = kitInterceptor?.fate(of: message) ?? .delivered
+        guard fate == .delivered, let interceptor, interceptor !== kitInterceptor else { return fate }
+        return interceptor.fate(of: message)
+    }
+
+    func messageDidArrive(_ message: Message) {
+        kitInterceptor?.messageDidArrive(message)
+        if interceptor !== kitInterceptor { interceptor?.messageDidArrive(message) }
+    }
 
     /// Messages are numbered when they are made; calls that begin together may leave in another order.
     func nextMessageNumber() -> Int {

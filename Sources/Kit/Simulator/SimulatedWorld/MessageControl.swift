@@ -49,13 +49,14 @@ public final class MessageControl: @unchecked Sendable {
 
     /// Ends all rules and releases the messages that they hold.
     public func endAll() {
-        for rule in rules { rule.end() }
+        for rule in rules where !rule.isOfKit { rule.end() }
     }
 
     /// Breaks the reference cycles through rules and watchers at the end of a run.
     func close() {
         rules = []
         watchers = []
+        network.kitInterceptor = nil
         network.interceptor = nil
     }
 
@@ -63,14 +64,14 @@ public final class MessageControl: @unchecked Sendable {
         network.checker?.check(machines: match.machines.flatMap { $0 ?? [] }.sortedUnspecialised(), in: call)
         let rule = MessageRule(match, fate)
         rules.append(rule)
-        network.interceptor = self
+        network.kitInterceptor = self
         return rule
     }
 
     /// Shows all later messages to a watcher.
     package func add(_ watcher: any MessageWatcher) {
         watchers.append(watcher)
-        network.interceptor = self
+        network.kitInterceptor = self
     }
 }
 

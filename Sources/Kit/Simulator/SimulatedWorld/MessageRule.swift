@@ -7,6 +7,8 @@ public final class MessageRule: @unchecked Sendable {
     let match: MessageMatch
     private let fate: MessageFate?
     private(set) var isOver = false
+    /// Whether `MessageControl.endAll` spares it.
+    var isOfKit: Bool = false
     private var held: [Message] = []
 
     /// The number of messages that have matched.

@@ -349,6 +349,7 @@ extension RecordKind {
             switch kind.code {
             case TraceKind.note.code: .note
             case TraceKind.applied.code: .apply
+            case TraceKind.disk.code: .disk
             default: .test
             }
     }

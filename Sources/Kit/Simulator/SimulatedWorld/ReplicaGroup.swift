@@ -3,6 +3,14 @@ import LabRPC
 import Simulation
 import Wire
 
+/// A `ReplicaGroup`, whatever the type of its servers.
+package protocol AnyReplicaGroup: AnyObject {
+    var numbers: [Int] { get }
+    func start(_ server: Int)
+    func crash(_ server: Int)
+    func isRunning(_ server: Int) -> Bool
+}
+
 /// A group of replicated servers. It starts and crashes them, and keeps their disks.
 ///
 /// ```swift
@@ -13,7 +21,7 @@ import Wire
 /// group.crash(0)
 /// ```
 /// The group checks no invariants itself. Observers do that.
-public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
+public final class ReplicaGroup<Replica: Sendable>: AnyReplicaGroup, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     /// A running server and its machine.
@@ -37,6 +45,8 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
     package private(set) var running: [Running?]
     private var hasStarted: [Bool]
     private let machines: ReplicaMachines
+    /// Whether a recorded run shows each save. The labs record their servers' state instead.
+    package var recordsSaves: Bool = false
 
     /// Creates a group without starting its servers.
     /// - Parameter life: returns the actor whose `run()` is called when a server starts.
@@ -135,6 +145,7 @@ public final class ReplicaGroup<Replica: Sendable>: @unchecked Sendable {
 
     /// The nemesis may cut the power right after a save. The rest of that step then has no effect outside the server.
     private func serverDidSave(_ server: Int) {
+        if recordsSaves { world.simulator.trace.notifyListener(.disk, subject: numbers[server], text: "saves") }
         // A server that is still being created has sent nothing, so a crash would test nothing.
         guard isRunning(server), let outage = world.nemesis.serverDidSave(on: numbers[server]) else { return }
         for observer in machines.lifecycleObservers { observer.serverWillLosePower(server) }
@@ -185,6 +196,11 @@ extension ReplicaGroup where Replica: LabActor {
     public func look<Value: Sendable>(at server: Int, _ body: (isolated Replica) -> Value) -> Value? {
         guard has(server) else { return nil }
         return running[server].map { world.visit($0.replica, on: $0.platform, body) }
+    }
+
+    /// Inspects each running server, in the order of their indexes.
+    public func look<Value: Sendable>(_ body: (isolated Replica) -> Value) -> [(server: Int, value: Value)] {
+        runningServers.compactMap { server in look(at: server, body).map { (server, $0) } }
     }
 }
 

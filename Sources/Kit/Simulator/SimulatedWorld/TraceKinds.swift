@@ -16,4 +16,6 @@ extension TraceKind {
     package static let clockChanged = TraceKind(code: 35, verb: "has a clock from now on that runs at")
     /// The adversary of a randomized fault search takes an action.
     package static let adversary: TraceKind = TraceKind(code: 36, verb: "makes a move:")
+    /// A machine uses its disk. The text says how.
+    package static let disk: TraceKind = TraceKind(code: 37, verb: "")
 }

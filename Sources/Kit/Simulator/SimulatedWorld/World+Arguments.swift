@@ -10,7 +10,7 @@ extension LabFailure {
     package static func mistake(_ problem: String, in call: StaticString = #function) -> LabFailure {
         LabFailure(
             .testError, message: "the test misuses \(call): \(problem)",
-            question: "Correct the test. This failure says nothing about the solution.")
+            question: "Correct the test. This failure says nothing about the code under test.")
     }
 }
 

@@ -43,6 +43,9 @@ public final class World: @unchecked Sendable {
     /// The crash points that `atEveryCrashPoint` has collected so far; nil unless the scenario has called it.
     package internal(set) var crashPoints: [CrashPoint]?
 
+    /// For how many steps the scenario's seed goes on making runs, if the scenario has begun a search.
+    package var searchSteps: Int = 0
+
     /// The number of servers that shrinking has removed from the test.
     package var serversLeftOut = 0
 
@@ -103,7 +106,7 @@ public final class World: @unchecked Sendable {
         nemesis = Nemesis(ChoiceStream(seed: seed, purpose: "nemesis", in: choices))
         tester = simulator.boot(number: MachineNames.tester, name: names[MachineNames.tester])
         simulator.didStep = { [directory] in directory.machineDidStep($0, isIsolated: $1) }
-        network.observer = directory
+        network.kitObserver = directory
     }
 
     /// An independent stream of random choices.
@@ -122,6 +125,7 @@ public final class World: @unchecked Sendable {
             directory.runDidEnd()
             messages.close()
             network.gate = nil
+            network.observer = nil
         }
         do {
             try simulator.run(on: tester, body)

@@ -99,6 +99,15 @@ public struct RunFile: Codable, Sendable {
         }
     }
 
+    /// Where a test's shrunk run is saved by default.
+    package static func usualPath(of test: String) -> String { ".labs/runs/\(TestName(test).method).json" }
+
+    package func writeWithFolder(to path: String) throws {
+        try FileManager.default.createDirectory(
+            at: URL(fileURLWithPath: path).deletingLastPathComponent(), withIntermediateDirectories: true)
+        try write(to: path)
+    }
+
     /// Writes the file.
     public func write(to path: String) throws {
         let encoder = JSONEncoder()

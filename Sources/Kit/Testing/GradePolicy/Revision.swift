@@ -53,6 +53,8 @@ extension Revision {
     package var itemisesLosses: Bool { self >= .fifth }
     /// Whether a scenario waits for its situation or forces it, where a fixed schedule would suit only some designs.
     package var adaptsToDesigns: Bool { self >= .sixth }
+    /// Whether crash points still apply after a scenario has ended all its rules for messages.
+    package var protectsCrashPoints: Bool { self >= .seventh }
     /// Whether the adversary also starts a client's operation at the instant at which a message arrives.
     package var startsOperationsAsMessagesArrive: Bool { self >= .second }
     /// Whether the adversary requires minimal quorums to make progress before it ends all faults.

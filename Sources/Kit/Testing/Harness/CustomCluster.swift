@@ -18,7 +18,14 @@ public final class CustomCluster: @unchecked Sendable {
     public let world: World
     private var serverCount: Int = 0
     /// Keeps the groups alive, because the world holds them only weakly.
-    private var groups: [AnyObject] = []
+    package private(set) var groups: [any AnyReplicaGroup] = []
+    /// The checks that can decide only after the run, such as those of histories.
+    package var verdicts: [() -> LabFailure?] = []
+    /// Each describes the operations that have not returned.
+    package var pendingOperations: [() -> [(machine: Int, words: String)]] = []
+    var invariants: [(kind: LabFailure.Kind, violation: () -> String?)] = []
+    /// The machines that later clients cannot reach either.
+    var isolated: [Int] = []
 
     package init(_ setup: Void, in world: World) {
         self.world = world
@@ -37,6 +44,11 @@ public final class CustomCluster: @unchecked Sendable {
         let group = ReplicaGroup(names: names, world: world) { node, peers, me, _ in make(node, peers, me) }
         groups.append(group)
         serverCount += names.count
+        let observer: InvariantObserver = InvariantObserver(of: group.numbers, in: self)
+        group.observeLifecycle(by: observer)
+        group.observeSteps(by: observer)
+        for machine in isolated { cut(machine, from: group.numbers) }
+        group.recordsSaves = true
         group.startAll()
         return group
     }
@@ -51,6 +63,7 @@ public final class CustomCluster: @unchecked Sendable {
         _ name: String, of servers: ReplicaGroup<Server>, make: (_ node: Node, _ peers: [Peer]) -> Client
     ) -> Client {
         let platform = world.boot(world.addMachine(name, isServer: false), disk: SimulatedDisk())
+        for machine in isolated { cut(machine, from: [platform.machine.number]) }
         let node = Node(platform: platform)
         let peers = zip(servers.numbers, servers.names).map { Peer(from: node, to: $0, name: $1) }
         return platform.machine.perform { make(node, peers) }
@@ -61,6 +74,24 @@ extension CustomCluster: Cluster {
     package static var hasOwnService: Bool { true }
     package func start() {}
     package func recover() async throws {}
+
+    package var verdict: LabFailure? {
+        let failures: [LabFailure] = verdicts.compactMap { $0() }
+        return failures.first { $0.severity == .safety } ?? failures.first
+    }
+
+    package var timeLimitFailure: LabFailure? {
+        stall(.init(rawValue: SimulationFailure.Kind.timeLimit.rawValue), "the test reached its time limit.")
+    }
+
+    /// A failure that names the operations that have not returned; nil if there are none.
+    package func stall(_ kind: LabFailure.Kind, _ fact: String, since: VirtualTime? = nil) -> LabFailure? {
+        let pending: ArraySlice<(machine: Int, words: String)> = pendingOperations.flatMap { $0() }.prefix(3)
+        guard !pending.isEmpty else { return nil }
+        return LabFailure(
+            kind, nodes: pending.map(\.machine).uniqued(), since: since,
+            message: ([fact] + pending.map(\.words)).joined(separator: " "))
+    }
 
     package var figures: Figures {
         var figures = Figures(servers: serverCount, commits: 0, paper: "the protocol's paper")
@@ -73,7 +104,7 @@ extension LabTestCase {
     /// Runs a scenario against a new, empty cluster for every seed.
     /// - Parameters:
     ///   - isUnreliable: whether the network loses and delays messages from the start.
-    ///   - points: what the test is worth if all its seeds pass.
+    ///   - points: what a hidden test is worth if all its seeds pass.
     ///   - timeLimit: the virtual time in which the scenario must end.
     ///   - file: the file in which a failure is reported. Omit this argument.
     ///   - line: the line at which a failure is reported. Omit this argument.

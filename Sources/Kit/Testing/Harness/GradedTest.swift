@@ -29,6 +29,9 @@ struct GradedTest {
     func perform(measuring cluster: any Cluster.Type, series makeSeries: (Judge) -> Series) -> Ending {
         var judge: Judge = Judge(test: name, rubric: rubric, profile: environment.profile)
         judge.namedRequirements = namedRequirements
+        judge.isOutsideKit =
+            cluster == CustomCluster.self && !source.file.hasPrefix(LabEnvironment.kit + "/Tests/")
+            && !environment.isGradingSubmission
         func runs() -> SeedRunner {
             let mistake: LabFailure? = judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") }
             let series: Series = mistake.map { Series(failingWith: $0, judge: judge) } ?? makeSeries(judge)
@@ -81,6 +84,7 @@ struct GradedTest {
 
     private func grade(_ runner: SeedRunner) -> Ending {
         Self.prepare()
+        if environment.shrinks, environment.replay == nil { shrinkFirstFailure(of: runner.series) }
         var scorekeeper: Scorekeeper = Scorekeeper(judge: runner.judge, points: points ?? 0)
         FatalEnding.testWillBegin(scorekeeper, source: source)
         Reporter.testWillBegin(name)

@@ -33,7 +33,8 @@ struct RunningTest {
         explanation.backtrace?.save(as: RecordFiles.name(of: run, name))
         if isScored {
             run.verdict.finding?.failure.message +=
-                " This happened while the test's report was being made, so it costs no points."
+                " This happened while the test's report was being made"
+                + (scorekeeper.judge.isOutsideKit ? "." : ", so it costs no points.")
         }
         var report: FailureReport = FailureReport(
             of: run, test: name, source: source, explanation: explanation, style: Reporter.style)

@@ -4,7 +4,7 @@ import Linearizability
 import Simulation
 
 /// The calls and returns of all clients' operations.
-package struct ClientHistory<Object: RecordedModel>: Sendable {
+package struct ClientHistory<Object: Model>: Sendable {
     package typealias Operation = ClientOperation<Object.Input, Object.Output>
 
     package private(set) var operations: [Operation] = []
@@ -13,12 +13,23 @@ package struct ClientHistory<Object: RecordedModel>: Sendable {
     /// The numbers by which reports name clients, where they differ from those in the history.
     private var shownNumbers: [Int: Int] = [:]
     /// The record's number for each operation, by its index; empty if the run is not recorded.
-    package internal(set) var recordNumbers: [Int: Int] = [:]
+    package var recordNumbers: [Int: Int] = [:]
     private var lastTime = -1
     /// The indexes of completed operations whose delayed duplicates may still take effect.
     private var lateCopies: [Int] = []
 
-    package init() {}
+    /// What reports call the clients, by their shown numbers. The default is `client 3`.
+    package var clientNames: [Int: String] = [:]
+    private let model: Object
+    /// See `RecordedModel.writes(contradictedBy:in:)`.
+    private var contradicted: @Sendable (_ read: Operation, _ history: [Operation]) -> [Int] = { _, _ in [] }
+
+    package init(_ model: Object) { self.model = model }
+
+    package init() where Object: RecordedModel {
+        model = Object()
+        contradicted = { Object.writes(contradictedBy: $0, in: $1) }
+    }
 
     package mutating func setMachine(of client: Int, to number: Int, shownAs shownNumber: Int? = nil) {
         machines[client] = number
@@ -58,7 +69,7 @@ extension ClientHistory {
     ///   - question: what the student should check if it is not.
     ///   - section: where the lab's paper has the rule; nil if it has none.
     /// - Returns: `notLinearizable` with the evidence; `undecided` if the budget ran out; otherwise nil.
-    package func failure(question: String, section: String?) -> LabFailure? {
+    package func failure(question: String?, section: String?) -> LabFailure? {
         guard let failure = failureOfOperations(question: question, section: section) else { return nil }
         // Delayed duplicates seldom matter and slow the search, so add them only after a check without them fails.
         return lateCopies.isEmpty ? failure : withLateCopies.failureOfOperations(question: question, section: section)
@@ -81,9 +92,9 @@ extension ClientHistory {
     }
 
     @_optimize(none)
-    private func failureOfOperations(question: String, section: String?) -> LabFailure? {
+    private func failureOfOperations(question: String?, section: String?) -> LabFailure? {
         do {
-            let verdict = try check(operations, Object(), budget: Self.budget)
+            let verdict = try check(operations, model, budget: Self.budget)
             switch verdict {
             case .linearizable: return nil
             case .notLinearizable(let evidence): return notLinearizable(verdict, evidence, question, section)
@@ -105,12 +116,12 @@ extension ClientHistory {
 
     @_optimize(none)
     private func notLinearizable(
-        _ verdict: Verdict, _ evidence: Evidence, _ question: String, _ section: String?
+        _ verdict: Verdict, _ evidence: Evidence, _ question: String?, _ section: String?
     ) -> LabFailure {
         var shown = operations
         for index in shown.indices { shown[index].client = shownNumbers[shown[index].client] ?? shown[index].client }
-        let explanation = Explanation(
-            of: verdict, shown, Object(), unit: TimeUnit(suffix: " s", size: 1_000_000_000))
+        var explanation = Explanation(of: verdict, shown, model, unit: TimeUnit(suffix: " s", size: 1_000_000_000))
+        explanation.clientNames = clientNames
         let involved: [Int] = evidence.core + (explanation.refusedPut.map { [$0.put] } ?? [])
         var failure = LabFailure(
             .notLinearizable, nodes: involved.map { machine(of: operations[$0].client) }.uniqued(),
@@ -127,7 +138,7 @@ extension ClientHistory {
     /// Adds the read that has just returned to the evidence of a `wrongValue` failure. This covers the many tests that
     /// check values themselves.
     @_optimize(none)
-    func addingWrongRead(to failure: LabFailure) -> LabFailure {
+    func addingWrongRead(to failure: LabFailure) -> LabFailure where Object: RecordedModel {
         guard failure.kind == .wrongValue else { return failure }
         let time: Int = Int((failure.virtualTime * 1e9).rounded())
         let latest: [Int] = operations.indices.filter { operations[$0].end ?? -1 >= time }
@@ -135,7 +146,7 @@ extension ClientHistory {
         // A client in the background stops at its wrong result, and the test learns of that later.
         guard let last = operations.lastIndex(where: { failure.nodes == [machine(of: $0.client)] }), last != read,
             let end = operations[last].end, let output = operations[last].output, Object.field(of: output) != .none,
-            read.map({ Object.writes(contradictedBy: operations[$0], in: operations).isEmpty }) != false
+            read.map({ contradicted(operations[$0], operations).isEmpty }) != false
         else { return read.map { adding([$0], to: failure) } ?? failure }
         var failure: LabFailure = adding([last], to: failure)
         failure.lastEvent = VirtualTime(nanoseconds: UInt64(end))
@@ -148,7 +159,7 @@ extension ClientHistory {
         guard !recordNumbers.isEmpty else { return failure }
         let last: [Int] = involved.sortedUnspecialised { operations[$0].end ?? .max < operations[$1].end ?? .max }
             .suffix(6)
-        let writes: [Int] = last.flatMap { Object.writes(contradictedBy: operations[$0], in: operations) }.uniqued()
+        let writes: [Int] = last.flatMap { contradicted(operations[$0], operations) }.uniqued()
         return failure.showing(operations: (last + writes.prefix(2)).map { recordNumbers[$0] })
     }
 }

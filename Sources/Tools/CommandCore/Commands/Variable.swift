@@ -18,6 +18,10 @@ struct Variable {
                 + "swift test and labs watch."),
         Variable("LAB_REPLAY=FILE", "Runs exactly the run in a file that labs shrink or labs soak wrote."),
         Variable(
+            "LAB_SHRINK=1",
+            "Shrinks the first run that fails, saves it in .labs/runs and reports it. Use it in a package without labs."
+        ),
+        Variable(
             "LAB_ONLY=Lab2",
             "Builds only this lab or part, and what it needs. Separate several with commas. Without it, Labs 1 to 8 "
                 + "are built, or all labs of a release or of the reference."),
@@ -30,7 +34,8 @@ struct Variable {
             "LAB_PROFILE=mit",
             """
             Scores by this profile: mit, standard or strict, alone or with a version, such as 'standard 1'. The \
-            default is the course's profile, or else the newest standard.
+            default is the course's profile, or else the newest standard. \
+            Grading defaults to the newest published one.
             """),
         Variable(
             "LAB_SAFETY_CAP=60",

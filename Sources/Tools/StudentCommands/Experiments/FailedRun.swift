@@ -170,11 +170,9 @@ package final class FailedRun {
             throw CommandError(
                 "the run of \(name) changed when it was repeated. Check your code for nondeterminism.")
         }
-        let path = path ?? ".labs/runs/\(TestName(test).method).json"
+        let path = path ?? RunFile.usualPath(of: test)
         do {
-            try FileManager.default.createDirectory(
-                at: URL(fileURLWithPath: path).deletingLastPathComponent(), withIntermediateDirectories: true)
-            try file(of: run).write(to: path)
+            try file(of: run).writeWithFolder(to: path)
         } catch {
             throw CommandError("\(path) can't be written: name another file with --to.", status: 2)
         }

@@ -17,6 +17,8 @@ public struct Explanation<Object: Model>: Sendable {
     let model: Object
     let marks: [TimeMark]
     let unit: TimeUnit
+    /// Names for the words and the text timeline, by the clients' numbers.
+    package var clientNames: [Int: String] = [:]
 
     /// - Parameters:
     ///   - verdict: the checker's verdict.
@@ -58,7 +60,12 @@ public struct Explanation<Object: Model>: Sendable {
     // MARK: - Describing operations
 
     /// For example `client 3's get(x) → "ab"`.
-    func name(_ place: Int) -> String { "client \(history[place].client)'s \(describeOperation(place))" }
+    func name(_ place: Int) -> String { "\(client(of: place))'s \(describeOperation(place))" }
+
+    /// For example `client 3`.
+    func client(of place: Int) -> String {
+        clientNames[history[place].client].map(printable) ?? "client \(history[place].client)"
+    }
 
     /// For example `get(x) → "ab"`.
     func describeOperation(_ place: Int, limit: Int = 72) -> String {
@@ -85,7 +92,7 @@ extension Explanation {
 
     private var wordsOfRefusedPut: String {
         guard let (put, get) = refusedPut else { return "" }
-        return " The value and version that client \(history[get].client) read match \(name(put)), which returned "
+        return " The value and version that \(client(of: get)) read match \(name(put)), which returned "
             + "\(at(end(put))). A refused put must have no effect; one that may have taken effect must return maybe."
     }
 

@@ -16,7 +16,7 @@ extension Explanation {
         let cited = [previous, refusedPut?.put].compactMap(\.self)
         let places = Set(evidence.core + cited).sorted { (history[$0].call, $0) < (history[$1].call, $1) }
         let digits = "\(places.count)".count
-        let margin = (places.map { TextRow.name(of: history[$0].client).count }.max() ?? 0) + 2
+        let margin = (places.map { client(of: $0).count }.max() ?? 0) + 2
         let times = places.flatMap { [history[$0].call, history[$0].end].compactMap { $0 } }
         let marks = marks.filter { $0.time >= times.min()! && $0.time <= times.max()! }
         let scale = TextScale(times + marks.map(\.time), width: max(40, columns) - margin, gap: digits + 1)
@@ -37,7 +37,7 @@ extension Explanation {
             let span = scale.column(history[place].call)...(end.map(scale.column) ?? scale.width - 1)
             // A client's operations share one row, unless there are more events than columns.
             let free = rows.firstIndex { $0.client == client && $0.isFree(span) }
-            if free == nil { rows.append(TextRow(client: client, width: scale.width)) }
+            if free == nil { rows.append(TextRow(client: client, name: self.client(of: place), width: scale.width)) }
             rows[free ?? rows.count - 1].draw(span, label: "\(number + 1)", isOpen: end == nil)
         }
         return rows.enumerated().sorted { ($0.element.client, $0.offset) < ($1.element.client, $1.offset) }
@@ -70,14 +70,14 @@ extension Explanation {
 /// One row of boxes.
 private struct TextRow {
     let client: Int
+    let name: String
     private var cells: [Character]
 
-    init(client: Int, width: Int) {
+    init(client: Int, name: String, width: Int) {
         self.client = client
+        self.name = name
         cells = Array(repeating: " ", count: width)
     }
-
-    static func name(of client: Int) -> String { "client \(client)" }
 
     func isFree(_ span: ClosedRange<Int>) -> Bool { cells[span].allSatisfy { $0 == " " } }
 
@@ -91,7 +91,6 @@ private struct TextRow {
     }
 
     func text(margin: Int) -> String {
-        let name = Self.name(of: client)
         let text = name + String(repeating: " ", count: margin - name.count) + String(cells)
         return String(text.reversed().drop { $0 == " " }.reversed())
     }

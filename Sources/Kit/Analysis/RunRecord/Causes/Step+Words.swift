@@ -85,6 +85,7 @@ extension Step {
     }
 
     private func words(ofEffect event: RecordEvent, in run: RecordedRun) -> String {
+        if event.kind == .disk { return event["text"]?.text ?? "" }
         guard event.kind == .answer else {
             return "\(event.kind == .note ? "notes:" : "applies") \(event["text"]?.text ?? "")"
         }
@@ -92,7 +93,8 @@ extension Step {
         let operation = call?.line == trigger?.line ? "the call" : call?.operationWords ?? "an operation"
         guard let output = event["output"], output != .none else { return "\(operation) returns" }
         // A client's result is shown as a literal. A server's result for a call by the test is already a description.
-        return "\(operation) returns \(call?["at"] == nil ? output.literal() : output.brief)"
+        let isDescribed: Bool = call?["at"] != nil || call?["isDescribed"] == .flag(true)
+        return "\(operation) returns \(isDescribed ? output.brief : output.literal())"
     }
 
     private func wordsOfMessages(isDetailed: Bool) -> [String] {

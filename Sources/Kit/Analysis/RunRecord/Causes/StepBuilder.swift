@@ -61,7 +61,7 @@ struct StepBuilder {
         case .answer:
             let call = run.operation(of: event)?.call
             steps[acting(call?["at"]?.text ?? machine, event)].effects.append(event)
-        case .note, .apply: steps[acting(machine, event)].effects.append(event)
+        case .note, .apply, .disk: steps[acting(machine, event)].effects.append(event)
         case .run, .machine, .verdict, .gap, nil: break
         }
     }

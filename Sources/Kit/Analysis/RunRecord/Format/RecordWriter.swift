@@ -51,7 +51,7 @@ package struct RecordWriter {
 /// The kind of event that a line records.
 package enum RecordKind: String, Codable, Sendable, CaseIterable {
     case run, machine, start, crash, send, receive, lost, held, state, apply, cut, mend, network, test, call, note,
-        verdict
+        disk, verdict
     case answer = "return"
     /// Marks omitted messages in a shortened record. A run never writes this kind.
     case gap
@@ -75,6 +75,7 @@ package enum RecordKind: String, Codable, Sendable, CaseIterable {
         case .test: "test"
         case .call: "call"
         case .note: "note"
+        case .disk: "disk"
         case .verdict: "verdict"
         case .answer: "return"
         case .gap: "gap"

@@ -6,7 +6,7 @@ package enum RecordLevel: String, CaseIterable, Sendable {
     case roles
     /// Requests and replies.
     case messages
-    /// Entries: added, committed, applied.
+    /// Entries: added, committed, applied. Also saves and changes to files.
     case log
     /// Lines that lab code logs with `node.log`.
     case notes
@@ -38,6 +38,7 @@ struct EventWords {
         case .send, .receive, .lost, .held: self.init(message: event, in: run)
         case .state: self.init(state: event["state"] ?? .none, of: event.role)
         case .apply: self.init(.log, "applies \(field("text"))", .quiet)
+        case .disk: self.init(.log, field("text"), .plain)
         case .note: self.init(.notes, "\"\(field("text"))\"", .plain)
         case .call:
             let answer = run.operation(of: event)?.immediateAnswer?["output"]?.text.map { ": \($0)" } ?? ""

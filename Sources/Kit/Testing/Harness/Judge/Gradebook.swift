@@ -28,6 +28,8 @@ struct Gradebook: Sendable {
         var wasStoppedEarly: Bool = false
         /// Whether its worst failure cites a general requirement, although narrower ones cover that kind of failure.
         var isUnspecific: Bool = false
+        /// See `Judge.isOutsideKit`.
+        var isOutsideKit: Bool = false
         private(set) var tally: Tally = Tally()
         private(set) var failures: [Occurrences] = []
         private(set) var warnings: [Occurrences] = []
@@ -46,6 +48,7 @@ struct Gradebook: Sendable {
             self.position = position
         }
 
+        var isScored: Bool { !isOutsideKit && !TestName.isOwn(test) }
         /// How many seeds were run.
         var seeds: Int { tally.runs }
         /// The failure to fix first; nil if the test passed.

@@ -14,6 +14,8 @@ package struct Judge: Sendable {
     var target: LabFailure.Kind?
     /// The numbers of the requirements that an added test says that it is about.
     var namedRequirements: [String] = []
+    /// Whether the test belongs to another package, and so to no course.
+    var isOutsideKit: Bool = false
 
     /// - Parameter test: `Target.Class/method`.
     package init(test: String, rubric: Rubric, profile: Profile) {
@@ -74,7 +76,8 @@ package struct Judge: Sendable {
     /// The penalty for a precursor, such as a forgotten vote, if the rest of the test passes.
     /// - Returns: nil if the test does not continue after this finding.
     func cost(ofPrecursor finding: LabFailure) -> PrecursorCost? {
-        guard revision.continuesAfterPrecursors, profile.name != .strict, finding.kind.isPrecursor, finding.isOfRule
+        guard revision.continuesAfterPrecursors, profile.name != .strict, !isOutsideKit, finding.kind.isPrecursor,
+            finding.isOfRule
         else { return nil }
         if profile.name == .mit { return .warning }
         var numbers: [String?] = [cite(finding).citation.requirement]

@@ -21,5 +21,6 @@ extension RunResult {
             recording: world?.recorder.map {
                 Recording(record: $0.finish(), requestedVariables: CurrentRun.requestedVariables)
             })
+        evidence.isCourseTest = !judge.isOutsideKit
     }
 }

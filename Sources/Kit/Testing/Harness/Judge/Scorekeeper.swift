@@ -13,6 +13,7 @@ struct Scorekeeper {
     init(judge: Judge, points: Int) {
         self.judge = judge
         entry = Gradebook.Entry(test: judge.name, points: points, isMITs: judge.isMITs, position: judge.position)
+        entry.isOutsideKit = judge.isOutsideKit
         ScoreRelay.current?.save(Gradebook.current.withLock { $0.entries }, isFinished: false)
     }
 
@@ -62,6 +63,7 @@ struct Scorekeeper {
         }
         update { entry in
             corrected.report = entry.report
+            corrected.isOutsideKit = entry.isOutsideKit
             entry = corrected
         }
     }

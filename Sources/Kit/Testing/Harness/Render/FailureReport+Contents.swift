@@ -102,7 +102,11 @@ extension FailureReport {
         // A crash or block that was seen only from outside the run has no virtual time.
         guard ![.blocked, .crashed].contains(failure.kind) || failure.virtualTime > 0 else { return }
         let beginning: String = failure.since.map { "; the check covers the time since \($0)" } ?? ""
-        add(.time, "\(VirtualTime(nanoseconds: run.nanoseconds(failure.virtualTime))) of virtual time" + beginning)
+        // A history is checked only after the run.
+        let time: VirtualTime =
+            (failure.severity == .safety ? failure.lastEvent : nil)
+            ?? VirtualTime(nanoseconds: run.nanoseconds(failure.virtualTime))
+        add(.time, "\(time) of virtual time" + beginning)
     }
 
     private mutating func addSeeds(of verdicts: [RunVerdict], skipped: Int) {
@@ -152,7 +156,7 @@ extension FailureReport {
         if !failure.picture.isEmpty { evidence += [""] + failure.picture.map { "  " + $0.plain } }
         evidence += explanation.backtrace?.text ?? []
         if explanation.isBrief, explanation.causes?.entries.isEmpty == false {
-            return fill(to: height, from: explanation, folding: fold)
+            return fill(to: height, from: explanation, hasLabs: run.evidence.isCourseTest, folding: fold)
         }
         if let causes = explanation.causes, !causes.entries.isEmpty {
             evidence += [""] + causes.text.flatMap { fold($0.plain) }
@@ -190,6 +194,8 @@ extension FailureReport {
                     ]
                 }
             }
+        } else if run.beginning == nil, run.failure?.isMisbehaviour == false, !isWarning {
+            lines += drawing(run, test: test) + shrinking(run, test: test)
         }
         if SuggestedCommand.replaysInAnotherBuild {
             lines += ["", "  This was an optimised build. The replay uses the ordinary one, which decides."]
@@ -202,14 +208,24 @@ extension FailureReport {
             ?? SuggestedCommand(labs: "replay", test, seed: run.seed, in: .ofTests).line
     }
 
+    /// The command that writes the run's timeline. Another package has no `labs`.
+    static func drawing(_ run: RunResult, test: String) -> [String] {
+        guard !run.evidence.isCourseTest else {
+            return ["", "  Draw the run as a timeline:", showing(run, test: test) + " --html run.html"]
+        }
+        var command: SuggestedCommand = .replay(test, seed: run.seed)
+        command.variables.insert("LAB_PICTURES=.labs", at: 0)
+        return LabEnvironment.current.pictures == nil ? ["", "  Draw the run as a timeline:", command.line] : []
+    }
+
     /// Only an invariant's violation can do without parts of its test, and a short run has little to cut.
     static func shrinking(_ run: RunResult, test: String) -> [String] {
-        guard let failure = run.failure, failure.severity == .safety, failure.isOfRule, run.rpcs >= 50 else {
-            return []
-        }
-        return [
-            "", "  Cut the run down to what the failure needs:",
-            SuggestedCommand(labs: "shrink", test, seed: run.seed, in: .ofTests).line,
-        ]
+        guard let failure = run.failure, failure.severity == .safety, failure.isOfRule, run.rpcs >= 50,
+            LabEnvironment.current.replay == nil
+        else { return [] }
+        var command: SuggestedCommand = .replay(test, seed: run.seed)
+        command.variables.insert("LAB_SHRINK=1", at: 0)
+        if run.evidence.isCourseTest { command = SuggestedCommand(labs: "shrink", test, seed: run.seed, in: .ofTests) }
+        return ["", "  Cut the run down to what the failure needs:", command.line]
     }
 }

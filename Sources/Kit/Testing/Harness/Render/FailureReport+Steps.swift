@@ -29,7 +29,10 @@ extension FailureReport {
     }
 
     /// Adds the most telling events and variables, until the report has this many lines.
-    mutating func fill(to height: Int, from explanation: Explanation, folding fold: @escaping (String) -> [String]) {
+    /// - Parameter hasLabs: whether `labs` can show what is left out.
+    mutating func fill(
+        to height: Int, from explanation: Explanation, hasLabs: Bool, folding fold: @escaping (String) -> [String]
+    ) {
         let room: Int = max(Self.leastRoom, height - lines.count)
         func events(in room: Int) -> [String] {
             guard var causes = explanation.causes, !causes.entries.isEmpty else { return [] }
@@ -43,7 +46,8 @@ extension FailureReport {
             var kept: [[String]] = []
             for rows in all.lines.map({ wrapped($0, indent: 4) })
             where kept.isEmpty || kept.joined().count + rows.count <= share { kept.append(rows) }
-            let omission: String = kept.count < all.lines.count ? " (labs replay --variables shows the others)" : ""
+            let remedy: String = hasLabs ? "labs replay --variables" : "LAB_EVENTS=1"
+            let omission: String = kept.count < all.lines.count ? " (\(remedy) shows the others)" : ""
             variables = ["", "  Your variables at \(all.time)\(omission):"] + kept.joined()
         }
         evidence += events(in: room - variables.count) + variables

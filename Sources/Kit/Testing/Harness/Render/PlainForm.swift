@@ -28,7 +28,10 @@ struct PlainForm: OutputForm {
     func testDidEnd(_ test: FinishedTest) {
         if test.hasEndedProcess { return remark(String(lastWords(about: test).dropLast())) }
         guard test.report == nil else { return }
-        if Report.needsFigures { print(Report.passed(test.verdicts, test: test.entry.test, elapsed: test.elapsed)) }
+        if Report.needsFigures {
+            let isOfCourse: Bool = !test.entry.isOutsideKit
+            print(Report.passed(test.verdicts, test: test.entry.test, elapsed: test.elapsed, isOfCourse: isOfCourse))
+        }
         for line in test.eventLines + test.warnings.map({ "\n" + $0.text }) { print(line) }
         // A later test may crash the process, which would lose buffered output.
         fflush(nil)

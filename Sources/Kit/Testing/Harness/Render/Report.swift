@@ -7,7 +7,9 @@ import Simulation
 enum Report {
     /// The line for a test that passed, with the figures of an average run.
     /// - Parameter elapsed: the test's real time. Runs can be parallel, so their times may add up to more.
-    package static func passed(_ results: [RunVerdict], test: String, elapsed: Duration? = nil) -> String {
+    package static func passed(_ results: [RunVerdict], test: String, elapsed: Duration? = nil, isOfCourse: Bool = true)
+        -> String
+    {
         let method = test.split(separator: "/").last.map(String.init) ?? test
         func average(_ value: (RunStatistics) -> Double) -> Double {
             results.reduce(0) { $0 + value($1.statistics) } / Double(results.count)
@@ -15,28 +17,28 @@ enum Report {
         let wall: Double =
             elapsed.map { $0 / .milliseconds(1) } ?? results.reduce(0) { $0 + $1.statistics.wallMilliseconds }
         let name = method.leftAligned(in: 24)
-        let columns = [
+        let columns: [String?] = [
             decimal(average { $0.virtualSeconds }, 1) + " s virtual",
             counted(results[0].statistics.servers, "server"),
             whole(average { Double($0.rpcs) }) + " RPCs",
             bytes(average { Double($0.bytes) }),
-            whole(average { Double($0.commits) }) + " commits",
+            isOfCourse ? whole(average { Double($0.commits) }) + " commits" : nil,
             results.count == 1 ? "1 seed" : "\(results.count) seeds",
             decimal(wall, wall < 10 ? 1 : 0) + " ms",
         ]
-        return (["\(name) passed: " + columns.joined(separator: ", ")] + notes(on: results, indent: 2))
-            .joined(separator: "\n")
+        let line: String = "\(name) passed: " + columns.compactMap(\.self).joined(separator: ", ")
+        return ([line] + notes(on: results, indent: 2, isOfCourse: isOfCourse)).joined(separator: "\n")
     }
 
     /// Says why a test that passed earns no points, or which of its situations it never reached.
-    static func notes(on results: [RunVerdict], indent: Int) -> [String] {
+    static func notes(on results: [RunVerdict], indent: Int, isOfCourse: Bool) -> [String] {
         if results.allSatisfy({ $0.missingWork != nil }), let absence = results.first?.missingWork {
             return wrapped("note: it earns no points, because \(absence)", indent: indent)
         }
         let marks: [String: Bool] = results.reduce(into: [:]) { $0.merge($1.marks) { $0 || $1 } }
+        let cost: String = isOfCourse ? ", which costs no points" : ""
         return marks.filter { !$0.value }.keys.sorted().flatMap {
-            wrapped(
-                "note: no run reached this situation, so it is untested, which costs no points: \($0)", indent: indent)
+            wrapped("note: no run reached this situation, so it is untested\(cost): \($0)", indent: indent)
         }
     }
 

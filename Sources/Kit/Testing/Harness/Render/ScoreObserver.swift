@@ -22,7 +22,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
     static func reportScore(isOver: Bool) {
         let environment = LabEnvironment.current
         let all: [Gradebook.Entry] = Gradebook.current.withLock { $0.entries }
-        let entries: [Gradebook.Entry] = all.filter { !TestName.isOwn($0.test) }
+        let entries: [Gradebook.Entry] = all.filter(\.isScored)
         var course = environment.course
         // Scale a part's points only if all of its tests ran, because a scaled partial score would be misleading.
         course.partPoints = course.partPoints.filter { part, _ in
@@ -35,7 +35,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
             safetyCap: environment.safetyCap, course: course, isPicked: isPicked, isOver: isOver,
             isHandedIn: ProcessInfo.processInfo.environment["LAB_SOLUTION", default: ""].isEmpty,
             stopsEarly: environment.failures != nil && !environment.isGradingSubmission)
-        summary.ownEntries = all.filter { TestName.isOwn($0.test) }
+        summary.ownEntries = all.filter { !$0.isScored }
         if !environment.isGradingSubmission, !entries.isEmpty {
             summary.unselected = SelectedTests.unselected
             summary.step = StepSelection.number

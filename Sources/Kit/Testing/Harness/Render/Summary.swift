@@ -43,15 +43,7 @@ struct Summary {
     /// Nil if there is nothing to say.
     var rendered: TestSummary? {
         let focus: Gradebook.Entry? = progress.focus
-        guard !entries.isEmpty else {
-            return focus?.report.map { report in
-                let next: [String] = [
-                    "Next, fix it and run:", SuggestedCommand.replay(report.test, seed: report.seed).line,
-                ]
-                return LastScreen(report: report, scoreHeading: "", score: [], next: next, style: style)
-                    .summary
-            }
-        }
+        guard !entries.isEmpty else { return unscored(focus?.report) }
         // A page expects a safety violation only in order to show its report.
         if isOver, progress.failsAsExpected, focus?.worst?.citation.canBeExpected == true {
             return TestSummary(lines: [""] + expectedFailures + nextStep)
@@ -78,6 +70,21 @@ struct Summary {
         var summary: TestSummary = screen.summary
         summary.lines = overview + summary.lines
         return summary
+    }
+
+    /// The summary of tests without a score.
+    private func unscored(_ report: FailureReport?) -> TestSummary? {
+        let passed: Int = ownEntries.count { $0.worst == nil }
+        let count: [String] =
+            isOver && ownEntries.contains(where: \.isOutsideKit)
+            ? [
+                "",
+                "\(passed) of \(counted(ownEntries.count, "scenario")) passed, with \(counted(seeds, "seed")) for each.",
+            ]
+            : []
+        guard let report else { return count.isEmpty ? nil : TestSummary(lines: count) }
+        let next: [String] = ["Next, fix it and run:", SuggestedCommand.replay(report.test, seed: report.seed).line]
+        return LastScreen(report: report, scoreHeading: "", score: [], next: count + next, style: style).summary
     }
 
     /// Stands in for the report and the score, which would be about code that is not due yet.

@@ -9,7 +9,8 @@ import Simulation
 /// The graders' settings, from the environment and the course file.
 struct LabEnvironment: Sendable {
     /// The seeds to run, in order.
-    package let seeds: [UInt64]
+    package var seeds: [UInt64] { Self.shrunk.map { [$0.run.seedNumber] } ?? chosenSeeds }
+    private let chosenSeeds: [UInt64]
     /// The seeds that `labs grade` has requested; nil in any other process.
     package let order: RunOrder?
     /// Whether `labs grade` started this process. Its solution is then untrusted, and nobody reads its output.
@@ -17,7 +18,12 @@ struct LabEnvironment: Sendable {
     /// The file for each `GraderMessage`.
     let messages: String?
     /// The run file to replay instead of running seeds, with its name.
-    package let replay: (file: String, run: RunFile)?
+    package var replay: (file: String, run: RunFile)? { Self.shrunk ?? chosenReplay }
+    private let chosenReplay: (file: String, run: RunFile)?
+    /// Whether to shrink the first failure, and then to replay the result.
+    let shrinks: Bool
+    /// That result. The tests' thread sets it between two tests.
+    nonisolated(unsafe) static var shrunk: (file: String, run: RunFile)?
     /// The results file; nil for none.
     package let results: String?
     /// The folder for a record of each run; nil for none.
@@ -101,21 +107,26 @@ struct LabEnvironment: Sendable {
         self.events = events.map { $0 == 1 ? TraceReport.usualLength : Int($0) }
         self.order = order
         messages = variables[GraderMessage.variable]
+        shrinks =
+            try read("LAB_SHRINK", as: "a switch", "0 to 1, such as LAB_SHRINK=1") { Self.number($0, in: 0...1) } == 1
+            && order == nil
+        let replay: (file: String, run: RunFile)?
         do {
             replay = try variables["LAB_REPLAY"].flatMap { $0.isEmpty ? nil : ($0, try RunFile(contentsOf: $0)) }
         } catch {
             throw Problem("LAB_REPLAY: \(error)")
         }
+        chosenReplay = replay
         self.profile = replay?.run.profile(insteadOf: profile) ?? profile
         safetyCap = cap ?? course.safetyCap ?? self.profile.defaultSafetyCap
-        seeds =
+        chosenSeeds =
             order?.seeds ?? replay.map { [$0.run.seedNumber] } ?? seed.map { [$0] }
             ?? Array(1...(count ?? course.seeds.map { UInt64($0) } ?? Self.defaultSeedCount))
         results = variables["LAB_RESULTS"].flatMap { $0.isEmpty ? nil : $0 }
         traces = variables["LAB_TRACE"].flatMap { $0.isEmpty ? nil : $0 }
         pictures = variables["LAB_PICTURES"].flatMap { $0.isEmpty ? nil : $0 }
         // Worker processes are not used for runs that `labs grade` requests, or that are recorded or replayed.
-        let isShared = order == nil && traces == nil && seed == nil && replay == nil
+        let isShared = order == nil && traces == nil && seed == nil && replay == nil && !shrinks
         self.jobs = isShared ? jobs.map { Int($0) } ?? ProcessInfo.processInfo.activeProcessorCount : 1
         self.failures = failures.map { Int($0) }
         self.patience = patience.map { Int($0) } ?? Watchdog.defaultPatience

@@ -14,6 +14,8 @@ package struct RunResult: Sendable {
 
     /// The points at which the run must be repeated with a fault.
     package var crashPoints: [CrashPoint] = []
+    /// See `World.searchSteps`.
+    var searchSteps: Int = 0
     /// The first warning about unsafe-looking behaviour that a safety check tolerated.
     var excuse: Finding?
     /// Whether any machine wrote to its disk.
@@ -51,6 +53,7 @@ extension RunResult {
         recording = world.recorder.map { Recording(record: $0.finish(), sent: $0.sent) }
         crashPoints = world.crashPoint == nil ? world.crashPoints ?? [] : []
         hasSaved = world.hasSaved
+        searchSteps = world.searchSteps
     }
 
     /// Adds what another run of the same series has shown.

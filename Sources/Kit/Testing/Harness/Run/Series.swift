@@ -86,6 +86,7 @@ package struct Series {
         }
         var seeds = SeededGenerator(seed: seed, purpose: "series")
         var count = 1
+        let steps: Int = max(steps, result.searchSteps)
         while result.failure == nil,
             result.steps < steps || retries && count < Self.attempts && result.marks.values.contains(false)
         {

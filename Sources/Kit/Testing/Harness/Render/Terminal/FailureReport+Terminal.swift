@@ -12,11 +12,9 @@ extension FailureReport {
         commands = []
         // A backtrace, or the lab's page, says more than the run.
         guard run.beginning == nil, run.failure?.isMisbehaviour == false, !isWarning else { return }
-        timelineCommand = []
-        guard run.evidence.isCourseTest else { return }
-        timelineCommand = ["", "  Draw the run as a timeline:", Self.showing(run, test: test) + " --html run.html"]
+        timelineCommand = Self.drawing(run, test: test)
         let isCauseKnown: Bool = first(.departure) != nil || explanation.isStory
-        if !isCauseKnown, LabEnvironment.current.replay == nil { commands = Self.shrinking(run, test: test) }
+        if !isCauseKnown { commands = Self.shrinking(run, test: test) }
     }
 
     /// The evidence, and then the facts, which lead into the last screen.

@@ -61,7 +61,7 @@ final class TerminalForm: OutputForm {
         for scenario in current.scenarios {
             if isAdded, scenario.report != nil, !SelectedTests.isAlone { writeProblem(of: scenario.shown, in: .max) }
             if scenario.report == nil, isAdded || SelectedTests.isAlone {
-                write(Report.notes(on: scenario.verdicts, indent: 4))
+                write(Report.notes(on: scenario.verdicts, indent: 4, isOfCourse: !scenario.entry.isOutsideKit))
             }
             write(scenario.eventLines.flatMap(style.foldedEvent) + scenario.warnings.flatMap { $0.lines(in: style) })
         }

@@ -1,0 +1,85 @@
+import Adversary
+
+extension CustomCluster {
+    /// The virtual time in which the cluster must recover after a search.
+    private static let recoveryTime: Duration = .seconds(30)
+
+    /// Lets an adversary start operations while it partitions, pauses and crashes all servers, and loses, delays and
+    /// repeats messages. It then ends all faults, waits for the operations, and calls `progress`.
+    ///
+    /// One such run is short, so each seed repeats the whole scenario with other choices. Call it once in a scenario.
+    /// - Parameters:
+    ///   - servers: the group that the clients call.
+    ///   - makeClient: creates a client from its node and those servers. A client has one operation at a time.
+    ///   - crashes: whether servers crash and restart.
+    ///   - steps: the simulator's steps after which a seed starts no further run.
+    ///   - write: an operation that changes something.
+    ///   - read: an operation that observes the writes, if the protocol has one.
+    ///   - progress: gets a new client, and must return within 30 s.
+    public func search<Client: NodeActor, Server>(
+        _ servers: ReplicaGroup<Server>, client makeClient: @escaping (_ node: Node, _ peers: [Peer]) -> Client,
+        crashes: Bool = true, steps: Int = 20_000, write: @escaping (Client) async throws -> Void,
+        read: ((Client) async throws -> Void)? = nil, progress: @escaping (Client) async throws -> Void
+    ) async throws {
+        try world.require("steps", steps, atLeast: 1)
+        guard world.searchSteps == 0 else { throw LabFailure.mistake("a scenario can search only once.") }
+        guard groups.allSatisfy({ !$0.numbers.isEmpty }) else { throw LabFailure.mistake("a group has no servers.") }
+        world.searchSteps = steps
+        func newClient() -> Client { addClient(unusedClientName, of: servers, make: makeClient) }
+
+        let adversary: Adversary = Adversary(
+            against: groups.map { Target($0) }, within: FaultModel(.service, crashes: crashes), in: world)
+        let dice: Dice = adversary.dice
+        let clients: ClientPool<Client> = ClientPool(of: dice.pick(2, 3, 6), for: adversary, make: newClient) {
+            ($0.node.platform as? SimulatedPlatform)?.machine.number ?? MachineNames.tester
+        }
+        let readShare: Double = dice.pick(0.3, 0.5, 0.7)
+        try await adversary.run { [world] server, kind in
+            guard !world.leavesOut("operations") else { return }
+            let reads: Bool = kind == .read || kind == .any && dice.chance(readShare)
+            let operation: Work<Client> = Work((reads ? read : nil) ?? write)
+            clients.start(at: server, isUrgent: kind != .any) { client in
+                try await operation.run(on: client)
+                // A stale read shows only if it begins after a write has returned.
+                guard !reads, !adversary.isOver, dice.chance(0.5), let server = adversary.staleServer() else { return }
+                adversary.work(server, .read)
+            }
+        }
+        heal()
+        try await expectReturn(of: "the clients' operations") { try await clients.finish() }
+        let (check, client): (Work<Client>, Client) = (Work(progress), newClient())
+        try await expectReturn(of: "the check of progress") { try await check.run(on: client) }
+    }
+
+    private var unusedClientName: String {
+        let names: Set<String> = Set(world.names.numbers.map { world.names[$0] })
+        return (0...).lazy.map { "C\($0)" }.first { !names.contains($0) } ?? ""
+    }
+
+    private func expectReturn(of subject: String, _ body: @escaping @Sendable () async throws -> Void) async throws {
+        let start: VirtualTime = world.now
+        if try await world.ends(within: Self.recoveryTime, body) { return }
+        let fact: String =
+            "all faults had ended, but \(subject) did not return within \(Self.recoveryTime.inSeconds) s."
+        throw stall(.notRecovered, fact, since: start) ?? LabFailure(.notRecovered, since: start, message: fact)
+    }
+}
+
+/// A closure of the test, which may capture the test's variables.
+private struct Work<Client: NodeActor>: @unchecked Sendable {
+    // @unchecked: used on the run's thread only.
+
+    private let body: (Client) async throws -> Void
+
+    init(_ body: @escaping (Client) async throws -> Void) { self.body = body }
+
+    /// - Throws: a `LabFailure` for any error, so that none is lost in the background.
+    func run(on client: Client) async throws {
+        do { try await client.hosted { try await body(client) } } catch let failure as LabFailure {
+            throw failure
+        } catch {
+            throw LabFailure(.testError, message: "an operation of \(client.node.name) threw an error: \(error)")
+                .citing("Kit.4")
+        }
+    }
+}

@@ -1,0 +1,3 @@
+// A test of another protocol needs only this import.
+@_exported import Harness
+@_exported import Linearizability

@@ -1,67 +1,58 @@
 import LiveSupport
+import SimulatedFiles
 
 @testable import LiveServer
 
-/// A file layer in memory that knows which bytes and names are synced, and can fail at a chosen operation.
+/// A file layer in memory that loses data as the simulator's files do, and can fail at a chosen operation.
 final class LossyFiles: FileLayer {
-    private final class File {
-        var bytes: [UInt8] = []
-        var syncedCount: Int = 0
-        var paddedCount: Int = 0
-    }
-
     let path: String = "memory"
-    private var names: [String: File] = [:]
-    /// The directory as it was at its last sync and after each later change. A power failure leaves any of these.
-    private var unsyncedNames: [[String: File]] = [[:]]
-    private var current: File = File()
+    private var directory: CachedDirectory
+    private var current: String = ""
+    /// Where the zeros of each file end, by its number. Appends overwrite them in place.
+    private var paddedSizes: [Int: Int] = [:]
     /// How many more operations succeed. An append that fails has written half of its bytes.
     var remainingOperations: Int = .max
     private(set) var syncs: Int = 0
 
-    init(_ files: [String: [UInt8]] = [:]) {
-        for (name, bytes) in files {
-            names[name] = File()
-            names[name]!.bytes = bytes
-            names[name]!.syncedCount = bytes.count
-        }
-        unsyncedNames = [names]
-    }
+    init(_ files: [String: [UInt8]] = [:]) { directory = CachedDirectory(files) }
 
-    func read(_ name: String) -> [UInt8]? { names[name]?.bytes }
+    private init(_ directory: CachedDirectory) { self.directory = directory }
+
+    func read(_ name: String) -> [UInt8]? { directory.read(name) }
 
     func create(_ name: String) throws {
         try countOperation()
-        current = File()
-        names[name] = current
-        unsyncedNames.append(names)
+        current = name
+        directory.truncate(name, to: 0)
+        paddedSizes[directory.numbers[name]!] = nil
     }
 
     func append(_ bytes: ArraySlice<UInt8>) throws {
-        current.bytes += remainingOperations > 0 ? bytes : bytes.prefix(bytes.count / 2)
+        directory.append(Array(remainingOperations > 0 ? bytes : bytes.prefix(bytes.count / 2)), to: current)
         try countOperation()
     }
 
     func pad(with count: Int) throws {
         try countOperation()
-        current.paddedCount = current.bytes.count + count
+        paddedSizes[directory.numbers[current]!] = directory.read(current)!.count + count
     }
 
     func sync() throws {
+        let hasFailed = remainingOperations == 0
+        directory.end(directory.beginSync(of: current)!, hasFailed: hasFailed)
         try countOperation()
-        current.syncedCount = current.bytes.count
         syncs += 1
     }
 
     func rename(_ name: String, to newName: String) throws {
         try countOperation()
-        names[newName] = names.removeValue(forKey: name)
-        unsyncedNames.append(names)
+        directory.rename(name, to: newName)
+        if current == name { current = newName }
     }
 
     func syncDirectory() throws {
         try countOperation()
-        unsyncedNames = [names]
+        directory.endSyncOfNames(upTo: directory.changeCount)
     }
 
     private func countOperation() throws {
@@ -70,22 +61,25 @@ final class LossyFiles: FileLayer {
     }
 
     /// The disk after a power failure that loses everything unsynced.
-    var synced: LossyFiles { LossyFiles(unsyncedNames[0].mapValues { Array($0.bytes.prefix($0.syncedCount)) }) }
+    var synced: LossyFiles {
+        var outcome = directory
+        outcome.losePower(taking: .everything) { _ in 0 }
+        return LossyFiles(outcome)
+    }
 
-    /// All possible disk states after a power failure now: the journal's unsynced end is cut at any byte, or any set of
-    /// its sectors is unwritten, with or without the padding.
+    /// The disks that a power failure can leave now, with and without the journal's padding. Recovery reads only the
+    /// names and the journal, so of the disks that agree in those, one is enough.
     var outcomesOfPowerFailure: [LossyFiles] {
-        unsyncedNames.flatMap { names -> [LossyFiles] in
-            let others = names.mapValues { Array($0.bytes.prefix($0.syncedCount)) }
-            guard let journal = names["journal"] else { return [LossyFiles(others)] }
-            let bytes = journal.bytes
-            let synced = journal.syncedCount
-            let cut = (synced...bytes.count).map { Array(bytes.prefix($0)) }
-            let holed = (0..<1 << (bytes.count / 512 - synced / 512 + 1)).map { mask in
-                bytes.indices.map { $0 >= synced && mask >> ($0 / 512 - synced / 512) & 1 == 1 ? 0 : bytes[$0] }
+        var seen: Set<[[UInt8]]> = []
+        return directory.outcomesOfPowerLoss.flatMap { outcome -> [LossyFiles] in
+            let journal = outcome.read("journal") ?? []
+            guard seen.insert(outcome.names.map { Array($0.utf8) } + [journal]).inserted else { return [] }
+            guard let size = outcome.numbers["journal"].flatMap({ paddedSizes[$0] }), size > journal.count else {
+                return [LossyFiles(outcome)]
             }
-            let padded = (cut + holed).map { $0 + repeatElement(0, count: max(0, journal.paddedCount - $0.count)) }
-            return (cut + holed + padded).map { LossyFiles(others.merging(["journal": $0]) { $1 }) }
+            var padded = outcome
+            padded.truncate("journal", to: size)
+            return [LossyFiles(outcome), LossyFiles(padded)]
         }
     }
 }

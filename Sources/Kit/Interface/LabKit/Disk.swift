@@ -2,6 +2,8 @@ import Wire
 
 /// A node's disk. It holds three values that survive a crash: Raft's state, a snapshot, and the service's own state.
 ///
+/// Another protocol keeps its state where Raft does.
+///
 /// A save is atomic, is durable when the call returns, and takes no virtual time. A call that saves two values changes
 /// both or neither. A save does nothing once the node has crashed.
 ///

@@ -46,8 +46,11 @@ public final class Node: Sendable {
         set {}
     }
 
-    /// The node's disk. Nothing else survives a crash.
+    /// The node's disk. In the labs, nothing else survives a crash.
     public var disk: Disk { Disk(platform: platform) }
+
+    /// Files that can lose data, for a protocol of your own. The labs do not allow them.
+    public var files: NodeFiles { NodeFiles(platform: platform) }
 
     /// Adds a line to the events that a failure report and the timeline show.
     ///

@@ -23,6 +23,8 @@ package protocol Platform: AnyObject, Sendable {
     var storage: Storage { get }
     /// Atomically replaces the contents of the disk.
     func store(_ storage: Storage)
+    /// Nil if the node has crashed, or may not use files. The latter ends the run.
+    func fileSystem() -> (any NodeFileSystem)?
 
     /// Registers the handler for requests of type `R`. It receives and returns encoded values, and runs on `actor` if
     /// there is one.
@@ -44,6 +46,12 @@ package protocol Platform: AnyObject, Sendable {
 }
 
 extension Platform {
+    /// Only a test in the simulator can allow files.
+    package func fileSystem() -> (any NodeFileSystem)? {
+        refuse("\(name) used node.files, which is not available here. Save its state with node.disk.")
+        return nil
+    }
+
     /// Ends the run by default. If all nodes run the same code, a malformed message is a bug in that code.
     package func rejectMessage(from callee: Int?, because reason: String) { refuse(reason) }
 }

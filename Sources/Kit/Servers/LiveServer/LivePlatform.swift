@@ -67,6 +67,10 @@ final class LivePlatform: Platform, @unchecked Sendable {
     }
 
     /// This must not return: `Disk.load` would then report an undecodable disk as a new one.
+    func fileSystem() -> (any NodeFileSystem)? {
+        Console.stop("misuse: \(name) used node.files, which only the simulator has. Save its state with node.disk.")
+    }
+
     func refuse(_ message: String) {
         Console.stop("\(message). If the types that you save have changed, start again with another --data.")
     }

@@ -79,6 +79,7 @@ package final class Adversary: @unchecked Sendable {
         swarm = Swarm(of: possible, within: model, dice)
         messages = MessageFaults(swarm, in: world)
         swarm.configure(world, within: model, dice)
+        if model.crashes { world.files?.searchWillBegin() }
         world.findings.circumstances.insert(.underAdversary)
     }
 

@@ -19,6 +19,8 @@ public enum PointFault: CaseIterable, Sendable {
 package struct CrashPoint: Equatable, Sendable {
     package enum Action: UInt64, CaseIterable, Sendable {
         case lose, repeatLate, crashSender, crashReceiver, pauseSender
+        // Only a run with files has these.
+        case cutPowerOfSender, killAtFile, cutPowerAtFile
     }
 
     /// The number of messages whose crash points a seed can encode.
@@ -27,7 +29,7 @@ package struct CrashPoint: Equatable, Sendable {
     /// message number (9) and the action (3).
     private static let tag: UInt64 = 0xc7a5_4ed0
 
-    /// The number of messages that were sent before this one.
+    /// The number of messages that were sent before this one. Changes and syncs of files are counted separately.
     package let message: Int
     package let action: Action
 

@@ -174,6 +174,7 @@ extension World {
     /// Ends all crashes, pauses and message faults, and heals the links among these machines.
     package func endFaults(among machines: [Int]) {
         nemesis.rest()
+        files?.faultsDidEnd()
         messages.endAll()
         network.conditions = faults.reliable
         for machine in machines {

@@ -350,6 +350,7 @@ extension RecordKind {
             case TraceKind.note.code: .note
             case TraceKind.applied.code: .apply
             case TraceKind.disk.code: .disk
+            case TraceKind.powerLoss.code: .power
             default: .test
             }
     }

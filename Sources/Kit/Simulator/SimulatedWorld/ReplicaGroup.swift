@@ -63,6 +63,7 @@ public final class ReplicaGroup<Replica: Sendable>: AnyReplicaGroup, @unchecked 
         machines = ReplicaMachines(numbers: numbers, nemesis: world.nemesis, recorder: world.recorder)
         for (server, disk) in disks.enumerated() {
             disk.didSave = { [weak self] in self?.serverDidSave(server) }
+            disk.didUseFile = { [weak self] in self?.offerCrash(of: server) }
         }
         machines.crash = { [weak self] in self?.crash($0, for: $1) }
         machines.setRunning = { [weak self] in $1 ? self?.start($0) : self?.stop($0) }
@@ -120,17 +121,18 @@ public final class ReplicaGroup<Replica: Sendable>: AnyReplicaGroup, @unchecked 
         stop(server)
     }
 
-    private func stop(_ server: Int) {
+    private func stop(_ server: Int, byChance: Bool = false) {
         guard let victim = running[server] else { return }
         running[server] = nil
         machines.running[server] = nil
         world.crash(victim.platform)
+        world.files?.serverDidStop(on: numbers[server], byChance: byChance)
         for observer in machines.lifecycleObservers { observer.serverDidCrash(server) }
     }
 
     /// Crashes a server, and starts it again after a while.
     package func crash(_ server: Int, for outage: Duration) {
-        stop(server)
+        stop(server, byChance: true)
         world.after(outage) { [weak self] in self?.start(server) }
     }
 
@@ -139,13 +141,18 @@ public final class ReplicaGroup<Replica: Sendable>: AnyReplicaGroup, @unchecked 
         guard has(server) else { return }
         stop(server)
         disks[server].replace()
+        world.files?.diskWasReplaced(on: numbers[server])
         hasStarted[server] = false
         for observer in machines.lifecycleObservers { observer.diskWasReplaced(of: server) }
     }
 
-    /// The nemesis may cut the power right after a save. The rest of that step then has no effect outside the server.
     private func serverDidSave(_ server: Int) {
         if recordsSaves { world.simulator.trace.notifyListener(.disk, subject: numbers[server], text: "saves") }
+        offerCrash(of: server)
+    }
+
+    /// The nemesis may cut the power right after a save. The rest of that step then has no effect outside the server.
+    private func offerCrash(of server: Int) {
         // A server that is still being created has sent nothing, so a crash would test nothing.
         guard isRunning(server), let outage = world.nemesis.serverDidSave(on: numbers[server]) else { return }
         for observer in machines.lifecycleObservers { observer.serverWillLosePower(server) }

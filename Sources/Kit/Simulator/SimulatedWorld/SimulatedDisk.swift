@@ -13,6 +13,8 @@ package final class SimulatedDisk: @unchecked Sendable {
     package var savedBytes: Int?
     /// Called after every save. It may crash the machine.
     package var didSave: (() -> Void)?
+    /// Called after every change to a file, and during every sync. It may crash the machine too.
+    package var didUseFile: (() -> Void)?
 
     private var hasNewSnapshot = false
 

@@ -80,6 +80,18 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         disk.save(storage)
     }
 
+    package func fileSystem() -> (any NodeFileSystem)? {
+        guard machine.isOnRunThread(), machine.isRunning else { return nil }
+        guard let files = world.files else {
+            refuse(
+                "\(name) used node.files, but this test has not called allowFiles(). The labs never do: save their "
+                    + "state with node.disk.")
+            return nil
+        }
+        // A trial must not change the files of the real server.
+        return isTrial ? nil : files.fileSystem(of: self)
+    }
+
     // MARK: - Network
 
     package var elsewhere: (any RequestHandlerElsewhere)? { process }

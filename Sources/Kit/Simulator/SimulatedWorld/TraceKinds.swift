@@ -18,4 +18,7 @@ extension TraceKind {
     package static let adversary: TraceKind = TraceKind(code: 36, verb: "makes a move:")
     /// A machine uses its disk. The text says how.
     package static let disk: TraceKind = TraceKind(code: 37, verb: "")
+    /// A machine loses power. The text says what its files lose.
+    package static let powerLoss: TraceKind = TraceKind(code: 38, verb: "")
+    package static let harmlessPowerLoss: TraceKind = TraceKind(code: 39, verb: "loses power, but no data")
 }

@@ -30,8 +30,13 @@ extension World {
         // Deliver the replies of crashed servers, to expose a server that replies before it saves.
         let repliesOutlivedServers = network.conditions.repliesOutliveServers
         network.conditions.repliesOutliveServers = true
+        fileCrashPoint = injector.serverUsesFile
         defer {
             rule.end()
+            fileCrashPoint = nil
+            if injector.fileEvents > CrashPoint.messageLimit {
+                _ = mark("a fault at each change or sync of a file after the first \(CrashPoint.messageLimit)")
+            }
             network.conditions.repliesOutliveServers = repliesOutlivedServers
             if injector.messages > CrashPoint.messageLimit {
                 _ = mark("a fault at each message after the first \(CrashPoint.messageLimit)")
@@ -49,6 +54,7 @@ private final class CrashPointInjector: @unchecked Sendable {
     private let outage: Duration
     private unowned let world: World
     private(set) var messages: Int = 0
+    private(set) var fileEvents: Int = 0
     private(set) var hasCrashedClient: Bool = false
     /// A machine whose crash must wait for the end of its step. Its messages are dropped until then.
     private var doomed: Int?
@@ -73,6 +79,21 @@ private final class CrashPointInjector: @unchecked Sendable {
         return point.action == .lose || point.action == .crashReceiver
     }
 
+    /// Called after a change to a file, and during a sync.
+    func serverUsesFile(on machine: Int, _ moment: String) {
+        // A server that is still being created cannot be crashed.
+        guard faults.contains(.serverCrash), world.server(on: machine) != nil else { return }
+        defer { fileEvents += 1 }
+        guard fileEvents < CrashPoint.messageLimit else { return }
+        let points: [CrashPoint] = [.killAtFile, .cutPowerAtFile].map { CrashPoint(message: fileEvents, action: $0) }
+        world.crashPoints? += points
+        guard let point = world.crashPoint, points.contains(point) else { return }
+        let cutsPower: Bool = point.action == .cutPowerAtFile
+        let fault: String = "\(world.names[machine]) \(cutsPower ? "loses power" : "is killed") \(moment)"
+        announce(fault, at: point, as: "file event")
+        stopServer(machine, cutsPower: cutsPower)
+    }
+
     private func fault(of action: CrashPoint.Action, at message: Message) -> PointFault? {
         switch action {
         case .lose: .loss
@@ -80,6 +101,8 @@ private final class CrashPointInjector: @unchecked Sendable {
         case .crashSender: world.names.isServer(message.sender) ? .serverCrash : .clientCrash
         case .crashReceiver: world.names.isServer(message.receiver) ? .serverCrash : .clientCrash
         case .pauseSender: world.names.isServer(message.sender) ? nil : .clientPause
+        case .cutPowerOfSender: world.files != nil && world.names.isServer(message.sender) ? .serverCrash : nil
+        case .killAtFile, .cutPowerAtFile: nil
         }
     }
 
@@ -104,14 +127,22 @@ private final class CrashPointInjector: @unchecked Sendable {
         case .pauseSender:
             fault = "\(sender) is paused for \(outage.inMilliseconds) ms right after \(subject) has left"
             world.pause(message.sender, for: outage)
+        case .cutPowerOfSender:
+            fault = "\(sender) loses power right after \(subject) has left"
+            crash(message.sender, cutsPower: true)
+        case .killAtFile, .cutPowerAtFile: return
         }
-        // Reseed, so that each crash point of a seed continues with different random choices.
-        world.random = world.stream(for: "test after crash point \(messages) \(action.rawValue)")
-        world.note("crash point: \(fault)", by: MachineNames.tester)
-        world.hint("this run has a fault at message \(messages + 1) of the operation under test: \(fault).")
+        announce(fault, at: CrashPoint(message: messages, action: action), as: "message")
     }
 
-    private func crash(_ machine: Int) {
+    private func announce(_ fault: String, at point: CrashPoint, as noun: String) {
+        // Reseed, so that each crash point of a seed continues with different random choices.
+        world.random = world.stream(for: "test after crash point \(point.message) \(point.action.rawValue)")
+        world.note("crash point: \(fault)", by: MachineNames.tester)
+        world.hint("this run has a fault at \(noun) \(point.message + 1) of the operation under test: \(fault).")
+    }
+
+    private func crash(_ machine: Int, cutsPower: Bool = false) {
         doomed = machine
         world.spawn { [self, world] in
             doomed = nil
@@ -119,8 +150,13 @@ private final class CrashPointInjector: @unchecked Sendable {
                 hasCrashedClient = true
                 return world.crashClient(machine)
             }
-            world.setRunning(machine, false)
-            world.after(outage) { world.setRunning(machine, true) }
+            stopServer(machine, cutsPower: cutsPower)
         }
+    }
+
+    private func stopServer(_ machine: Int, cutsPower: Bool) {
+        world.setRunning(machine, false)
+        if cutsPower { world.files?.cutPower(of: machine) }
+        world.after(outage) { [world] in world.setRunning(machine, true) }
     }
 }

@@ -43,6 +43,11 @@ public final class World: @unchecked Sendable {
     /// The crash points that `atEveryCrashPoint` has collected so far; nil unless the scenario has called it.
     package internal(set) var crashPoints: [CrashPoint]?
 
+    /// Nil unless the test allows files.
+    package var files: (any FileSimulation)?
+    /// Called at each change and sync of a file, while `atEveryCrashPoint` runs. It may crash the machine.
+    package internal(set) var fileCrashPoint: ((_ machine: Int, _ moment: String) -> Void)?
+
     /// For how many steps the scenario's seed goes on making runs, if the scenario has begun a search.
     package var searchSteps: Int = 0
 

@@ -47,8 +47,19 @@ extension CustomCluster {
         }
         heal()
         try await expectReturn(of: "the clients' operations") { try await clients.finish() }
+        if crashes, let files = world.files, dice.chance(0.7) { restartWithoutPower(files) }
         let (check, client): (Work<Client>, Client) = (Work(progress), newClient())
         try await expectReturn(of: "the check of progress") { try await check.run(on: client) }
+    }
+
+    /// Whatever a client has been told must survive this.
+    private func restartWithoutPower(_ files: any FileSimulation) {
+        let servers: [Int] = groups.flatMap(\.numbers)
+        for server in servers {
+            world.setRunning(server, false)
+            files.cutPower(of: server)
+        }
+        for server in servers { world.setRunning(server, true) }
     }
 
     private var unusedClientName: String {

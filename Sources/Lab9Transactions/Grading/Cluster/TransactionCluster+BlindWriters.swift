@@ -1,7 +1,7 @@
 import Harness
 
-// A rival overwrites what an open transaction has read. The transaction then puts a key that the rival has used, without
-// reading it.
+// A rival overwrites what an open transaction has read. The transaction then puts a key that the rival has used,
+// without reading it.
 extension TransactionCluster {
     /// Such transactions die after each of the first requests of their commits, and others must finish or undo them.
     package func overtakeDyingWriters() async throws {

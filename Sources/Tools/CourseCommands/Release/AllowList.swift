@@ -40,7 +40,7 @@ struct AllowList {
             "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
             "Sources/Kit/Testing/Harness/*.docc/*.md",
         ]
-        + ["api", "class-page", "grading", "hidden-tests", "package", "scenarios", "teaching"].map {
+        + ["api", "class-page", "files", "grading", "hidden-tests", "package", "scenarios", "teaching"].map {
             "Sources/Docs/\($0).md"
         }
     /// The folders of a lab that hold code for students.

@@ -160,6 +160,8 @@ package struct Causes: Sendable {
         // Always read the first lines, which declare the servers.
         var ranges = [0..<200, onset.map { $0..<$0 + mostLines / 2 } ?? 0..<0]
         ranges += NamedEvidence(of: failure).lines(in: record, starts: starts)
+        ranges += NamedEvidence.lines(containing: "\"kind\":\"power\"", in: record, starts: starts).filter { $0 < end }
+            .map { $0..<$0 + 1 }
         if let departure {
             let last: Int = count(until: Int(departure.time))
             // The role before the last one is needed to show a change.

@@ -57,7 +57,7 @@ final class Step {
     /// Whether a call of this machine ends, with or without a reply.
     var endsCall: Bool { kind == .lost || kind == .receive && !isRequest }
     private(set) lazy var isFault: Bool =
-        message == nil && [.start, .crash, .cut, .mend, .network, .test].contains(kind)
+        message == nil && [.start, .crash, .power, .cut, .mend, .network, .test].contains(kind)
     /// Whether the step is only part of the run's setup.
     var isSetUp: Bool {
         kind == .start && !isRepeat || time == 0 && trigger?["text"] == .text("is connected")

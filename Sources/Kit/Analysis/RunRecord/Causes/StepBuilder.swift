@@ -40,7 +40,7 @@ struct StepBuilder {
         switch event.kind {
         case .receive, .lost, .held: add(message: event)
         case .call: begin(event, on: event["at"]?.text ?? machine)
-        case .start, .crash, .network, .test, .cut, .mend:
+        case .start, .crash, .power, .network, .test, .cut, .mend:
             let step = begin(event, on: machine)
             steps[step].isRepeat = event.kind == .start && variables[machine] != nil
             if event.kind == .start { variables[machine] = variables[machine] ?? [:] }

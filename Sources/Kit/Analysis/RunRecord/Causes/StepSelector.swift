@@ -78,6 +78,7 @@ struct StepSelector {
             add(newestFirst.filter { !steps[$0].isSetUp && isInvolved($0) }, atMost: limit - Causes.usualLimit)
         }
         addEvidence()
+        addLostData()
         countCopies()
     }
 
@@ -138,6 +139,11 @@ struct StepSelector {
             !steps[$0].isFault && steps[$0].kind != .held || steps[$0].kind == .start
         }
         let named: [Int] = last.filter { !steps[$0].isIdleCall && machines.contains(steps[$0].machine) }
+        // A test's own model has no keys, but its failure is dated at the wrong return.
+        let returns: [Int] = named.filter { step in
+            steps[step].effects.contains { $0.kind == .answer && run.operation(of: $0)?.call["isDescribed"] != nil }
+        }
+        if failure["kind"] == .text("notLinearizable"), returns.count == 1 { return returns[0] }
         if let cause = failure["cause"]?.number {
             if let step = (named.isEmpty ? last : named).first(where: { steps[$0].trigger?.line == cause }) {
                 return step
@@ -250,6 +256,17 @@ struct StepSelector {
     }
 
     // MARK: - Context
+
+    /// Adds each machine's latest losses of data, which even the shortest report shows.
+    private mutating func addLostData() {
+        var counts: [String: Int] = [:]
+        for step in newestFirst where steps[step].kind == .power {
+            counts[steps[step].machine, default: 0] += 1
+            guard counts[steps[step].machine, default: 0] <= 2 else { continue }
+            chosen.insert(step)
+            ranks[step] = 0
+        }
+    }
 
     /// Adds a departure's own step, and the server's last change of role before it.
     private mutating func addSteps(before departure: Departure) {

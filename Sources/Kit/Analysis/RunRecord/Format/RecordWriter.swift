@@ -51,7 +51,7 @@ package struct RecordWriter {
 /// The kind of event that a line records.
 package enum RecordKind: String, Codable, Sendable, CaseIterable {
     case run, machine, start, crash, send, receive, lost, held, state, apply, cut, mend, network, test, call, note,
-        disk, verdict
+        disk, power, verdict
     case answer = "return"
     /// Marks omitted messages in a shortened record. A run never writes this kind.
     case gap
@@ -76,6 +76,7 @@ package enum RecordKind: String, Codable, Sendable, CaseIterable {
         case .call: "call"
         case .note: "note"
         case .disk: "disk"
+        case .power: "power"
         case .verdict: "verdict"
         case .answer: "return"
         case .gap: "gap"

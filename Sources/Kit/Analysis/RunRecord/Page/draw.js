@@ -174,15 +174,19 @@ function drawLog({ length, tail, commitIndex = 0, lastApplied, snapshotIndex, is
 }
 
 function drawNotes(on, [baseline, ...rows]) {
-  if (view.hidden.has('note') || !baseline) return;
-  for (const event of on.events) {
-    if (event.kind !== 'note' || !isSeen(event.t, event.t)) continue;
+  if (!baseline) return;
+  // Lost data comes first, so that it finds room for its label.
+  const events = ['power', 'note', 'disk'].filter((kind) => !view.hidden.has(kind))
+    .flatMap((kind) => on.events.filter((event) => event.kind === kind && isSeen(event.t, event.t)));
+  for (const event of events) {
     const place = x(event.t);
+    const colour = event.kind === 'power' ? theme.bad : theme.soft;
     // Above the text, so that it does not cross another note.
-    box(place, baseline - 15, 1, 6, theme.soft);
-    const text = event.text.length > 40 ? `${event.text.slice(0, 38)}…` : event.text;
+    box(place, baseline - 15, 1, 6, colour);
+    const most = event.kind === 'power' ? 64 : 40;
+    const text = event.text.length > most ? `${event.text.slice(0, most - 2)}…` : event.text;
     const elsewhere = rows.map((row) => ({ left: place, baseline: row }));
-    label(text, place, Infinity, baseline, { colour: theme.soft, hasHalo: true, elsewhere });
+    label(text, place, Infinity, baseline, { colour, hasHalo: true, elsewhere });
   }
 }
 

@@ -133,7 +133,7 @@ function pretty(body) {
 // --- Filters
 
 function showFilters() {
-  const others = ['note', 'state'].filter((kind) => run.events.some((event) => event.kind === kind));
+  const others = ['note', 'disk', 'state'].filter((kind) => run.events.some((event) => event.kind === kind));
   by('filters').append(...[...kindsOfMessage, ...others].map((kind) => {
     const input = element('input');
     input.type = 'checkbox';

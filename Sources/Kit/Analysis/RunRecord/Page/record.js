@@ -271,7 +271,7 @@ function sentence(event) {
       operationWords(run.operations.get(event.id)?.call ?? { op: 'an operation' })}${event.output ? `: ${event.output}` : ''}`;
     case 'apply': return `${event.on} applies ${event.text}`;
     case 'note': return `${event.on} notes: ${event.text}`;
-    case 'disk': return `${event.on} ${event.text}`;
+    case 'disk': case 'power': return `${event.on} ${event.text}`;
     case 'test': return `${event.on} ${reworded(event.text ?? '')}`;
     case 'gap': return `${event.count} earlier messages are omitted because the run is long`;
     case 'verdict': return event.passed ? 'the run passes' : `the run fails: ${event.failure?.kind}`;

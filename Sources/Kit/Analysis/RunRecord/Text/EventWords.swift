@@ -38,6 +38,7 @@ struct EventWords {
         case .send, .receive, .lost, .held: self.init(message: event, in: run)
         case .state: self.init(state: event["state"] ?? .none, of: event.role)
         case .apply: self.init(.log, "applies \(field("text"))", .quiet)
+        case .power: self.init(.faults, field("text"), .bad)
         case .disk: self.init(.log, field("text"), .plain)
         case .note: self.init(.notes, "\"\(field("text"))\"", .plain)
         case .call:

@@ -75,11 +75,12 @@ struct Summary {
     /// The summary of tests without a score.
     private func unscored(_ report: FailureReport?) -> TestSummary? {
         let passed: Int = ownEntries.count { $0.worst == nil }
+        let total: String = counted(ownEntries.count, "scenario")
         let count: [String] =
             isOver && ownEntries.contains(where: \.isOutsideKit)
             ? [
                 "",
-                "\(passed) of \(counted(ownEntries.count, "scenario")) passed, with \(counted(seeds, "seed")) for each.",
+                "\(passed) of \(total) passed, with \(counted(seeds, "seed")) for each.",
             ]
             : []
         guard let report else { return count.isEmpty ? nil : TestSummary(lines: count) }

@@ -1,0 +1,73 @@
+import Simulation
+
+/// A file's bytes, and which of them a power loss can take.
+struct CachedFile {
+    /// The file between two truncations.
+    struct Version {
+        let number: Int
+        /// How many bytes the truncation kept.
+        let inherited: Int
+        var bytes: [UInt8] = []
+        /// How many bytes earlier syncs have covered, with or without success.
+        var flushed: Int = 0
+        /// The bytes of failed syncs, in order.
+        var failed: [Range<Int>] = []
+        var appends: [(offset: Int, time: VirtualTime)] = []
+
+        var unsynced: [Range<Int>] { (failed + [flushed..<bytes.count]).filter { !$0.isEmpty } }
+
+        /// The end of the last synced byte.
+        var leastSize: Int {
+            unsynced.reversed().reduce(bytes.count) { size, range in range.upperBound == size ? range.lowerBound : size
+            }
+        }
+    }
+
+    /// The changes that came before the call of a sync.
+    struct Coverage {
+        let version: Int
+        let size: Int
+    }
+
+    /// Any of them can be on the disk. A process sees the last.
+    private(set) var versions: [Version]
+
+    init(synced bytes: [UInt8] = []) {
+        versions = [Version(number: 0, inherited: 0, bytes: bytes, flushed: bytes.count)]
+    }
+
+    var current: Version { versions[versions.count - 1] }
+    var coverage: Coverage { Coverage(version: current.number, size: current.bytes.count) }
+
+    mutating func append(_ bytes: [UInt8], at time: VirtualTime) {
+        guard !bytes.isEmpty else { return }
+        let offset: Int = current.bytes.count
+        versions[versions.count - 1].appends.append((offset, time))
+        versions[versions.count - 1].bytes += bytes
+    }
+
+    mutating func truncate(to size: Int, at time: VirtualTime) {
+        let old: Version = current
+        guard size < old.bytes.count else {
+            return append([UInt8](repeating: 0, count: size - old.bytes.count), at: time)
+        }
+        versions.append(
+            Version(
+                number: old.number + 1, inherited: size, bytes: Array(old.bytes.prefix(size)),
+                flushed: min(old.flushed, size), failed: old.failed.map { $0.clamped(to: 0..<size) },
+                appends: old.appends.filter { $0.offset < size }))
+    }
+
+    mutating func endSync(of coverage: Coverage, hasFailed: Bool) {
+        // A sync that was called later can have ended first, and has then covered everything.
+        guard let first = versions.firstIndex(where: { $0.number == coverage.version }) else { return }
+        defer { if !hasFailed { versions.removeFirst(first) } }
+        var size: Int = coverage.size
+        for index in first..<versions.count {
+            if index > first { size = min(size, versions[index].inherited) }
+            guard size > versions[index].flushed else { continue }
+            if hasFailed { versions[index].failed.append(versions[index].flushed..<size) }
+            versions[index].flushed = size
+        }
+    }
+}

@@ -1,0 +1,98 @@
+import SimulatedFiles
+import Simulation
+import XCTest
+
+final class PowerLossTests: XCTestCase {
+    /// The model and the rules, after the same short random sequence of calls.
+    private struct Trial {
+        var model = CachedDirectory(sectorSize: 2)
+        var rules = AllowedOutcomes(sectorSize: 2)
+        var calls: [String] = []
+        private var syncs: [(inout Trial, _ hasFailed: Bool) -> Void] = []
+        private var lastByte: UInt8 = 0
+
+        init(seed: UInt64) {
+            var random = SeededGenerator(seed: seed, purpose: "calls")
+            for _ in 0..<Int.random(in: 2...10, using: &random) { call(using: &random) }
+        }
+
+        private mutating func call(using random: inout SeededGenerator) {
+            let name = ["a", "a", "a", "b"].randomElement(using: &random)!
+            let number = Int.random(in: 0...3, using: &random)
+            let exists = model.read(name) != nil
+            switch Int.random(in: 0..<12, using: &random) {
+            case 0, 1:
+                model.truncate(name, to: number)
+                rules.truncate(name, to: number)
+                calls.append("truncate \(name) to \(number)")
+            case 2 where exists:
+                let new = ["a", "b", "c", nil][number]
+                if let new { model.rename(name, to: new) } else { model.remove(name) }
+                rules.rename(name, to: new)
+                calls.append("rename \(name) to \(new ?? "nothing")")
+            case 3 where exists, 4 where exists, 5 where exists:
+                let (sync, end) = (model.beginSync(of: name)!, rules.beginSync(of: name))
+                syncs.append {
+                    $0.model.end(sync, hasFailed: $1)
+                    end(&$0.rules, $1)
+                }
+                calls.append("sync \(name)")
+            case 6:
+                let (count, end) = (model.changeCount, rules.beginSyncOfNames())
+                syncs.append {
+                    $0.model.endSyncOfNames(upTo: count)
+                    end(&$0.rules, $1)
+                }
+                calls.append("sync the directory")
+            case 7...10 where !syncs.isEmpty:
+                let index = Int.random(in: syncs.indices, using: &random)
+                syncs.remove(at: index)(&self, number == 0)
+                calls.append("\(number == 0 ? "fail" : "end") sync \(index)")
+            default:
+                let bytes = (0..<max(1, number)).map { lastByte + UInt8($0) + 1 }
+                lastByte += UInt8(bytes.count)
+                model.append(bytes, to: name)
+                rules.append(bytes, to: name)
+                calls.append("append \(bytes) to \(name)")
+            }
+        }
+    }
+
+    private func contents(of directory: CachedDirectory) -> AllowedOutcomes.Outcome {
+        Dictionary(uniqueKeysWithValues: directory.names.map { ($0, directory.read($0)!) })
+    }
+
+    func testTheOutcomesAreExactlyTheAllowedOnes() {
+        var count = 0
+        for trial in (1...1500).lazy.map(Trial.init) where trial.rules.visible.values.joined().count <= 8 {
+            XCTAssertEqual(contents(of: trial.model), trial.rules.visible, "\(trial.calls)")
+            let outcomes = Set(trial.model.outcomesOfPowerLoss.map(contents))
+            XCTAssertEqual(outcomes, trial.rules.afterPowerLoss, "\(trial.calls)")
+            count += outcomes.count
+        }
+        XCTAssertGreaterThan(count, 10_000)
+    }
+
+    func testEveryKindOfLossIsAllowedAndIsDescribed() {
+        var random = SeededGenerator(seed: 1, purpose: "losses")
+        for trial in (1...400).lazy.map(Trial.init) where trial.rules.visible.values.joined().count <= 8 {
+            let allowed = trial.rules.afterPowerLoss
+            for loss in repeatElement(PowerLoss.allCases, count: 5).joined() {
+                var outcome = trial.model
+                let lost = outcome.losePower(taking: loss) { Int.random(in: 0..<$0, using: &random) }
+                XCTAssert(allowed.contains(contents(of: outcome)), "\(loss) after \(trial.calls)")
+                if lost.isEmpty { XCTAssertEqual(contents(of: outcome), trial.rules.visible, "\(trial.calls)") }
+                XCTAssertEqual(outcome.outcomesOfPowerLoss.map(contents), [contents(of: outcome)])
+            }
+        }
+    }
+
+    func testALossNamesWhatItTook() {
+        var directory = CachedDirectory(["log": [1, 2], "state": [3]])
+        directory.append([UInt8](repeating: 7, count: 19), to: "log", at: .zero + .seconds(1))
+        directory.rename("state", to: "old")
+        XCTAssertEqual(
+            directory.losePower(taking: .everything) { _ in 0 },
+            ["the last 19 bytes of log (written since 1.000000 s)", "the renaming of state to old"])
+    }
+}

@@ -8,7 +8,7 @@ if [ ! -s "$declarations" ]; then
     echo "error: $declarations lists no declarations. Tests/Project/compatibility.sh writes it."
     exit 2
 fi
-pages=(HANDOUT.md Sources/{Lab,MIT}*/HANDOUT.md Sources/Docs/{api,hidden-tests,scenarios,package,histories,mit}.md Sources/Kit/*/*/*.docc/*.md)
+pages=(HANDOUT.md Sources/{Lab,MIT}*/HANDOUT.md Sources/Docs/{api,hidden-tests,scenarios,package,files,histories,mit}.md Sources/Kit/*/*/*.docc/*.md)
 
 # names LIST...: prints the names in lists of declarations, such as World.sleep.
 names() { sed -E 's/( \(static\))? \|.*//' "$@" | LC_ALL=C sort -u; }

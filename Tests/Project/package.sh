@@ -1,13 +1,15 @@
 #!/usr/bin/env bash
-# package.sh [--sample]: another package depends on Quorum by version, by branch and by path, and tests its own protocol
-# with it. The sample does not compile the kit again: SwiftPM only plans the build, and the example is checked against
-# the project's modules in .build/reference.
+# package.sh [--sample]: another package depends on Quorum by URL, tests its own protocol, and finds each bug in
+# ExampleBugs. The sample only plans the builds by version and by path, and runs the correct code with fewer seeds.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . Tests/Project/expect.sh
 work=$PWD/.build/package
-example=Tests/Project/ExamplePackage
-rm -rf "$work/quorum" "$work/register/Package.resolved" "$work/register/.build/repositories" "$work/cache"
+example=$PWD/Tests/Project/ExamplePackage
+bugs=$PWD/Tests/Project/ExampleBugs
+docs=$PWD/Sources/Docs
+unset "${!LAB_@}"
+rm -rf "$work"
 mkdir -p "$work/quorum" "$work/register"
 
 git archive "$(snapshot)" | tar --extract --directory "$work/quorum"
@@ -17,43 +19,59 @@ git -C "$work/quorum" init --quiet --initial-branch=main
 git -C "$work/quorum" add --all --force
 git -C "$work/quorum" -c user.name=test -c user.email=test@localhost commit --quiet --message Quorum
 git -C "$work/quorum" tag 1.0.0
-
-# swift_with DEPENDENCY ARGUMENT...: runs swift on the example, with this in place of its dependency.
-swift_with() {
-    sed "s|path: \"../quorum\"|$1|" "$example/Package.swift" >"$work/register/Package.swift"
-    swift "${@:2}" --package-path "$work/register" --cache-path "$work/cache"
-}
-run_with() { swift_with "$1" test --disable-swift-testing; }
-rm -rf "$work/register/.build"
 cp -R "$example/." "$work/register"
-dependencies=("url: \"file://$work/quorum\", from: \"1.0.0\"" "url: \"file://$work/quorum\", branch: \"main\"")
-dependencies+=('path: "../quorum"')
+cd "$work/register"
 
+# blocks LANGUAGE PAGE...: prints each such block of code on one line, without its indentation.
+blocks() {
+    awk -v start="\`\`\`$1" '$0 == start { inside = 1; next } /^```$/ && inside { inside = 0; print "" }
+        inside { sub(/^ +/, ""); printf "%s ", $0 }' "${@:2}"
+}
+flat() { sed 's/^ *//' "$@" | tr '\n' ' '; }
+code=$(flat "$example/Package.swift" "$example"/*/*/*.swift)
+while read -r block; do
+    holds "the example has the code that begins with: ${block:0:50}" grep -qF -- "$block" <<<"$code"
+done < <(blocks swift "$docs"/{package,files}.md)
+
+# shows PAGE: the last output has each line of the page's report.
 # shellcheck disable=SC2016 # The backticks are those of Markdown.
-excerpt=$(sed -n '/^```swift/,/^```$/{/^```/!p;}' Sources/Docs/package.md)
-code=$(cat "$example/Tests/RegisterTests/RegisterTests.swift")
-holds "the page shows the example's test" test "${code/"$excerpt"/}" != "$code"
+shows() { ! sed -n '/^```text/,/^```$/{/^```/!p;}' "$1" | grep -vxFf "$work/output"; }
+depend() { sed "s|url: \"[^\"]*\", branch: \"main\"|$1|" "$example/Package.swift" >Package.swift; }
+plant() { cp "$example"/Sources/Register/* Sources/Register && patch --silent --strip 1 <"$bugs/$1.patch"; }
+# suggested START: the first command in the last output that begins with START.
+suggested() { grep -m 1 "^$1.* swift test " "$work/output"; }
 
-if [ "${1:-}" = --sample ]; then
-    for dependency in "${dependencies[@]}"; do
-        expect 0 "complete" swift_with "$dependency" build --target CPlatform
-        holds "SwiftPM accepts the package without a warning" lacks warning:
-    done
-    products=.build/reference/debug
-    compiler=(swiftc -swift-version 6 -warnings-as-errors -I "$products/Modules" -I "$work")
-    for map in "$products"/C*.build/module.modulemap; do compiler+=(-Xcc "-fmodule-map-file=$map"); done
-    holds "the example's code compiles" "${compiler[@]}" -emit-module -enable-testing -module-name Register \
-        -o "$work/Register.swiftmodule" "$example"/Sources/Register/*.swift
-    holds "its test compiles" "${compiler[@]}" -typecheck "$example"/Tests/RegisterTests/*.swift
-    exit 0
-fi
-
-for dependency in "${dependencies[@]}"; do
-    expect 0 "testLinearizableOverALossyNetwork passed:" run_with "$dependency"
-    holds "it builds without a warning" lacks warning:
+for dependency in 'path: "../quorum"' "url: \"file://$work/quorum\", from: \"1.0.0\""; do
+    depend "$dependency"
+    if [ "${1:-}" = --sample ]; then
+        expect 0 complete swift build --cache-path "$work/cache" --target CPlatform
+    else
+        expect 0 "4 of 4 scenarios passed" swift test --cache-path "$work/cache"
+    fi
+    holds "SwiftPM accepts the package without a warning" lacks warning:
 done
+depend "url: \"file://$work/quorum\", branch: \"main\""
+expect 0 "4 of 4 scenarios passed" swift test --cache-path "$work/cache"
+holds "it builds without a warning" lacks warning:
+if [ "${1:-}" != --sample ]; then expect 0 "4 of 4 scenarios passed" env LAB_SEEDS=2000 swift test; fi
 
-sed -i 's/guard await backup.call(latest) != nil else { return nil }/_ = await backup.call(latest)/' \
-    "$work/register/Sources/Register/Register.swift"
-expect 1 "failed: notLinearizable" run_with "${dependencies[-1]}"
-holds "the report recommends no command of the course" lacks "swift run labs"
+plant backup-is-not-awaited
+expect 1 "failed: notLinearizable (safety)" swift test --filter 'testSearch$'
+holds "the report says nothing of a course" test -z "$(grep -iE 'labs |points|commits|raft|handout' "$work/output")"
+replay=$(suggested LAB_SEED=) draw=$(suggested LAB_PICTURES=) shrink=$(suggested LAB_SHRINK=)
+expect 1 "failed: notLinearizable (safety)" bash -c "$replay"
+expect 1 .html bash -c "$draw"
+holds "the run is drawn" compgen -G '.labs/*.html'
+expect 1 "The shrunk run is saved" bash -c "$shrink"
+holds "the guide shows that report" shows "$docs/package.md"
+replay=$(suggested LAB_REPLAY=)
+expect 1 "failed: notLinearizable (safety)" bash -c "$replay"
+
+for patch in "$bugs"/*.patch; do
+    bug=$(basename "$patch" .patch)
+    if [ "$bug" = backup-is-not-awaited ]; then continue; fi
+    echo "$bug"
+    plant "$bug"
+    expect 1 "loses power, and with it" swift test --disable-swift-testing --filter LoggingTests
+    if [ "$bug" = append-after-torn-tail ]; then holds "the page on files shows that report" shows "$docs/files.md"; fi
+done

@@ -39,10 +39,10 @@ read -rd '' -a all <<<"${stages[*]//|/}"
 declare -A suites=(
     [check]="build drift quick"
     [test]="build lint drift tests requirements"
-    [ci]="build profiles calibration steps reports terminal reference darwin class cheats hidden compatibility"
+    [ci]="build package profiles calibration steps reports terminal reference darwin class cheats hidden compatibility"
     [test-all]=${all[*]/quick/}
 )
-suites[test-builds]="${suites[ci]} variables manifest determinism package docs bench isolated portable play
+suites[test-builds]="${suites[ci]} variables manifest determinism docs bench isolated portable play
     puzzles pack course editor toy marks fast zoo search poor installed faulty scores swiftbuild serve"
 
 is_full=false

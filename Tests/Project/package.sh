@@ -72,6 +72,8 @@ for patch in "$bugs"/*.patch; do
     if [ "$bug" = backup-is-not-awaited ]; then continue; fi
     echo "$bug"
     plant "$bug"
-    expect 1 "loses power, and with it" swift test --disable-swift-testing --filter LoggingTests
-    if [ "$bug" = append-after-torn-tail ]; then holds "the page on files shows that report" shows "$docs/files.md"; fi
+    # A kill suffices for a checkpoint that is rewritten in place.
+    if [ "$bug" = checkpoint-in-place ]; then cause="is killed"; else cause="loses power, and with it"; fi
+    expect 1 "$cause" swift test --disable-swift-testing --filter LoggingTests
+    if [ "$bug" = new-log-is-not-named ]; then holds "the page on files shows that report" shows "$docs/files.md"; fi
 done

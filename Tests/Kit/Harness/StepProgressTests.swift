@@ -116,7 +116,8 @@ final class StepProgressTests: XCTestCase {
         let page = LabPage(
             lab: "Lab2Raft",
             text: ["`testA`", "`testB`", "`testC`"].enumerated().map { number, test in
-                "### Step \(number + 1): s\n\(number == 2 ? "2A.2" : "")\nswift test --filter Lab2A\n\n**Tests:** \(test)"
+                "### Step \(number + 1): s\n\(number == 2 ? "2A.2" : "")\n"
+                    + "swift test --filter Lab2A\n\n**Tests:** \(test)"
             }.joined(separator: "\n"))
         func progress(steps: [Int]) -> StepProgress {
             let entries = zip(tests, steps).map { test, steps in

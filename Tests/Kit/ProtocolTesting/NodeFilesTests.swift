@@ -20,6 +20,7 @@ final class NodeFilesTests: XCTestCase {
             async let sync: Void = node.files.sync("log")
             try await node.clock.sleep(for: .microseconds(10))
             node.files.append([2], to: "log")
+            XCTAssertEqual(node.files.read("log"), [1, 2], "a crash must not change what the rest of a step reads")
             try await sync
         }
     }
@@ -66,6 +67,23 @@ final class NodeFilesTests: XCTestCase {
         // The run without a fault comes first, and each kill precedes its power loss.
         XCTAssertEqual(found.count, 9)
         XCTAssertEqual(stride(from: 1, to: found.count, by: 2).map { found[$0] }, [[1], [1], [1, 2], [1, 2]])
+    }
+
+    func testTheRunsOfASweepAreEqualUpToTheirFault() {
+        for seed: UInt64 in 1...8 {
+            let found = Found()
+            let result = runCells(seed: seed) { cluster, _, client in
+                cluster.world.allowFiles()
+                let writers = cluster.addServers(["W0"]) { node, _, _ in Writer(node: node) }
+                try await cluster.world.sleep(for: .seconds(1))
+                writers.cutPower(0)
+                writers.start(0)
+                found.contents += writers.look { $0.found }.map(\.value)
+                try await cluster.world.atEveryCrashPoint { await client.store(1) }
+            }
+            XCTAssertNil(result.failure)
+            XCTAssertEqual(Set(found.contents).count, 1)
+        }
     }
 
     func testMisuseNamesItsCauseAndItsRemedy() {

@@ -23,7 +23,7 @@ package protocol Platform: AnyObject, Sendable {
     var storage: Storage { get }
     /// Atomically replaces the contents of the disk.
     func store(_ storage: Storage)
-    /// Nil if the node has crashed, or may not use files. The latter ends the run.
+    /// Ends the run, and returns nil, if the node may not use files.
     func fileSystem() -> (any NodeFileSystem)?
 
     /// Registers the handler for requests of type `R`. It receives and returns encoded values, and runs on `actor` if

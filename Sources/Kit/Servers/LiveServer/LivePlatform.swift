@@ -66,11 +66,11 @@ final class LivePlatform: Platform, @unchecked Sendable {
         if isVerbose { Console.print("\(name): \(line)") }
     }
 
-    /// This must not return: `Disk.load` would then report an undecodable disk as a new one.
     func fileSystem() -> (any NodeFileSystem)? {
         Console.stop("misuse: \(name) used node.files, which only the simulator has. Save its state with node.disk.")
     }
 
+    /// This must not return: `Disk.load` would then report an undecodable disk as a new one.
     func refuse(_ message: String) {
         Console.stop("\(message). If the types that you save have changed, start again with another --data.")
     }

@@ -124,7 +124,8 @@ private struct Remains {
     }
 
     private func age(of offset: Int) -> String {
-        "written since \(version.appends.last { $0.offset <= offset }?.time ?? .zero)"
+        let time: VirtualTime = version.appends.last { $0.offset <= offset }?.time ?? .zero
+        return "written since \(time)\(version.failed.contains { $0.contains(offset) } ? ", but its sync failed" : "")"
     }
 }
 

@@ -7,9 +7,11 @@ final class ClusterFiles: FileSimulation {
 
     private unowned let world: World
     private var directories: [Int: CachedDirectory] = [:]
+    /// The rest of a crashed server's step must not trap, so it works on a copy. The key is the platform's `life`.
+    private var copies: [Int: CachedDirectory] = [:]
     private var choices: ChoiceStream
-    /// Its purpose names the crash point, so that the runs of one sweep lose different things.
     private var losses: ChoiceStream
+    private var possibleLosses: [PowerLoss] = PowerLoss.allCases
     private var syncFailure: Double
     private var isSearching: Bool = false
     /// The latest random choice between a kill and a power loss. Machines that stop together share it.
@@ -19,13 +21,20 @@ final class ClusterFiles: FileSimulation {
         self.world = world
         self.syncFailure = syncFailure
         choices = world.stream(for: "files")
-        losses = world.stream(for: "losses" + (world.crashPoint.map { " \($0.seed(from: 0))" } ?? ""))
+        losses = world.stream(for: "losses")
     }
 
-    subscript(machine: Int) -> CachedDirectory {
-        get { directories[machine, default: CachedDirectory()] }
-        // A copy would make every append as slow as its file is long.
-        _modify { yield &directories[machine, default: CachedDirectory()] }
+    subscript(platform: SimulatedPlatform) -> CachedDirectory {
+        get { copies[platform.life] ?? directories[platform.machine.number, default: CachedDirectory()] }
+        // A setter would copy the file at every append.
+        _modify {
+            if platform.hasEffects {
+                yield &directories[platform.machine.number, default: CachedDirectory()]
+            } else {
+                let original: CachedDirectory = directories[platform.machine.number, default: CachedDirectory()]
+                yield &copies[platform.life, default: original]
+            }
+        }
     }
 
     func drawSyncTime(on machine: Int) -> Duration {
@@ -40,7 +49,9 @@ final class ClusterFiles: FileSimulation {
         MachineFiles(platform: platform, cluster: self)
     }
 
-    func serverDidStop(on machine: Int, byChance: Bool) {
+    func serverDidStop(on platform: SimulatedPlatform, byChance: Bool) {
+        let machine: Int = platform.machine.number
+        copies[platform.life] = self[platform]
         guard byChance || isSearching else { return }
         if lastStop?.time != world.now { lastStop = (world.now, choices.chance(0.6, about: ChoiceTopic("power"))) }
         if lastStop?.cutsPower == true { cutPower(of: machine) }
@@ -50,10 +61,8 @@ final class ClusterFiles: FileSimulation {
         func choose(below bound: Int, _ word: String) -> Int {
             Int(losses.next(below: UInt64(bound), about: ChoiceTopic(word, machine)))
         }
-        // A sweep tries a kill at the same points, which loses nothing.
-        let options: ArraySlice<PowerLoss> = PowerLoss.allCases.dropFirst(world.crashPoint == nil ? 0 : 1)
-        let loss: PowerLoss = options[options.startIndex + choose(below: options.count, "loss")]
-        let lost: [String] = self[machine].losePower(taking: loss) { choose(below: $0, "part") }
+        let loss: PowerLoss = possibleLosses[choose(below: possibleLosses.count, "loss")]
+        let lost: [String] = directories[machine]?.losePower(taking: loss) { choose(below: $0, "part") } ?? []
         guard !lost.isEmpty else { return world.simulator.trace.record(.harmlessPowerLoss, subject: machine) }
         let shown: [String] = lost.prefix(6) + (lost.count > 6 ? ["\(lost.count - 6) more changes"] : [])
         let text: String = "loses power, and with it " + shown.joined(separator: "; ")
@@ -68,10 +77,21 @@ final class ClusterFiles: FileSimulation {
         world.nemesis.crashAfterSave = [0, 0.01, 0.04][Int(choices.next(below: 3, about: ChoiceTopic("crashes")))]
     }
 
+    func crashPointWillStrike(_ point: CrashPoint) {
+        // The runs of one sweep should lose different things. The run with a kill at this point loses nothing.
+        losses = world.stream(for: "losses after crash point \(point.message) \(point.action.rawValue)")
+        possibleLosses.removeAll { $0 == .nothing }
+    }
+
     func faultsDidEnd() {
         isSearching = false
         syncFailure = 0
     }
+}
+
+extension SimulatedPlatform {
+    /// False after a crash, and for a server's hidden copy.
+    var hasEffects: Bool { machine.isRunning && !isTrial }
 }
 
 extension World {

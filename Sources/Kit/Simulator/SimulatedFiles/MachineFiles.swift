@@ -1,6 +1,6 @@
 import SimulatedWorld
 
-/// A running node's access to its files. It checks the arguments, records each change, and lets faults strike after it.
+/// A node's access to its files. It checks the arguments, records each change, and lets faults strike after it.
 struct MachineFiles: NodeFileSystem {
     private static let largestSize: Int = 4 << 20
     private static let mostFiles: Int = 1000
@@ -11,51 +11,51 @@ struct MachineFiles: NodeFileSystem {
     private var machine: Int { platform.machine.number }
     private var world: World { platform.world }
 
-    func list() -> [String] { cluster[machine].names }
+    func list() -> [String] { cluster[platform].names }
 
-    func read(_ name: String) -> [UInt8] { exists(name, toBe: "read") ? cluster[machine].read(name) ?? [] : [] }
+    func read(_ name: String) -> [UInt8] { exists(name, toBe: "read") ? cluster[platform].read(name) ?? [] : [] }
 
     func append(_ bytes: [UInt8], to name: String) {
-        guard accepts(name, size: (cluster[machine].read(name)?.count ?? 0) + bytes.count) else { return }
+        guard accepts(name, size: (cluster[platform].read(name)?.count ?? 0) + bytes.count) else { return }
         let creation: String = creation(of: name)
-        cluster[machine].append(bytes, to: name, at: world.now)
+        cluster[platform].append(bytes, to: name, at: world.now)
         didChange("appends \(counted(bytes: bytes.count)) to \(creation)")
     }
 
     func truncate(_ name: String, to size: Int) {
         guard accepts(name, size: size) else { return }
         let creation: String = creation(of: name)
-        cluster[machine].truncate(name, to: size, at: world.now)
+        cluster[platform].truncate(name, to: size, at: world.now)
         didChange("truncates \(creation) to \(counted(bytes: size))")
     }
 
     func rename(_ name: String, to newName: String) {
         guard exists(name, toBe: "renamed"), isValid(newName) else { return }
-        cluster[machine].rename(name, to: newName)
+        cluster[platform].rename(name, to: newName)
         didChange("renames \(name) to \(newName)")
     }
 
     func remove(_ name: String) {
         guard exists(name, toBe: "removed") else { return }
-        cluster[machine].remove(name)
+        cluster[platform].remove(name)
         didChange("removes \(name)")
     }
 
     func sync(_ name: String, isolation: isolated (any Actor)?) async throws {
-        guard exists(name, toBe: "synced"), let sync = cluster[machine].beginSync(of: name) else {
+        guard exists(name, toBe: "synced"), let sync = cluster[platform].beginSync(of: name) else {
             throw CancellationError()
         }
         try await waitForSync(of: name, isolation: isolation)
         let hasFailed: Bool = cluster.drawSyncFailure(on: machine)
-        cluster[machine].end(sync, hasFailed: hasFailed)
+        cluster[platform].end(sync, hasFailed: hasFailed)
         record(hasFailed ? "fails to sync \(name)" : "has synced \(name)")
         if hasFailed { throw NodeFiles.SyncError() }
     }
 
     func syncDirectory(isolation: isolated (any Actor)?) async throws {
-        let count: Int = cluster[machine].changeCount
+        let count: Int = cluster[platform].changeCount
         try await waitForSync(of: "its directory", isolation: isolation)
-        cluster[machine].endSyncOfNames(upTo: count)
+        cluster[platform].endSyncOfNames(upTo: count)
         record("has synced its directory")
     }
 
@@ -64,8 +64,9 @@ struct MachineFiles: NodeFileSystem {
     /// A fault strikes at the last moment, when the node has done as much as possible without the sync.
     private func waitForSync(of subject: String, isolation: isolated (any Actor)?) async throws {
         record("begins to sync \(subject)")
-        try await platform.pause(for: cluster.drawSyncTime(on: machine), isolation: isolation)
-        if platform.machine.isRunning { offerCrash("while it syncs \(subject)") }
+        let duration: Duration = platform.hasEffects ? cluster.drawSyncTime(on: machine) : .zero
+        try await platform.pause(for: duration, isolation: isolation)
+        offerCrash("while it syncs \(subject)")
         guard platform.machine.isRunning else { throw CancellationError() }
     }
 
@@ -75,21 +76,23 @@ struct MachineFiles: NodeFileSystem {
     }
 
     private func offerCrash(_ moment: String) {
-        world.fileCrashPoint?(machine, moment)
-        if platform.machine.isRunning { platform.disk.didUseFile?() }
+        if platform.hasEffects { world.fileCrashPoint?(machine, moment) }
+        if platform.hasEffects { platform.disk.didUseFile?() }
     }
 
-    private func record(_ words: String) { world.simulator.trace.record(.disk, subject: machine, text: words) }
+    private func record(_ words: String) {
+        if platform.hasEffects { world.simulator.trace.record(.disk, subject: machine, text: words) }
+    }
 
     private func creation(of name: String) -> String {
-        cluster[machine].numbers[name] == nil ? "the new file \(name)" : name
+        cluster[platform].numbers[name] == nil ? "the new file \(name)" : name
     }
 
     // MARK: - Misuse
 
     private func exists(_ name: String, toBe action: String) -> Bool {
         require(
-            cluster[machine].numbers[name] != nil,
+            cluster[platform].numbers[name] != nil,
             "\(platform.name) has no file \(oneLine(name)), so it cannot be \(action). Check node.files.list() first.")
     }
 
@@ -107,7 +110,7 @@ struct MachineFiles: NodeFileSystem {
                 "\(platform.name)'s file \(oneLine(name)) would have \(size) bytes. Keep each file between 0 and "
                     + "\(Self.largestSize >> 20) MiB.")
             && require(
-                cluster[machine].numbers.count < Self.mostFiles || cluster[machine].numbers[name] != nil,
+                cluster[platform].numbers.count < Self.mostFiles || cluster[platform].numbers[name] != nil,
                 "\(platform.name) would have more than \(Self.mostFiles) files. Remove those that it no longer needs.")
     }
 

@@ -4,11 +4,12 @@ import LabKit
 package protocol FileSimulation: AnyObject {
     func fileSystem(of platform: SimulatedPlatform) -> any NodeFileSystem
     /// A server has crashed. During a search, or if the nemesis caused it, its machine may lose power too.
-    func serverDidStop(on machine: Int, byChance: Bool)
+    func serverDidStop(on platform: SimulatedPlatform, byChance: Bool)
     /// Takes unsynced data from a machine whose server is down.
     func cutPower(of machine: Int)
     func diskWasReplaced(on machine: Int)
     /// An adversary that may crash servers is about to make its moves.
     func searchWillBegin()
+    func crashPointWillStrike(_ point: CrashPoint)
     func faultsDidEnd()
 }

@@ -126,7 +126,7 @@ public final class ReplicaGroup<Replica: Sendable>: AnyReplicaGroup, @unchecked 
         running[server] = nil
         machines.running[server] = nil
         world.crash(victim.platform)
-        world.files?.serverDidStop(on: numbers[server], byChance: byChance)
+        world.files?.serverDidStop(on: victim.platform, byChance: byChance)
         for observer in machines.lifecycleObservers { observer.serverDidCrash(server) }
     }
 

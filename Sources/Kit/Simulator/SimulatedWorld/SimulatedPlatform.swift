@@ -81,15 +81,14 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     }
 
     package func fileSystem() -> (any NodeFileSystem)? {
-        guard machine.isOnRunThread(), machine.isRunning else { return nil }
+        guard machine.isOnRunThread() else { return nil }
         guard let files = world.files else {
             refuse(
-                "\(name) used node.files, but this test has not called allowFiles(). The labs never do: save their "
-                    + "state with node.disk.")
+                "\(name) used node.files, which this test does not allow. Use node.disk or, in a test of your own, "
+                    + "call cluster.world.allowFiles() first.")
             return nil
         }
-        // A trial must not change the files of the real server.
-        return isTrial ? nil : files.fileSystem(of: self)
+        return files.fileSystem(of: self)
     }
 
     // MARK: - Network

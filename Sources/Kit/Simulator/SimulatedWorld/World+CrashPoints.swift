@@ -138,6 +138,7 @@ private final class CrashPointInjector: @unchecked Sendable {
     private func announce(_ fault: String, at point: CrashPoint, as noun: String) {
         // Reseed, so that each crash point of a seed continues with different random choices.
         world.random = world.stream(for: "test after crash point \(point.message) \(point.action.rawValue)")
+        world.files?.crashPointWillStrike(point)
         world.note("crash point: \(fault)", by: MachineNames.tester)
         world.hint("this run has a fault at \(noun) \(point.message + 1) of the operation under test: \(fault).")
     }

@@ -31,6 +31,9 @@ final class InvariantObserver: LifecycleObserver, StepObserver {
         self.cluster = cluster
     }
 
+    /// The run has ended. An invariant that captures the cluster would keep it alive.
+    deinit { cluster?.invariants = [] }
+
     func serverDidStart(_ server: Int, isRestart: Bool) { cluster?.checkInvariants(after: numbers[server]) }
     func serverDidStep(_ server: Int, isIsolated: Bool) { cluster?.checkInvariants(after: numbers[server]) }
 }

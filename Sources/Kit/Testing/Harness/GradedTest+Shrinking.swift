@@ -27,7 +27,7 @@ extension GradedTest {
         guard let run = try? JSONDecoder().decode(RunFile.self, from: output) else {
             return Reporter.remark("note: no run of \(method) fails, so there is nothing to shrink.")
         }
-        let path: String = RunFile.usualPath(of: name)
+        let path: String = ".labs/runs/\(name.replacing("/", with: ".")).json"
         do { try run.writeWithFolder(to: path) } catch {
             return Reporter.remark("error: \(path) can't be written, so the run is not shrunk.")
         }

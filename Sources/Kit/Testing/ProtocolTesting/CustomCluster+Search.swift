@@ -24,6 +24,10 @@ extension CustomCluster {
         try world.require("steps", steps, atLeast: 1)
         guard world.searchSteps == 0 else { throw LabFailure.mistake("a scenario can search only once.") }
         guard groups.allSatisfy({ !$0.numbers.isEmpty }) else { throw LabFailure.mistake("a group has no servers.") }
+        // The adversary's limits count from the start of the run.
+        guard world.now.seconds <= 15, world.simulator.steps <= 50_000 else {
+            throw LabFailure.mistake("begin the search within the scenario's first 15 s and 50,000 steps.")
+        }
         world.searchSteps = steps
         func newClient() -> Client { addClient(unusedClientName, of: servers, make: makeClient) }
 
@@ -89,8 +93,10 @@ private struct Work<Client: NodeActor>: @unchecked Sendable {
         do { try await client.hosted { try await body(client) } } catch let failure as LabFailure {
             throw failure
         } catch {
-            throw LabFailure(.testError, message: "an operation of \(client.node.name) threw an error: \(error)")
-                .citing("Kit.4")
+            throw LabFailure(
+                .testError, message: "an operation of \(client.node.name) threw an error: \(error)",
+                question: "May a client give up? Then write try? before history.record, and the operation stays open."
+            ).citing("Kit.4")
         }
     }
 }

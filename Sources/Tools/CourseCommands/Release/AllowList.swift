@@ -31,8 +31,8 @@ struct AllowList {
         ]
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
-        "building", "commands", "comparing", "concepts", "debugging", "determinism", "histories", "installing",
-        "older-versions", "own-tests", "playing", "puzzles", "scoring", "service-reports", "serving",
+        "building", "commands", "comparing", "concepts", "debugging", "determinism", "files", "histories", "installing",
+        "older-versions", "own-tests", "package", "playing", "puzzles", "scoring", "service-reports", "serving",
     ]
     /// The additional files of an installed kit, which instructors need for grading.
     private static let forGrading: [String] =
@@ -40,7 +40,7 @@ struct AllowList {
             "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
             "Sources/Kit/Testing/Harness/*.docc/*.md",
         ]
-        + ["api", "class-page", "files", "grading", "hidden-tests", "package", "scenarios", "teaching"].map {
+        + ["api", "class-page", "grading", "hidden-tests", "scenarios", "teaching"].map {
             "Sources/Docs/\($0).md"
         }
     /// The folders of a lab that hold code for students.

@@ -3,9 +3,7 @@ extension Step {
     private static let longDelay: UInt64 = 100_000_000
 
     /// A request also goes unanswered if there is no handler, which the platform notes.
-    var handlerReturnedNil: Bool {
-        isUnanswered && !effects.contains { $0["text"]?.text == "no handler for \(message?.rpc ?? "")" }
-    }
+    var handlerReturnedNil: Bool { isUnanswered && !foundNoHandler }
 
     /// What happened to the machine, and what it did; either can be empty.
     /// - Parameter isDetailed: whether to show the contents of the requests that it sent.

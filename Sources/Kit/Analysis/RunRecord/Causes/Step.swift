@@ -39,6 +39,7 @@ final class Step {
     var laterReply: (message: RecordedRun.Message, time: UInt64)?
     /// Whether the step received a request to which the record shows no reply.
     var isStillOpen: Bool = false
+    var foundNoHandler: Bool = false
     /// Whether a reply may have been sent but not recorded.
     var mayMissReply: Bool = false
     /// See `signature(isExact:)`. Read the lazy properties only when all steps have been built.

@@ -61,7 +61,13 @@ struct StepBuilder {
         case .answer:
             let call = run.operation(of: event)?.call
             steps[acting(call?["at"]?.text ?? machine, event)].effects.append(event)
-        case .note, .apply, .disk: steps[acting(machine, event)].effects.append(event)
+        case .note, .apply, .disk:
+            steps[acting(machine, event)].effects.append(event)
+            // Of the requests that arrive together, it can be unclear which one the note belongs to.
+            for step in steps(of: machine, at: event.time) where event.kind == .note && steps[step].isRequest {
+                let isMissed: Bool = event["text"]?.text == "no handler for \(steps[step].message?.rpc ?? "")"
+                if isMissed { steps[step].foundNoHandler = true }
+            }
         case .run, .machine, .verdict, .gap, nil: break
         }
     }

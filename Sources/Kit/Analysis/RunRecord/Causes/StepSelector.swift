@@ -79,6 +79,7 @@ struct StepSelector {
         }
         addEvidence()
         addLostData()
+        addRestartsWithinEvidence()
         countCopies()
     }
 
@@ -265,6 +266,21 @@ struct StepSelector {
             guard counts[steps[step].machine, default: 0] <= 2 else { continue }
             chosen.insert(step)
             ranks[step] = 0
+        }
+    }
+
+    /// Adds the restarts that can have made a server forget a step of the evidence. Only a test's own history needs
+    /// that, because the labs' failures name the server.
+    private mutating func addRestartsWithinEvidence() {
+        guard run.events.contains(where: { $0.kind == .call && $0["isDescribed"] != nil }) else { return }
+        let restarts: [Int] = steps.indices.filter { step in
+            guard steps[step].kind == .start, steps[step].isRepeat else { return false }
+            let own: [Int] = evidence.filter { steps[$0].machine == steps[step].machine }
+            return own.contains { $0 < step } && own.contains { $0 > step }
+        }
+        for step in restarts.suffix(4) {
+            chosen.insert(step)
+            ranks[step] = 1
         }
     }
 

@@ -1,6 +1,8 @@
 import LabKit
 
+/// A client that runs one transaction at a time.
 public actor Clerk: TransactionClerk {
+    /// The machine that it runs on.
     public nonisolated let node: Node
     private let servers: Servers
     private let timestamps: TimestampService
@@ -12,18 +14,21 @@ public actor Clerk: TransactionClerk {
     private var writes: [String: (value: String, seq: Int, task: Task<Int?, any Error>)] = [:]
     private var heart: Task<Void, any Error>?
 
+    /// Creates a clerk without a transaction.
     public init(node: Node, servers: [Peer], timestamps: TimestampService) {
         self.node = node
         self.servers = Servers(node: node, peers: servers)
         self.timestamps = timestamps
     }
 
+    /// Starts a transaction.
     public func begin(_ isolation: TransactionIsolation) async throws {
         serializable = isolation == .strictSerializable
         (txn, seq, reads, writes) = (nil, 0, [], [:])
         id = try await timestamps.next() * scale
     }
 
+    /// Reads a key in the transaction.
     public func get(_ key: String) async throws -> String {
         if let own = writes[key] { return own.value }
         while true {
@@ -34,6 +39,7 @@ public actor Clerk: TransactionClerk {
         }
     }
 
+    /// Writes a key in the transaction.
     public func put(_ key: String, _ value: String) async throws {
         let own = txn ?? Txn(id: id, anchor: key)
         if txn == nil {
@@ -77,10 +83,12 @@ public actor Clerk: TransactionClerk {
         _ = try await servers.call(Resolve(key: key, id: other.id, status: status), about: key)
     }
 
+    /// Ends the transaction without an effect.
     public func abort() async throws {
         if let txn { _ = finish(txn, .aborted, isRecorded: false) }
     }
 
+    /// Tries to make all its writes take effect.
     public func commit() async throws -> CommitResult {
         guard let txn else { return .committed }
         let keys = writes.keys.sorted()

@@ -1,10 +1,12 @@
 import LabKit
 
+/// Stores versions of its keys, and the intents of open transactions.
 public actor Server: TransactionServer {
     struct Intent: Codable { var txn: Txn; var value: String; var seq: Int; var at: Int }
     struct Version: Codable { var at: Int; var value: String }
     struct Row: Codable { var versions: [Version] = []; var intent: Intent?; var ended: [Int] = [] }
     struct State: Codable { var rows: [String: Row] = [:]; var records: [Int: Status] = [:] }
+    /// The machine that it runs on.
     public nonisolated let node: Node
     private let timestamps: TimestampService
     private var state: State
@@ -12,12 +14,14 @@ public actor Server: TransactionServer {
     private var lowWater = 0
     private var heard: [Int: NodeClock.Instant] = [:]
 
+    /// Creates a server from its disk.
     public init(node: Node, servers: [Peer], me: Int, timestamps: TimestampService) {
         self.node = node
         self.timestamps = timestamps
         state = node.disk.load(State.self) ?? State()
     }
 
+    /// Registers the handlers.
     public func run() async throws {
         // The cache is lost in a crash, so every key counts as read now.
         lowWater = try await timestamps.next() * scale

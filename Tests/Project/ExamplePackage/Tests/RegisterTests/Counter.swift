@@ -1,7 +1,7 @@
 import ProtocolTesting
 
 struct Counter: Model {
-    enum Input { case increment, read }
+    enum Input: Hashable { case increment, read }
     enum Output: Hashable {
         case committed, aborted
         case value(Int)

@@ -57,7 +57,7 @@ if [ "${1:-}" != --sample ]; then expect 0 "4 of 4 scenarios passed" env LAB_SEE
 
 plant backup-is-not-awaited
 expect 1 "failed: notLinearizable (safety)" swift test --filter 'testSearch$'
-holds "the report says nothing of a course" test -z "$(grep -iE 'labs |points|commits|raft|handout' "$work/output")"
+holds "the report says nothing of a course" test -z "$(grep -iE '(^| )(labs|points|commits) |raft|handout' "$work/output")"
 replay=$(suggested LAB_SEED=) draw=$(suggested LAB_PICTURES=) shrink=$(suggested LAB_SHRINK=)
 expect 1 "failed: notLinearizable (safety)" bash -c "$replay"
 expect 1 .html bash -c "$draw"

@@ -116,8 +116,9 @@ extension Rubric {
         Requirement(
             "2A.19",
             """
-            Within a term, a candidate does not give up in its first 100 ms unless it has lost, and a leader that \
-            knows of no newer term does not step down if a majority has been replying for 1 s or since its election.
+            A candidate may give up in its first 100 ms only if it has lost or its term has changed; a leader must \
+            stay in office until it sees a newer term, provided that a majority has kept replying to it for the \
+            last 1 s, or ever since its election.
             """,
             kinds: [.candidacyGivenUp, .leaderSteppedDown], isGeneral: true,
             tests: ["testASlowRivalOfTheSameTerm", "testOverlappingElections"]),

@@ -98,8 +98,8 @@ extension Rubric {
         Requirement(
             "6A.15",
             """
-            A get takes at most 0.5 round trips more than the table of modes says once a lost confirmation is over, \
-            and in every mode except `clientDriven` also while a minority is down.
+            Once a get has recovered from a lost confirmation, later gets take at most 0.5 round trips more than the \
+            table of modes shows; the same limit holds while a minority is down, except in `clientDriven`.
             """,
             kinds: [.tooSlow], tests: ["testTwoServersAreDown", "testALostQuestion"]),
         Requirement(

@@ -1,7 +1,7 @@
 extension Command {
-    static let forMaintainers: [Command] = [
-        zoo, mutants, cheats, requirements, determinism, instructions, bench, benchExplore, benchLive,
-    ]
+    static let forMaintainers: [Command] = [zoo, mutants, cheats, requirements, determinism, instructions]
+    /// These are listed apart, because the labs' pages send students to `bench`.
+    static let benchmarks: [Command] = [bench, benchExplore, benchLive]
 
     private static let zoo: Command = Command(
         name: "zoo", tool: .maintainer, summary: "Test the graders against bugs and correct alternatives",
@@ -108,11 +108,12 @@ extension Command {
         ])
 
     private static let bench: Command = Command(
-        name: "bench", tool: .bench, summary: "Measure the simulator",
+        name: "bench", tool: .bench, summary: "Measure a solution or the simulator",
         forms: [""],
         details: """
-            Measures the speed of the simulator and of the linearizability checker, with the solution that labs was \
-            built with. QUORUM_HISTORIES=FOLDER adds real histories.
+            With --lab, measures your solution of that lab, and prints the figures that the lab's page discusses. \
+            Without it, measures the speed of the simulator and of the linearizability checker, with the solution that \
+            labs was built with. QUORUM_HISTORIES=FOLDER adds real histories.
             """,
         options: [
             Option("--lab LAB", "Run only this lab's benchmarks."),

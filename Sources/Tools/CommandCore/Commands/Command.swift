@@ -44,7 +44,7 @@ package struct Command: Sendable {
             || ["requirements", "vet"].contains(name)
     }
 
-    package static let all: [Command] = forStudents + forInstructors + forMaintainers
+    package static let all: [Command] = forStudents + forInstructors + forMaintainers + benchmarks
 
     /// The options that every command accepts.
     static let common: [Option] = [

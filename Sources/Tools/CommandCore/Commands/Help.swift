@@ -15,11 +15,14 @@ enum Help {
 
     private static var overview: String {
         func list(_ commands: [Command]) -> [String] { table(commands.map { ($0.name, $0.summary) }, column: 11) }
-        let maintainers = wrapped("For maintainers: " + Command.forMaintainers.map(\.name).joined(separator: ", "))
-        let lines = [
+        func names(_ title: String, _ commands: [Command]) -> [String] {
+            wrapped("\(title): " + commands.map(\.name).joined(separator: ", "))
+        }
+        let lines: [[String]] = [
             ["usage: labs COMMAND [OPTION...], or labs help COMMAND|variables|completion"],
             ["For students:"], list(Command.forStudents),
-            ["For instructors:"], list(Command.forInstructors), maintainers,
+            ["For instructors:"], list(Command.forInstructors),
+            names("For maintainers", Command.forMaintainers), names("Benchmarks", Command.benchmarks),
         ]
         return lines.joined().joined(separator: "\n")
     }

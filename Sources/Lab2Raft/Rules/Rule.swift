@@ -9,7 +9,7 @@ import Simulation
 /// Each protocol below subscribes to one kind of event. Unless a `Source` says otherwise, its specification is Ongaro's
 /// raft.tla with the proofs by D. Ricketts. CCF's `ccfraft.tla` extends both.
 protocol Rule: AnyObject {
-    /// Where the paper and the specification state it. The hand-out's table of invariants must agree.
+    /// Where the paper and the specification state it. The lab's page must cite the same sections.
     static var sources: [Source] { get }
 }
 

@@ -8,13 +8,12 @@ import XCTest
 
 /// The hand-out's table of invariants agrees with the sources that the invariants declare.
 final class HandoutTableTests: XCTestCase {
-    /// An invariant's section in the paper, its name in the specification, and its kinds of failure.
+    /// An invariant's section in the paper, and its kinds of failure.
     private struct Row: Hashable, CustomStringConvertible {
         let paper: String
-        let specification: String
         let kinds: Set<String>
 
-        var description: String { "\(paper) | \(specification) | \(kinds.sorted().joined(separator: ", "))" }
+        var description: String { "\(paper) | \(kinds.sorted().joined(separator: ", "))" }
     }
 
     private func table() throws -> [Row] {
@@ -22,19 +21,19 @@ final class HandoutTableTests: XCTestCase {
         for _ in 0..<5 { root.deleteLastPathComponent() }
         let text = try String(contentsOf: root.appendingPathComponent("Sources/Lab2Raft/HANDOUT.md"), encoding: .utf8)
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        let head = try XCTUnwrap(lines.firstIndex(of: "| Invariant | Paper | In raft.tla | Failure |"))
+        let head = try XCTUnwrap(lines.firstIndex(of: "| Invariant | Paper | Failure |"))
         return lines[(head + 2)...].prefix { $0.hasPrefix("|") }.map { line in
             let cells = line.split(separator: "|").map {
                 $0.trimmingCharacters(in: .whitespaces).replacing("`", with: "")
             }
-            return Row(paper: cells[1], specification: cells[2], kinds: Set(cells[3].components(separatedBy: ", ")))
+            return Row(paper: cells[1], kinds: Set(cells[2].components(separatedBy: ", ")))
         }
     }
 
     func testHandoutListsEveryInvariant() throws {
         let rows = try table()
         let sources = SafetyMonitor.sources.map {
-            Row(paper: $0.paper, specification: $0.specification, kinds: Set($0.kinds.map(\.rawValue)))
+            Row(paper: $0.paper, kinds: Set($0.kinds.map(\.rawValue)))
         }
         XCTAssertEqual(rows.count, sources.count)
         for source in sources where !rows.contains(source) { XCTFail("the hand-out has no row for \(source)") }

@@ -49,6 +49,7 @@ classroom50() {
     json "$work/checkout/result.json" "[r[k] for k in ('schema', 'classroom', 'assignment', 'submission', 'owner', 'commit',
         'release', 'review')] == ['classroom50/result/v1', 'ds', 'raft', 'submit/1', 'jo', 'c', 'l', 'v']
         and (r['score'], r['max-score']) == ($2, $points) and any('$3' in t['test-name'] for t in r['tests'])"
+    grep -q "^    .*$3" "$work/checkout/release-body.md"
 }
 
 autolab() {

@@ -142,6 +142,13 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(last, "Refused: \"Lab2Raft/a.c\" is no Swift.")
     }
 
+    func testClassroom50ShowsTheTextSheetAsCode() throws {
+        let body = String(decoding: ClassroomSheet.body(of: try sheet()), as: UTF8.self)
+        assertIsSafe(body)
+        XCTAssert(body.hasPrefix("    alice: 8 of 18 points") && body.contains("<script>"), body)
+        XCTAssertEqual(body.split(separator: "\n").filter { !$0.hasPrefix("    ") }, [])
+    }
+
     func testGradescopeShowsHiddenTestsWhenGradesArePublished() throws {
         let hidden = Exam.Test(name: "Lab2AHidden.T/test", points: 5, isHidden: true)
         let sheet = ScoreSheet("bob", exam: Exam(tests: [election, hidden]), seeds: 1, notes: [])

@@ -8,6 +8,8 @@ package struct Totals: Sendable {
         package let passed, tests: Int
         /// The failed tests that keep some or all of their points.
         private let failedWithPoints: Int
+        /// Those of them that keep all their points.
+        private let harmless: Int
         /// Whether the cap for safety violations reduced this score.
         fileprivate var isCapped: Bool = false
 
@@ -18,18 +20,32 @@ package struct Totals: Sendable {
             passed = items.count(where: \.isPassed)
             tests = items.count
             failedWithPoints = items.count { $0.earned > 0 && ![.earned, .notRun].contains($0.outcome) }
+            harmless = items.count { $0.earned > 0 && $0.outcome == .kept }
         }
 
         /// For example `Lab2A: 5 of 16 points, 1 of 4 tests`.
         package var line: String { line(mentionsCap: true) }
 
         package func line(mentionsCap: Bool) -> String {
+            line(mentionsCap: mentionsCap, remark: "\(counted(failedWithPoints, "failed test")) still earned points")
+        }
+
+        /// `line` for a score sheet, which has room to say why failed tests have points.
+        package var sheetLine: String {
+            let partial: Int = failedWithPoints - harmless
+            let reasons: [String?] = [
+                harmless == 0 ? nil : "\(counted(harmless, "failed test")) lost no points, because no harm followed",
+                partial == 0 ? nil : "\(counted(partial, "failed test")) earned points with other seeds",
+            ]
+            return line(mentionsCap: true, remark: reasons.compactMap(\.self).joined(separator: "; "))
+        }
+
+        private func line(mentionsCap: Bool, remark: String) -> String {
             if worth == 0 { return "\(name): \(passed) of \(counted(tests, "test")) passed (not graded)" }
-            // With both remarks, the line must still fit into 100 columns.
+            // With both remarks, the terminal's line must still fit into 100 columns.
             let cap: String = failedWithPoints > 0 ? " (safety cap)" : " (capped, because a run violated safety)"
             return "\(name): \(earned) of \(counted(worth, "point")), \(passed) of \(counted(tests, "test"))"
-                + (isCapped && mentionsCap ? cap : "")
-                + (failedWithPoints > 0 ? "; \(counted(failedWithPoints, "failed test")) still earned points" : "")
+                + (isCapped && mentionsCap ? cap : "") + (failedWithPoints > 0 ? "; \(remark)" : "")
         }
     }
 
@@ -48,6 +64,8 @@ package struct Totals: Sendable {
     package private(set) var briefCaps: [String] = []
     /// The part of `consequences` that says where points were lost.
     package let losses: [String]
+    /// The part of `consequences` that says what harm the precursors led to.
+    package let harm: [String]
     /// Explains the tests' points: what the precursors led to and, from version 5 on, where each point was lost.
     package let consequences: [String]
     /// Says that the score is provisional, if seeds that have not run could change it.
@@ -62,7 +80,8 @@ package struct Totals: Sendable {
         let graded = Set(items.filter { $0.worth > 0 }.map(\.part))
         total = Sum("all", items.filter { graded.isEmpty || graded.contains($0.part) })
         losses = profile.revision.itemisesLosses ? Self.losses(in: items) : []
-        consequences = Self.consequences(in: items) + losses
+        harm = Self.harm(in: items)
+        consequences = harm + Self.harmless(in: items) + losses
         let unsafeLabs: Set<String> = Set(items.filter(\.isUnsafe).map { Self.lab(of: $0.part) })
         // Another seed can change the points of a test that has lost none, or reveal the violation that caps its lab.
         let undecided: Int = items.count {
@@ -82,12 +101,15 @@ package struct Totals: Sendable {
         }
     }
 
-    private static func consequences(in items: [Item]) -> [String] {
+    private static func harm(in items: [Item]) -> [String] {
         let harmed: Int = items.count { !$0.laterHarm.isEmpty }
         let kinds: String = Set(items.flatMap(\.laterHarm)).sorted().joined(separator: ", ")
+        return harmed == 0 ? [] : ["Harm followed in \(counted(harmed, "test")): \(kinds)."]
+    }
+
+    private static func harmless(in items: [Item]) -> [String] {
         let kept: Int = items.count { $0.outcome == .kept }
-        return (harmed == 0 ? [] : ["Harm followed in \(counted(harmed, "test")): \(kinds)."])
-            + (kept == 0 ? [] : ["\(counted(kept, "failed test")) lost no points, because no harm followed there."])
+        return kept == 0 ? [] : ["\(counted(kept, "failed test")) lost no points, because no harm followed there."]
     }
 
     /// A sentence for each cause of lost points in each part, with the greatest loss first.

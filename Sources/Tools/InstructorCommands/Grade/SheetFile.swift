@@ -7,6 +7,14 @@ struct SheetFile: Sendable {
     /// Nil to print the finished sheet to standard output.
     let path: String?
 
+    /// Where Classroom 50 looks for the sheet as text; nil unless this is the file that its runner reads.
+    private var bodyPath: String? {
+        guard format == .classroom50, let url = path.map(URL.init(fileURLWithPath:)),
+            url.lastPathComponent == "result.json"
+        else { return nil }
+        return url.deletingLastPathComponent().appendingPathComponent(ClassroomSheet.bodyName).path
+    }
+
     /// Writes the sheet atomically.
     func write(_ sheet: ScoreSheet) throws {
         guard let path else { return }
@@ -15,6 +23,16 @@ struct SheetFile: Sendable {
         do { try format.render(sheet).write(to: URL(fileURLWithPath: path), options: .atomic) } catch {
             throw CommandError("--out \(path) can't be written: \(error.localizedDescription)", status: 2)
         }
+        guard let bodyPath else { return }
+        // The folder is the student's checkout, which may have a link of that name.
+        unlink(bodyPath)
+        do { try ClassroomSheet.body(of: sheet).write(to: URL(fileURLWithPath: bodyPath), options: .atomic) } catch {
+            throw CommandError("\(bodyPath) can't be written: \(error.localizedDescription)", status: 2)
+        }
+    }
+
+    func remove() {
+        for file in [path, bodyPath].compactMap(\.self) { unlink(file) }
     }
 
     /// - Throws: `CommandError` if the path exists and is not a regular file.

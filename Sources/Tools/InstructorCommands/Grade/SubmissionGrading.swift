@@ -148,7 +148,7 @@ final class SubmissionGrading: SheetMaker {
         // The machine may have broken since grading began, and that must not become this submission's score.
         if result.status == .buildFailed || result.lines.contains(where: { $0.verdict?.failure?.kind == "noResult" }) {
             do { try builder.runSelfTest() } catch {
-                if let path = file?.path { unlink(path) }
+                file?.remove()
                 throw error
             }
         }

@@ -4,7 +4,8 @@ Give the assignment the image of ../Dockerfile: gh teacher assignment add ... --
 
 The runner starts this script in the student's checkout, so --kit names the instructor's kit. It treats any exit status
 but 0 as a fault of the machine, and ends the job after 15 minutes. The job runs in the student's repository, so use its
-score as feedback, and grade again with labs grade --class.
+score as feedback, and grade again with labs grade --class. The student reads the sheet in release-body.md, which labs
+writes beside result.json.
 """
 
 import subprocess

@@ -2,7 +2,7 @@ import Foundation
 import GradePolicy
 
 /// `result.json` of Classroom 50. The keys that identify the submission come from the variables that its runner sets.
-enum ClassroomSheet {
+package enum ClassroomSheet {
     private struct Result: Encodable {
         struct Test: Encodable {
             let name: String
@@ -36,6 +36,23 @@ enum ClassroomSheet {
         "release": ["RELEASE_URL"], "review": ["REVIEW_URL", "COMMIT_URL"],
     ]
 
+    /// The file beside `result.json` whose text Classroom 50 shows to the student.
+    package static let bodyName: String = "release-body.md"
+    /// In bytes. GitHub refuses a release whose text exceeds 125,000 characters.
+    private static let bodyLimit: Int = 100_000
+
+    /// The text sheet as Markdown. It is indented as code, so that a submission's own text cannot add links or HTML.
+    package static func body(of sheet: ScoreSheet) -> Data {
+        var body: String = ""
+        for line in TextSheet.render(sheet.forStudents).split(whereSeparator: \.isNewline) {
+            if body.utf8.count > bodyLimit {
+                return Data((body + "\nThe rest of the sheet is too long to show.\n").utf8)
+            }
+            body += "    \(line)\n"
+        }
+        return Data(body.utf8)
+    }
+
     /// - Parameters:
     ///   - environment: the runner's variables. `CLASSROOM50_KEY` overrides the one for the key `KEY`.
     ///   - date: the time of grading.
@@ -44,14 +61,14 @@ enum ClassroomSheet {
             let names = ["CLASSROOM50_\(key.uppercased())"] + variables[key, default: []]
             return (names.compactMap { environment[$0] }.first { !$0.isEmpty } ?? "").capped
         }
-        // The format has no free-text field, so the profile, the cap and all reasons are added as zero-point tests.
+        // `result.json` has no free-text field, so the profile, the cap and all reasons are added as zero-point tests.
         let totals = sheet.totals
         let failures = Dictionary(grouping: sheet.lines.compactMap { $0.verdict?.failure }, by: \.citation)
         let losses: [String] = sheet.lines.filter(\.losesPoints).map {
             "\($0.test.name) loses \(counted($0.test.points - $0.points, "point")): \($0.outcome.cause ?? "")."
         }
         let problems = (sheet.obstacle?.sentences ?? losses) + totals.caps + failures.keys.sorted().map(\.line)
-        let facts = ["Profile \(sheet.profileLabel)"] + totals.scalings + (totals.mit.map { [$0.line] } ?? [])
+        let facts = ["Profile \(sheet.profileLabel)"] + totals.scalings + (totals.mit.map { [$0.sheetLine] } ?? [])
         var remarks = facts.map { ($0, true) }
         remarks += problems.map { ($0, false) }
         remarks += (sheet.warningLines + sheet.intakeLines).map { ($0, true) }

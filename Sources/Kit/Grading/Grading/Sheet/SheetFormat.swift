@@ -51,7 +51,7 @@ extension ScoreSheet {
     /// The score and what lowered it, for the student.
     var summary: String {
         let totals = totals
-        let mit = totals.mit.map { [$0.line + "."] } ?? []
+        let mit = totals.mit.map { [$0.sheetLine + "."] } ?? []
         let explanations: [String] = totals.scalings + totals.caps + totals.consequences
         let details = obstacle?.sentences ?? explanations + mit + warningLines
         let result: [String] = ["\(headline)."] + exclusionLines + adjustmentLines() + lateHoursLines

@@ -38,7 +38,7 @@ package enum TextSheet {
             let own: [Entry] = entries.filter { $0.lines[0].losesPoints == losesPoints }
             return own.isEmpty ? [] : ["  \(heading)"] + own.map { text(of: $0, in: sheet) }
         }
-        let score: [String] = totals.scalings + totals.caps + sums.map(\.line) + totals.consequences
+        let score: [String] = totals.scalings + totals.caps + sums.map(\.sheetLine) + totals.harm + totals.losses
         return score.map { "  \(indented($0))" }
             + section("Tests that lost points, most serious first", losesPoints: true)
             + section("Failed tests that lost no points", losesPoints: false)

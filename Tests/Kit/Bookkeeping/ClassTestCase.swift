@@ -113,6 +113,8 @@ class ClassTestCase: FolderTestCase {
         let merged = try GradesFolder(out)
         for folder in folders { try merged.merge(GradesFolder(folder)) }
         let chosen = assignment.map(merged.assignments(called:)) ?? merged.assignments
+        var options = options
+        options.namesAssignment = assignment != nil
         try merged.adopt(options, for: chosen)
         output = try ClassGrades(merged, about: chosen, options: options).publish()
     }

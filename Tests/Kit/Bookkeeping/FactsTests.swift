@@ -28,12 +28,16 @@ final class FactsTests: ClassTestCase {
         XCTAssertEqual(try cells(), rows)
         options.sharesWithTeams = false
         try merge([], to: grades)
-        assertSaid("kept: Lab2A keeps the roster")
+        assertSaid("note: Lab2A keeps the roster", "note: Lab2A keeps its teams")
         XCTAssertEqual(try cells(), rows)
         XCTAssertEqual(try [text("Grades/facts/Lab2A.json"), text("Grades/records/al.json")], [facts, record])
         try merge([], to: grades, assignment: "Lab2A")
+        XCTAssertEqual(try cells(), rows)
+        assertNeedsAttention("the exports disagree about unchanged work")
+        options.sharesWithTeams = true
+        try merge([], to: grades, assignment: "Lab2A")
         assertSaid("changed: Lab2A of ed: 22 of 30, adjusted to 19 -> 30 of 30 (the roster, the teams or the matching")
-        assertSaid("kept: the work of jo has not changed since 2027-02-01 10:00")
+        assertSaid("note: the work of jo has not changed since 2027-02-01 10:00")
     }
 
     func testTeamSubmissionTimeSurvivesRosterChanges() throws {
@@ -163,7 +167,7 @@ final class FactsTests: ClassTestCase {
         let first = try XCTUnwrap(FileManager.default.contents(atPath: "\(grades)/feedback.zip"))
         part = "Lab2B"
         try grade()
-        assertSaid("kept: the feedback of Lab2A is now")
+        assertSaid("note: the feedback of Lab2A is now")
         XCTAssertEqual(FileManager.default.contents(atPath: "\(grades)/history/feedback-Lab2A.1.zip"), first)
     }
 
@@ -190,7 +194,7 @@ final class FactsTests: ClassTestCase {
         try put("term.csv", header)
         options.adjustments = "\(folder)/term.csv"
         try grade(["kim/a": "22"])
-        assertSaid("kept: MIT1 is from an earlier version, which did not store its roster")
+        assertSaid("stale: MIT1 is from an earlier version, which did not store its roster")
         XCTAssertEqual(
             try lines("Grades/gradebook.csv").map { $0.split(separator: ",").last }, ["MIT1", "100", "80", "95"])
         XCTAssertEqual(try values(of: "MIT1"), expected)

@@ -174,7 +174,7 @@ final class GradebookTests: ClassTestCase {
         try put("Grades/adjustments.csv", header + "al,Lab2A,points,2,bonus")
         try merge([], to: grades)
         output = Array(output.drop { $0 != "Needs attention:" })
-        assertSaid("not applied without a score", "keeps the roster")
+        assertSaid("not applied without a score", "kept: jo has 5")
         try put("Grades/adjustments.csv", header + "jo,Lab2A,points,2,bonus")
         try grade()
         assertSaid("to enter 24, pass --overwrite [Lab2A]")
@@ -196,7 +196,7 @@ final class GradebookTests: ClassTestCase {
             options.overwrites = !option.isEmpty
             if option.isEmpty { try useRoster(canvas([cell == "EX" ? cell : "", "", ""])) }
             try merge([], to: grades, assignment: "Lab2A")
-            assertSaid("\(option.isEmpty ? 0 : 1) of 3 students", "; import")
+            assertSaid("\(option.isEmpty ? 0 : 1) of 3 students", cell == "EX" ? "before you import" : "; import")
         }
     }
 

@@ -85,7 +85,17 @@ final class KnownStudentTests: ClassTestCase {
             try useRoster("Username\n" + rows)
             try grade(["jo+al/a": "30"])
         }
-        assertNeedsAttention("Lab2A of al changed as a teammate left")
+        assertNeedsAttention("fell: Lab2A of al from 30 of 30 to no grade")
+        assertDidNotSay("; import", "of jo from")
+    }
+
+    func testRowsThatASpreadsheetOrASecondSectionHasChanged() throws {
+        try useRoster("Username,Section,Team,Note\nal,A,007,\nal,B,,auditor\nbo,A,007,\n")
+        options.sharesWithTeams = true
+        try adjust("7,Lab2A,points,-2,design note")
+        try grade(["al/a": "30"])
+        XCTAssertEqual(try lines("Grades/gradebook.csv").dropFirst(), ["al,A and B,007,auditor,28", "bo,A,007,,28"])
+        XCTAssertEqual(attention, [])
     }
 
     func testARosterOfOneSectionHoldsUpTheImport() throws {

@@ -114,7 +114,7 @@ final class MergeAgreementTests: FolderTestCase {
             XCTAssertEqual(output.contains { $0.hasPrefix("changed:") }, effect == .applied, "\(edit): \(output)")
 
             let undone = try merge("", in: "new\(number)")
-            guard !undone.contains(where: { $0.hasPrefix("stale:") || $0.hasPrefix("kept: no course") }) else {
+            guard !undone.contains(where: { $0.hasPrefix("stale:") || $0.hasPrefix("note: no course") }) else {
                 continue
             }
             XCTAssertEqual(try report(in: "new\(number)"), try report(in: "base"), "undoing \(edit)")

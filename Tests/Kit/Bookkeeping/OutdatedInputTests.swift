@@ -43,7 +43,7 @@ final class OutdatedInputTests: ClassTestCase {
         XCTAssertEqual(warnings, [])
         try useRoster(canvas().replacing("30.00", with: "10.00"))
         try merge([], to: grades)
-        assertSaid("(the gradebook's maximum changed); in the gradebook, 30 -> 10")
+        assertSaid("in the gradebook, 30 -> 10 (the gradebook's maximum changed)")
     }
 
     func testManualScoreWarnsOnNewSubmissionOrAboveMaximum() throws {

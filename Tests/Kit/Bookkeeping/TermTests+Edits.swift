@@ -95,7 +95,7 @@ extension TermTests {
             if hasForgotten || pick([true, false]) || book.hasUnseenEdits { try export(&book) }
             try merge([], to: grades, assignment: pick(["Lab2A", "Lab2B", nil]))
             hasForgotten =
-                output.last?.hasSuffix("; import \(grades)/gradebook.csv") == true && pick([true, false, false])
+                output.last?.hasSuffix(" import \(grades)/gradebook.csv") == true && pick([true, false, false])
             if hasForgotten { continue }
             lastLines += try follow(into: &book)
             XCTAssertEqual(book.cells, expected, "\(place), step \(step): \(lastLines.suffix(3))")
@@ -142,11 +142,12 @@ extension TermTests {
         while lastLines.count < 7, let last = output.last {
             if last.contains("\"by hand\""), !book.isRepeating, pick([true, false]) {
                 try mergeWithOldRoster(of: &book, assignment: nil)
-                assertDidNotSay("; import ")
+                assertDidNotSay(" import \(grades)")
                 continue
             }
             lastLines.append(last)
-            if last.contains("; import ") {
+            if last.contains(" import \(grades)") {
+                XCTAssertEqual(last.contains("; import "), !attention.contains { $0.contains(/^(kept|column):/) }, last)
                 XCTAssertEqual(last.contains("undoes edits"), options.roster == nil || book.isRepeating, last)
                 book.enter(CSV.rows(in: Data(try text("Grades/gradebook.csv").utf8)))
             }

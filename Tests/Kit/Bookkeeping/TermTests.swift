@@ -14,6 +14,8 @@ final class TermTests: ClassTestCase {
         var graded: [String: Int] = [:]
         var roster: [String: Row] = [:]
         var hasTeams: Bool = false
+        /// Each student's team on the first roster that listed them; empty if that team already had other members.
+        var teams: [String: String] = [:]
         /// The submission days that rosters have reported for each student's work. PropertyTests checks this rule
         /// without a model.
         var times: [String: [(work: Int, day: Int)]] = [:]
@@ -108,7 +110,7 @@ final class TermTests: ClassTestCase {
             return (cell ?? "") == (change[8] == "no grade" ? "" : change[8])
         }
         let last: String = output.last ?? ""
-        guard last.contains("; import") == isComplete, last.contains("run labs merge") != isComplete else {
+        guard last.contains("import \(grades)") == isComplete, last.contains("run labs merge") != isComplete else {
             throw Mismatch(description: "\(last), with \(changes) and \(file)")
         }
     }
@@ -170,6 +172,11 @@ final class TermTests: ClassTestCase {
         if lab.roster.isEmpty || pick([true, false]) {
             try exportRoster()
             lab.roster = roster
+            let known = lab.teams
+            let taken = roster.flatMap { name, row in known[name].map { [$0, row.team] } ?? [] }
+            for (name, row) in roster where known[name] == nil {
+                lab.teams[name] = taken.contains(row.team) ? "" : row.team
+            }
             options.sharesWithTeams = pick([true, false, false])
         }
         lab.hasTeams = lab.hasTeams || options.sharesWithTeams
@@ -202,11 +209,12 @@ final class TermTests: ClassTestCase {
         let lab = term[name, default: Lab()]
         let extra: Int = 5 * (lab.gradedParts - 1)
         var grades: [String: String] = [:]
-        for (student, row) in lab.roster {
+        for student in lab.roster.keys {
+            let team: String? = lab.teams[student]
             let left: Int = (options.course.lateHours ?? 0) - used[student, default: 0]
             var results: [(points: Int?, hours: Int)] = []
             for (author, work) in lab.graded.sorted(by: { $0.key < $1.key }) {
-                guard author == student || lab.hasTeams && lab.roster[author]?.team == row.team,
+                guard author == student || lab.hasTeams && team != "" && lab.teams[author] == team,
                     let day = lab.days[author], lab.roster[author] != nil
                 else { continue }
                 // Work comes in at 00:30, so the first late day begins one hour. Day 9 has only 23.

@@ -78,7 +78,8 @@ extension Command {
     private static let matching: Option = Option(
         "--matching FILE", "Keep the matching and your corrections to it in this file (default OUT/matching.csv).")
     private static let teams: Option = Option(
-        "--teams", "Count a student's submission for everybody with the same Team on the roster.")
+        "--teams",
+        "Count a student's submission for the whole Team on the roster. With --assignment, also replace its teams.")
     private static let overwrite: Option = Option(
         "--overwrite", "Also replace the numbers in the gradebook that labs did not write.")
     private static let resetTimes: Option = Option(

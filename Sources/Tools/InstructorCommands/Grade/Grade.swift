@@ -33,7 +33,8 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             // A mistyped path or a missing program shows here, before minutes go into a build.
             let folder = options.grades
             let assignment = options.assignment
-            let roster = try options.forClass.roster ?? folder.roster(of: assignment)
+            try folder.adopt(options.forClass, for: [assignment])
+            let roster: Roster? = try folder.roster(of: assignment)
             let list = try ClassList(absolute(directory), besides: options.ownPaths, roster: roster)
             let own: Set<String> = Set(list.entries.shard(shard.number, of: shard.count).map(\.name))
             var entries: [(ClassList.Entry, Submission.Intake)] = []
@@ -44,7 +45,6 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
             }
             for sentence in list.skipped { note("skipped: \(sentence.capped)") }
             let download: [Submitted] = all.shard(shard.number, of: shard.count)
-            try folder.adopt(options.forClass, for: [assignment])
             let grades = try ClassGrades(folder, about: [assignment], options: options.forClass, download: download)
             let preview = try grades.preview()
             guard !options.isDryRun, let out else {

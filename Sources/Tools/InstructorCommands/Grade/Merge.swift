@@ -8,7 +8,8 @@ func merge(_ arguments: inout Arguments) throws {
             throw CommandError("--to OUT is missing. Run labs help merge.", status: 2)
         }
         let name = try arguments.option("--assignment")
-        let options = try ClassOptions(&arguments)
+        var options: ClassOptions = try ClassOptions(&arguments)
+        options.namesAssignment = name != nil
         let folders = try arguments.rest()
         guard !folders.isEmpty else {
             throw CommandError("a FOLDER to merge is missing. Run labs help merge.", status: 2)

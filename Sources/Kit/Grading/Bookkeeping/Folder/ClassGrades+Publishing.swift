@@ -13,7 +13,8 @@ extension ClassGrades {
     }
 
     /// Stores the facts and the changes, and writes the reports, the tables and the feedback.
-    /// - Returns: the table of scores, and a line for each change and each problem that the instructor should check.
+    /// - Returns: a line for each change and each problem that the instructor should check. If the command ran tests,
+    ///   the table of scores comes first.
     /// - Throws: `Problem` if the gradebook or the feedback cannot be made. Nothing is written then.
     package func publish() throws -> [String] {
         let exports: ClassExports = try ClassExports(self)
@@ -33,6 +34,7 @@ extension ClassGrades {
             try folder.writeTable(lateHours.csv, as: LateHoursLedger.tableName)
         }
         if let gradebook = exports.gradebook {
+            for (key, column) in gradebook.records { folder.facts[key]?.lastColumn = column }
             let held: [Assignment] = gradebook.columns.map(\.grades.assignment).filter(isChosen)
             try setAside("gradebook", ".csv", for: Data(gradebook.csv.utf8), of: held)
             try folder.writeTable(gradebook.csv, as: "gradebook")
@@ -75,7 +77,7 @@ extension ClassGrades {
                 [key, "earlier", nil].contains(folder.state.contents["feedback.zip"])
             {
                 let kept: String = try folder.archive(data, as: "feedback-with-hidden-tests", suffix: ".zip")
-                folder.notices.append("kept: the earlier feedback.zip may show hidden tests, so it is now \(kept)")
+                folder.notices.append("note: the earlier feedback.zip may show hidden tests, so it is now \(kept)")
                 unlink(file)
             }
             for record in names.sorted().compactMap({ folder.record(of: $0, in: assignment) }) {
@@ -128,6 +130,6 @@ extension ClassGrades {
             let data = FileManager.default.contents(atPath: "\(folder.path)/\(name)\(suffix)"), data != new
         else { return }
         let kept = try folder.archive(data, as: "\(name)-\(earlier.prefix(200))", suffix: suffix)
-        folder.notices.append("kept: the \(name) of \(earlier) is now \(kept)")
+        folder.notices.append("note: the \(name) of \(earlier) is now \(kept)")
     }
 }

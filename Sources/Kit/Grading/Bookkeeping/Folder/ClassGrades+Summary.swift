@@ -39,9 +39,10 @@ extension ClassGrades {
             var own: [String] = grades.report + (exports.notices[grades.assignment.key] ?? [])
             let mixed: String = grades.records.mixedInputs.joined(separator: " and ")
             if !mixed.isEmpty { own.append("mixed: the submissions were not graded alike; they differ in \(mixed)") }
-            // The details of a whole term would bury the rest.
+            // The details of a whole term, or of grades that were listed before, would bury the rest.
+            let showsDetails: Bool = chosen.count == 1 && (runsTests || changes[grades.assignment.key] == nil)
             lines += own.map { (chosen.count > 1 ? "\($0) [\(grades.name)]" : $0, Urgency(of: $0)) }
-                .filter { chosen.count == 1 || $1 != .detail }
+                .filter { showsDetails || $1 != .detail }
         }
         // A hand-made gradebook also has the other assignments' columns, where a changed grade may not be entered.
         for grades in all where !isChosen(grades.assignment) {
@@ -53,17 +54,24 @@ extension ClassGrades {
         if !options.isWholeClass {
             lines.append(("shard: run labs merge on the folders of all shards before you use these results", .action))
         }
-        let table: [String] = ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init)
-        let rest: [String] = overview + Urgency.arrange(lines) + [exports.advice.conclusion].compactMap(\.self)
+        let table: [String] =
+            runsTests ? ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init) : []
+        let last: String? = exports.advice.lastLine(after: lines.map(\.text))
+        let rest: [String] = overview + Urgency.arrange(lines) + [last].compactMap(\.self)
         return table + rest.map { $0.capped.replacing("\n", with: " ") }
     }
+
+    private var runsTests: Bool { options.testOptions != nil }
 
     private var overview: [String] {
         let regraded: [String] = folder.regraded.sorted { $0.key < $1.key }
             .map { "\(counted($0.value, "submission")) graded again, because \($0.key)" }
         let unchanged: [String] = chosenGrades.filter { changes[$0.assignment.key]?.isEmpty == true }.map(\.name)
         let hours: String = "late hours: \(lateHours.summary); see \(folder.path)/\(LateHoursLedger.tableName).csv"
-        return regraded + (lateHours.isEmpty ? [] : [hours])
+        let first: [String] = chosenGrades.filter { !runsTests && changes[$0.assignment.key] == nil }.map {
+            "\($0.name) has \(counted($0.records.count, "submission")); see \(folder.path)/scores.csv"
+        }
+        return first + regraded + (lateHours.isEmpty ? [] : [hours])
             + (unchanged.isEmpty ? [] : ["no earlier grade of \(unchanged.joined(separator: " or ")) changed"])
     }
 

@@ -49,7 +49,7 @@ package struct ClassGrades {
             }
             let grades = try AssignmentGrades(
                 assignment, name: folder.name(of: assignment), facts: facts,
-                roster: facts.roster == options.roster?.table ? options.roster : facts.roster.map(Roster.init),
+                roster: facts.students(passed: options.roster),
                 submissions: submissions, rules: rules, known: known,
                 matching: paths.matching.flatMap { matchings[$0] },
                 adjustments: paths.adjustments.flatMap { adjustments[$0] }, lateHours: lateHours)
@@ -88,13 +88,21 @@ package struct ClassGrades {
         var list: GradeList = GradeList(grades)
         list.premises = premises
         list.isPartial = options.isWholeClass ? nil : true
-        lists[grades.assignment.key] = list
         let isRestored: Bool = last?.wasSuperseded == true
         if isRestored { last?.grades = [] }
         changes[grades.assignment.key] = last.map {
             list.changes(since: $0, cause: isRestored ? "the assignment is no longer superseded" : nil)
         }
-        notes += grades.questions + changesByDeparture(in: grades, since: last)
+        let losses: [Loss] = losses(in: grades, since: last)
+        list.losses = losses.isEmpty || !list.hasRoster ? nil : losses
+        lists[grades.assignment.key] = list
+        notes += grades.questions
+        // A hand-made gradebook has every assignment's column.
+        if isChosen(grades.assignment) || grades.match.roster.system == .plain
+            || changes[grades.assignment.key]?.isEmpty == false
+        {
+            notes += Loss.report(losses, in: grades)
+        }
         let fallen: Int = changes[grades.assignment.key]?.count(where: \.falls) ?? 0
         guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
         notes.append(
@@ -104,17 +112,14 @@ package struct ClassGrades {
                 + "the test, and give its points to those who failed it.")
     }
 
-    /// A warning for each grade that changes just as a teammate leaves the roster.
-    private func changesByDeparture(in grades: AssignmentGrades, since last: GradeList?) -> [String] {
-        guard let last, last.hasRoster, grades.facts.formerRosters != nil, grades.questions.isEmpty else { return [] }
-        let left: [ListedGrade] = last.grades.filter { grades.match.roster.find($0.student, as: [.shown]).isEmpty }
-        let shared: Set<String> = Set(left.flatMap(\.submissions))
-        let rest: [String] = last.grades.filter { !left.contains($0) && !shared.isDisjoint(with: $0.submissions) }
-            .map(\.student)
-        return (changes[grades.assignment.key] ?? []).filter { rest.contains($0.student) }.map {
-            "check: \(grades.name) of \($0.student) changed as a teammate left the roster. If it should not, give "
-                + "the team's time in \(Adjustments.fileName), or its submission in \(MatchingFile.name)."
-        }
+    private func losses(in grades: AssignmentGrades, since last: GradeList?) -> [Loss] {
+        // A shard loses submissions to the others.
+        guard let last, options.isWholeClass else { return [] }
+        var history: RosterHistory? = folder.state.exports.rosters
+        let isFresh: Bool = last.losses != nil && options.roster.flatMap { history?.add($0) }?.isFresh == true
+        return Loss.all(
+            in: grades, after: changes[grades.assignment.key] ?? [], earlier: last.losses ?? [],
+            gradebook: isFresh ? options.roster : nil)
     }
 
     var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }
@@ -124,11 +129,7 @@ package struct ClassGrades {
     /// A line for each changed grade.
     package func changeLines(_ word: String) -> [String] {
         all.flatMap { grades in
-            (changes[grades.assignment.key] ?? []).map {
-                let cells: String = $0.isScaled ? "; in the gradebook, \($0.cells.joined(separator: " -> "))" : ""
-                return "\(word): \(grades.name) of \($0.student): \($0.old) -> \($0.new) (\($0.cause))\(cells)"
-                    .capped
-            }
+            (changes[grades.assignment.key] ?? []).map { "\(word): \(grades.name) of \($0.student): \($0.text)".capped }
         }
     }
 
@@ -216,7 +217,7 @@ package struct ClassGrades {
             course, for: assignment, records: submissions.compactMap(\.record), cap: cap, last: last)
         let isInCourse = course.format != nil && assignment.parts.allSatisfy(course.includes)
         if let last, last != rules, !isInCourse, options.testOptions == nil || !isChosen(assignment) {
-            notes.append("kept: no course file here has \(assignment.title), so it keeps its points and its deadline")
+            notes.append("note: no course file here has \(assignment.title), so it keeps its points and its deadline")
             return last
         }
         if course.format == nil, last?.policy.deadline != nil {
@@ -324,7 +325,7 @@ package struct ClassGrades {
     private mutating func noteWhatIsMissing(in grades: AssignmentGrades, isPending: Bool) {
         let title = grades.name
         let records = grades.records
-        let start = "kept: \(title) is from an earlier version, which did not store"
+        let start = "stale: \(title) is from an earlier version, which did not store"
         if let earlier = grades.facts.earlier {
             notes.append(
                 "\(start) its \(earlier.needsRoster ? "roster" : "deadline"), so its results stay as they are. To "

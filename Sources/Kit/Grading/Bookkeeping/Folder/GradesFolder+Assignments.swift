@@ -101,6 +101,7 @@ extension GradesFolder {
             // It supersedes nothing, but it still keeps the roster and the options.
             facts[assignment.key] = facts[variant.key]
             facts[assignment.key]?.column = column
+            facts[assignment.key]?.lastColumn = nil
             facts[assignment.key]?.times = nil
             facts[assignment.key]?.receipts = nil
         }

@@ -14,7 +14,7 @@ extension GradesFolder {
 
     /// The roster with which an assignment was graded.
     package func roster(of assignment: Assignment) throws -> Roster? {
-        try facts(of: assignment).roster.map(Roster.init)
+        try facts(of: assignment).students()
     }
 
     /// The stored test options of an assignment, except those in `given`.
@@ -43,16 +43,7 @@ extension GradesFolder {
 
     private func adopting(_ options: ClassOptions, for assignment: Assignment, of count: Int) throws -> Facts {
         var facts = facts(of: assignment)
-        // Teams and times differ between assignments, so a command for several assignments keeps their stored rosters.
-        if let table = options.roster?.table, count == 1 || !facts.hasRoster {
-            facts.setRoster(table)
-            facts.earlier = nil
-        } else if let new = options.roster, let old = facts.roster, old.rows != new.table?.rows {
-            let label: String = try new.hasNews(since: Roster(old)) ? "kept" : "note"
-            notices.append(
-                "\(label): \(assignment.title) keeps the roster with which it was graded. To replace it, pass "
-                    + "--assignment \(assignment.key)")
-        }
+        try adoptRoster(of: options, into: &facts, of: assignment, isAlone: count == 1)
         // Discard the legacy grades once they can be recomputed. Late penalties, which are the steps without a reason,
         // need the course file for that.
         if let earlier = facts.earlier, !earlier.needsRoster,
@@ -70,7 +61,8 @@ extension GradesFolder {
         if options.roster == nil, facts.roster == nil, let option = given.first(where: \.1)?.0 {
             throw Problem("\(option) needs --roster FILE.")
         }
-        if options.sharesWithTeams, let roster = try options.roster ?? roster(of: assignment),
+        let hasTeams: Bool = try facts.students(passed: options.roster)?.kinds.contains(.team) == true
+        if options.sharesWithTeams, !hasTeams, let roster = try options.roster ?? roster(of: assignment),
             !roster.kinds.contains(.team)
         {
             throw Problem("--teams needs a column Team in \(roster.path): add one.")
@@ -79,7 +71,7 @@ extension GradesFolder {
         if options.resetsTimes { facts.times = nil }
         func stored(_ file: String) -> StoredPath { StoredPath(file, from: path) }
         facts.column = options.column ?? facts.column
-        facts.sharesWithTeams = options.sharesWithTeams || facts.sharesWithTeams == true
+        facts.sharesWithTeams = options.asksForTeams && hasTeams || facts.sharesWithTeams == true
         facts.matching = options.matching.map(stored) ?? facts.matching
         facts.adjustments = options.adjustments.map(stored) ?? facts.adjustments
         if let values = options.testOptions {
@@ -93,19 +85,57 @@ extension GradesFolder {
         return facts
     }
 
+    private func adoptRoster(
+        of options: ClassOptions, into facts: inout Facts, of assignment: Assignment, isAlone: Bool
+    )
+        throws
+    {
+        guard let new = options.roster else { return }
+        // Times differ between assignments, so a command for several assignments keeps their stored rosters.
+        if isAlone || !facts.hasRoster {
+            facts.setRoster(new.table)
+            facts.earlier = nil
+        } else if let old = facts.roster, try new.hasNews(since: Roster(old)) {
+            facts.addJoiners(from: new)
+            notices.append(
+                "note: \(assignment.title) keeps the roster with which it was graded. To replace it, pass "
+                    + "--assignment \(assignment.key)")
+        }
+        if options.sharesWithTeams, options.namesAssignment, new.kinds.contains(.team) {
+            facts.teams = facts.roster == new.table ? nil : Teams(of: new)
+        } else if let moved = facts.currentTeams?.differences(from: new), !moved.isEmpty {
+            let others: String = moved.count > 3 ? " and \(moved.count - 3) more" : ""
+            notices.append(
+                "note: \(assignment.title) keeps its teams, although \(new.path) has another for "
+                    + "\(new.shown(Array(moved.prefix(3))))\(others). Only if they were wrong, run labs merge with "
+                    + "that roster, --teams and --assignment \(assignment.key)")
+        }
+    }
+
+    /// Older folders do not say into which column they have exported, so this finds it in their stored rosters.
+    func recallColumns() {
+        for assignment in assignments where state.lists[assignment.key] != nil {
+            guard let own = facts[assignment.key], own.lastColumn == nil, let roster = try? own.students() else {
+                continue
+            }
+            let column: GradeColumn? = try? GradeColumn(in: roster, facts: own, assignment: name(of: assignment))
+            facts[assignment.key]?.lastColumn = column?.record
+        }
+    }
+
     /// Reports the stored options that still apply, so that one passed by mistake does not go unnoticed.
     private func noteOptions(keptIn kept: Facts, of assignment: Assignment, despite options: ClassOptions) {
-        if kept.sharesWithTeams == true, !options.sharesWithTeams {
+        if kept.sharesWithTeams == true, !options.asksForTeams {
             notices.append(
-                "kept: \(assignment.title) keeps --teams. To drop it, set sharesWithTeams to false in "
+                "note: \(assignment.title) keeps --teams. To drop it, set sharesWithTeams to false in "
                     + factsPath(assignment.key))
         }
         if let column = kept.column, options.column == nil {
-            notices.append("kept: \(assignment.title) keeps --roster-column \(column.debugDescription)")
+            notices.append("note: \(assignment.title) keeps --roster-column \(column.debugDescription)")
         }
         let files = [(kept.matching, options.matching), (kept.adjustments, options.adjustments)]
         for case (let file?, nil) in files where facts[assignment.key] == nil {
-            notices.append("kept: \(assignment.title) uses \(file.absolute), like the last assignment")
+            notices.append("note: \(assignment.title) uses \(file.absolute), like the last assignment")
         }
     }
 

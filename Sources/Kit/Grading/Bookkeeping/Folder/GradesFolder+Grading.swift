@@ -97,7 +97,10 @@ extension GradesFolder {
             rest.command = merged.command
             swap(&merged, &rest)
         }
-        merged.setRoster(merged.roster ?? rest.roster, remembering: rest.allRosters)
+        if merged.roster == nil { (merged.roster, merged.joiners) = (rest.roster, rest.joiners) }
+        if merged.currentTeams == nil { merged.teams = rest.currentTeams }
+        merged.setRoster(merged.roster, remembering: rest.allRosters)
+        merged.lastColumn = own.lastColumn ?? theirs.lastColumn
         merged.column = merged.column ?? rest.column
         merged.sharesWithTeams = merged.sharesWithTeams == true || rest.sharesWithTeams == true
         merged.times = (merged.times ?? [:]).merging(rest.times ?? [:]) { later, _ in later }

@@ -114,6 +114,7 @@ package final class GradesFolder {
         try readShards()
         rememberRevealedSeeds()
         markRestoredAssignments()
+        recallColumns()
     }
 
     func factsPath(_ key: String) -> String { "\(path)/facts/\(key).json" }
@@ -229,7 +230,7 @@ package final class GradesFolder {
                     "edited: \(name).csv is written anew by each run, so your copy is now \(kept). To change a "
                         + "grade, use \(Adjustments.fileName).")
             } else {
-                notices.append("kept: the earlier \(name).csv is now \(kept)")
+                notices.append("note: the earlier \(name).csv is now \(kept)")
             }
         }
         for file in [target, copy] { try Self.write(Data(text.utf8), to: file) }
@@ -240,7 +241,7 @@ package final class GradesFolder {
         guard let copy = ownFile("history/\(name).last") else { return }
         if let data = FileManager.default.contents(atPath: "\(path)/\(name).csv") {
             notices.append(
-                "kept: \(name).csv no longer applies, and is now \(try archive(data, as: name, suffix: ".csv"))")
+                "note: \(name).csv no longer applies, and is now \(try archive(data, as: name, suffix: ".csv"))")
         }
         for file in ["\(path)/\(name).csv", copy] { unlink(file) }
     }

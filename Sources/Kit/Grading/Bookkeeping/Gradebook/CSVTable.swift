@@ -56,10 +56,14 @@ struct CSVTable: Codable, Equatable {
     func beginning(with names: [String]) -> CSVTable {
         let front: [Int] = names.compactMap(titles.firstIndex)
         let order: [Int] = front + titles.indices.filter { !front.contains($0) }
+        return replacing(
+            header: order.map { header[$0] },
+            rows: rows.map { row in CSV.Row(line: row.line, cells: order.map { row.cells[$0] }) })
+    }
+
+    func replacing(header: [String], rows: [CSV.Row]) -> CSVTable {
         var table: CSVTable = self
-        table.header = order.map { header[$0] }
-        table.titles = order.map { titles[$0] }
-        table.rows = rows.map { row in CSV.Row(line: row.line, cells: order.map { row.cells[$0] }) }
+        (table.header, table.titles, table.rows) = (header, header.map(\.letters), rows)
         return table
     }
 

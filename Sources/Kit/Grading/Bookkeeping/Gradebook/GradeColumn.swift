@@ -18,39 +18,77 @@ struct GradeColumn {
         func mayBeReplaced(overwriting: Bool) -> Bool { isOwn || overwriting && isNumber }
     }
 
+    /// What is stored about a column, to find it again in a later roster.
+    struct Record: Codable, Equatable {
+        /// The value of `--roster-column`, or the assignment's name.
+        let wanted: String
+        let title, name: String
+        /// The course system's number for it, which outlasts its title.
+        var number: String?
+        var worth: Double?
+        /// Whether the roster had it.
+        var exists: Bool = false
+    }
+
     /// What course systems put into a cell that has no grade, normalised by `letters`.
     private static let placeholders: [String] = ["", "needsgrading", "needsmarking", "inprogress"]
 
-    let title: String
-    /// The title without the suffix that a course system adds when it imports the column.
-    let name: String
+    let record: Record
     /// Its index in the roster; nil if it is a new column.
     let index: Int?
-    /// What the assignment is worth in the gradebook; nil if the roster does not say.
-    let worth: Double?
+    /// Whether Canvas's export should say what it is worth, but does not.
+    let lacksWorth: Bool
     private let system: CourseSystem
 
+    var title: String { record.title }
+    /// What the export log calls it, even after it is renamed.
+    var name: String { record.name }
+    /// What the assignment is worth in the gradebook; nil if no roster has said.
+    var worth: Double? { record.worth }
     /// Such as `the new column "Lab2A"`.
     var shown: String { "the \(index == nil ? "new " : "")column \(title.debugDescription)" }
 
-    /// - Parameter name: the column's title, or how it begins; nil for the default.
+    /// Finds an assignment's column by its number, or else by its title.
     /// - Throws: `Problem` if the column is not clear.
-    init(in roster: Roster, named name: String?, assignment: String) throws {
-        let wanted = name ?? (roster.system == .moodle ? "Grade" : assignment)
-        let exact = roster.header.indices.filter { roster.header[$0] == wanted }
-        let similar = roster.header.indices.filter { Self.name(roster.header[$0]) == Self.name(wanted) }
-        let matches = exact.isEmpty ? similar : exact
+    init(in roster: Roster, for grades: AssignmentGrades) throws {
+        try self.init(in: roster, facts: grades.facts, assignment: grades.name)
+    }
+
+    init(in roster: Roster, facts: Facts, assignment: String) throws {
+        let wanted: String = facts.column ?? (roster.system == .moodle ? "Grade" : assignment)
+        let number: String? = facts.lastColumn?.wanted == wanted ? facts.lastColumn?.number : nil
+        let letters: String = Self.name(wanted)
+        let tests: [(String) -> Bool] = [
+            { number != nil && Self.number(in: $0, from: roster.system) == number }, { $0 == wanted },
+            { Self.name($0) == letters },
+        ]
+        var matches: [Int] = []
+        for test in tests where matches.isEmpty { matches = roster.header.indices.filter { test(roster.header[$0]) } }
         guard matches.count == 1 || matches.isEmpty && roster.system != .moodle else {
             throw Problem(
                 "\(roster.path) has \(matches.count) columns called \(wanted.debugDescription): pass "
                     + "--roster-column with one of \(roster.header.map(\.debugDescription).joined(separator: ", ")).")
         }
-        index = matches.first
+        let subtitled: [Int] = roster.header.indices.filter { index in
+            let rest: Substring? = matches.isEmpty ? Self.rest(of: roster.header[index], after: wanted) : nil
+            return [":", " :", " - ", " \u{2013}", " \u{2014}"].contains { rest?.hasPrefix($0) == true }
+        }
+        let index: Int? = matches.first ?? (subtitled.count == 1 ? subtitled[0] : nil)
+        try self.init(in: roster, at: index, wanted: wanted, last: facts.lastColumn)
+    }
+
+    init(in roster: Roster, at index: Int?, wanted: String = "", last: Record? = nil) throws {
+        self.index = index
         system = roster.system
         let needsSuffix = roster.system == .brightspace && !wanted.lowercased().contains(" points grade")
-        title = index.map { roster.header[$0] } ?? wanted + (needsSuffix ? " Points Grade" : "")
-        self.name = Self.name(title)
-        worth = try index.flatMap { try Self.worth(of: $0, in: roster) }
+        let title: String = index.map { roster.header[$0] } ?? wanted + (needsSuffix ? " Points Grade" : "")
+        let number: String? = Self.number(in: title, from: roster.system)
+        let same: Record? = (number != nil && number == last?.number) || title == last?.title ? last : nil
+        lacksWorth = system == .canvas && index.map { roster.pointsPossible?[$0].isEmpty ?? true } == true
+        record = Record(
+            wanted: wanted, title: title, name: same?.name ?? Self.name(wanted), number: number,
+            worth: lacksWorth ? same?.worth : try index.flatMap { try Self.worth(of: $0, in: roster) },
+            exists: index != nil)
         if let display = title.firstMatch(of: /\[Total Pts:[^\]]*[0-9] ([A-Za-z][^\]]*)\]/.ignoresCase())?.1,
             display.letters != "score"
         {
@@ -58,6 +96,14 @@ struct GradeColumn {
                 "\(roster.path): the column \(title.debugDescription) shows \(display), but labs writes "
                     + "points. Set its primary display to Score in Blackboard, and export the roster again.")
         }
+    }
+
+    /// Whether grades that went into that column would now go elsewhere.
+    func differs(from last: Record) -> Bool {
+        if let number = last.number, record.number != nil || index == nil && system != .plain {
+            return number != record.number
+        }
+        return name != last.name
     }
 
     func cell(of student: Roster.Student, log: inout ExportLog) -> Cell {
@@ -71,7 +117,7 @@ struct GradeColumn {
         cell(of: student).text == value ? nil : value ?? ""
     }
 
-    private func cell(of student: Roster.Student) -> Cell {
+    func cell(of student: Roster.Student) -> Cell {
         guard let raw = index.map({ student.cells[$0] }), !Self.placeholders.contains(raw.letters) else {
             return Cell()
         }
@@ -84,6 +130,21 @@ struct GradeColumn {
     static func name(_ title: String) -> String {
         title.precomposedStringWithCompatibilityMapping
             .replacing(/\ \([0-9]+\)$|\ \[Total Pts.*|\ Points Grade(?: <.*)?$/.ignoresCase(), with: "").letters
+    }
+
+    /// What follows a name with which a title begins, such as `: Election`; nil unless it begins with that name.
+    static func rest(of title: String, after name: String) -> Substring? {
+        let letters: String = Self.name(name)
+        let ends: [String.Index] = title.indices.filter { title[$0].isWhitespace || title[$0].isPunctuation }
+        return ends.first { title[..<$0].letters == letters }.map { title[$0...] }
+    }
+
+    private static func number(in title: String, from system: CourseSystem) -> String? {
+        switch system {
+        case .canvas: title.firstMatch(of: /\(([0-9]+)\)$/).map { String($0.1) }
+        case .blackboard: title.firstMatch(of: /\|([0-9]+)$/).map { String($0.1) }
+        default: nil
+        }
     }
 
     private static func worth(of column: Int, in roster: Roster) throws -> Double? {

@@ -20,6 +20,8 @@ struct Gradebook {
     private(set) var gaps: [Gap] = []
     /// Warnings for the instructor, except those about individual cells.
     private(set) var report: [String] = []
+    /// The column that each assignment's facts should remember, by its key.
+    private(set) var records: [String: GradeColumn.Record] = [:]
     let roster: Roster
     private let renaming: Renaming
     private(set) var export: GradebookExport
@@ -53,7 +55,7 @@ struct Gradebook {
         }
         var columns: [Column] = []
         for own in chosen + others.filter(\.facts.hasRoster).reversed() {
-            let column: GradeColumn = try GradeColumn(in: roster, named: own.facts.column, assignment: own.name)
+            let column: GradeColumn = try GradeColumn(in: roster, for: own)
             if let owner = columns.first(where: { $0.column.title == column.title }) {
                 report.append(
                     "left out: \(own.name), because \(owner.grades.name) has \(column.shown). Give it a "
@@ -65,6 +67,12 @@ struct Gradebook {
         self.columns = columns.sorted { $0.grades.assignment.key < $1.grades.assignment.key }
         renaming = Renaming(to: roster, from: view.rosters)
         export = GradebookExport(roster)
+        let taken: Set<Int> = Set(grades.all.compactMap { [roster] in try? GradeColumn(in: roster, for: $0).index })
+        for own in self.columns {
+            let check: ColumnCheck = ColumnCheck(own: own, roster: roster, taken: taken, log: view.log)
+            report += check.report
+            records[own.grades.assignment.key] = check.record
+        }
     }
 
     /// The warnings of a dry run about a column.
@@ -139,6 +147,8 @@ struct Gradebook {
 
     /// Maps a student's index in the assignment's roster to the index in the gradebook's roster.
     private func row(of student: Int, in grades: AssignmentGrades) -> Int? {
-        grades.match.roster.table == roster.table ? student : roster.row(of: grades.match.roster.students[student])
+        let own: Roster = grades.match.roster
+        return own.table == roster.table && student < roster.students.count
+            ? student : roster.row(of: own.students[student])
     }
 }

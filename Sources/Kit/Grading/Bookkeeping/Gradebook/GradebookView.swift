@@ -14,7 +14,7 @@ struct GradebookView {
     let rosters: [CSVTable]
 
     /// Whether the command has a roster that no earlier command has passed.
-    var isFresh: Bool { age == .new || age == .doubtful }
+    var isFresh: Bool { age?.isFresh == true }
 
     init(_ all: ClassGrades) throws {
         let folder: GradesFolder = all.folder
@@ -65,7 +65,7 @@ struct GradebookView {
     /// Gives each of the roster's students an entry under this roster's label.
     /// - Returns: nil if the column is not clear, which `Gradebook` reports when it needs that column.
     private mutating func open(_ grades: AssignmentGrades, in roster: Roster) -> GradeColumn? {
-        guard let column = try? GradeColumn(in: roster, named: grades.facts.column, assignment: grades.name) else {
+        guard let column = try? GradeColumn(in: roster, for: grades) else {
             return nil
         }
         guard column.index != nil || roster.table == grades.facts.roster else { return nil }
@@ -75,7 +75,7 @@ struct GradebookView {
         // To keep an edit in the instructor's own table is to write it, so only the last rosters count there.
         let sources: [Roster] = roster.system == .plain ? Array(recent.prefix(2)) : [grades.match.roster] + recent
         let others: [(Roster, GradeColumn)] = sources.compactMap { other in
-            try? (other, GradeColumn(in: other, named: grades.facts.column, assignment: grades.name))
+            try? (other, GradeColumn(in: other, for: grades))
         }
         for student in unknown {
             var cell: GradeColumn.Cell = column.cell(of: student, log: &log)

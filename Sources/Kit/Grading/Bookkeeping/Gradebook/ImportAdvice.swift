@@ -7,8 +7,10 @@ struct ImportAdvice {
     private(set) var pending: [String] = []
     /// Warnings about the grades that the file or the course system lacks.
     private(set) var warnings: [String] = []
-    /// The command's last line; nil if there is nothing to say about a gradebook.
-    private(set) var conclusion: String?
+    /// Nil if there is nothing to say about a gradebook.
+    private var conclusion: String?
+    /// Ends the conclusion if the file can be imported.
+    private var instruction: String?
     private let merge: String
 
     /// - Parameters:
@@ -53,10 +55,17 @@ struct ImportAdvice {
             let risk: String = view.isFresh ? "" : " (it undoes edits since \(export), unless you pass a new --roster)"
             let excuses: String = gradebook.export.lacksExcuse ? ", and enter each new excuse by hand" : ""
             let next: String = missing.first.map { ", and then run \(command(for: $0))" } ?? ""
-            conclusion = "\(start)import \(file)\(risk)\(excuses)\(next)"
+            (conclusion, instruction) = (start, "import \(file)\(risk)\(excuses)\(next)")
             gradebook.export.recordImport(in: &log)
             pending = missing.map(\.assignment.key)
         }
+    }
+
+    /// The command's last line, which follows these.
+    func lastLine(after lines: [String]) -> String? {
+        guard let conclusion, let instruction else { return conclusion }
+        let labels: String = Urgency.doubts(among: lines).map { "\"\($0)\"" }.joined(separator: " and ")
+        return conclusion + (labels.isEmpty ? "" : "check each line \(labels) above before you ") + instruction
     }
 
     private func command(for grades: AssignmentGrades) -> String {
@@ -93,7 +102,7 @@ struct ImportAdvice {
                 "by hand: the file cannot set \(gap.column.grades.name) of \(gap.student) to \(gap.grade). "
                     + remedy)
         }
-        // With --assignment, today's teams would replace those with which the work was graded.
+        // With --assignment, today's roster would replace the one with which the work was graded.
         let needsAssignment: Bool = gradebook.roster.system == .moodle || !grades.all.allSatisfy(\.facts.hasRoster)
         let key: String = gradebook.gaps[0].column.grades.assignment.key
         let source: String =

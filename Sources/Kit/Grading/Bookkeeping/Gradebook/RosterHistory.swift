@@ -6,6 +6,9 @@ struct RosterHistory: Codable {
         case doubtful
         /// It equals a roster that an older kit stored without its time.
         case unknown
+
+        /// Whether no earlier command has passed it.
+        var isFresh: Bool { self == .new || self == .doubtful }
     }
 
     /// The files' modification times, by the digest of their cells.

@@ -28,7 +28,7 @@ struct AssignmentGrades {
     private var sheets: [String: ScoreSheet] = [:]
 
     /// - Parameters:
-    ///   - roster: the parsed form of `facts.roster`.
+    ///   - roster: the result of `facts.students`.
     ///   - lateHours: the hours that were spent on assignments with earlier deadlines.
     /// - Throws: `Problem` if one of the instructor's files has a mistake.
     init(
@@ -44,12 +44,14 @@ struct AssignmentGrades {
         self.lateHours = lateHours
         if let earlier = facts.earlier {
             match = RosterMatch(keeping: earlier.outcomes, submissions)
-        } else if let roster = roster.map(known.addingNames) {
+        } else if let roster = roster.map({
+            known.addingNames(to: Self.admit(to: $0, facts, adjustments, of: assignment))
+        }) {
             let corrections = try matching?.corrections(of: assignment, among: submissions, in: roster, known: known)
             match = RosterMatch(
                 roster, submissions, title: assignment.title, corrections: corrections?.students ?? [:],
                 sharesWithTeams: facts.sharesWithTeams == true,
-                dropped: (facts.formerRosters ?? []).flatMap(\.students).filter(roster.lacks))
+                dropped: facts.dropped(from: roster))
             report = roster.report + (corrections?.report ?? [])
         } else {
             match = RosterMatch(withoutRoster: submissions)
@@ -70,6 +72,19 @@ struct AssignmentGrades {
             results += try grade(student, rows: found.rows[student] ?? [], maximum: maximum)
         }
         report += found.report + times.report + match.report + match.absences(besides: outcomes.keys) + results
+    }
+
+    /// Adds the students who joined later, and whom an adjustment of this assignment names.
+    private static func admit(to roster: Roster, _ facts: Facts, _ file: Adjustments?, of assignment: Assignment)
+        -> Roster
+    {
+        guard let joiners = try? facts.joiners.map(Roster.init), let file else { return roster }
+        let names: [String] = file.rows.filter { $0.assignment.map(assignment.isCalled) == true }.map(\.student)
+        var result: Roster = roster
+        for index in Set(names.filter { roster.candidates(for: $0).isEmpty }.flatMap(joiners.candidates)).sorted() {
+            result.add(joiners.students[index])
+        }
+        return result
     }
 
     /// What the instructor must decide before these grades are imported.
@@ -133,6 +148,7 @@ struct AssignmentGrades {
             }
             inputs.merge(found, uniquingKeysWith: +)
         }
+        inputs[ListedGrade.teamInput] = match.roster.students[index].team ?? ""
         let ungraded = all.firstIndex { $0.result == nil && !$0.isExcused }
         let agree = all.allSatisfy { $0.result == all[0].result }
         if ungraded == nil, agree { outcomes[index] = all[0] }

@@ -12,6 +12,8 @@ package struct ClassOptions {
     package var matching, adjustments: String?
     /// Whether a student's submission counts for the whole team.
     package var sharesWithTeams: Bool = false
+    /// Whether the command has `--assignment`.
+    package var namesAssignment: Bool = false
     /// Whether numbers that somebody else entered in the gradebook are replaced.
     package var overwrites: Bool = false
     /// Whether the submission times of earlier rosters are forgotten.
@@ -21,6 +23,8 @@ package struct ClassOptions {
     package var isWholeClass: Bool = true
     /// The values of the options with which the tests run; nil if the command runs none.
     package var testOptions: [String: [String]]?
+
+    var asksForTeams: Bool { sharesWithTeams || roster?.sharesWithTeams == true }
 
     /// The options of `testOptions` whose values are paths.
     package static let pathOptions: [String] = ["--hidden", "--seeds-file"]

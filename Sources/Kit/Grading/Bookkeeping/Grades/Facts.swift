@@ -26,6 +26,12 @@ struct Facts: Codable, Equatable {
     var formerRosters: [CSVTable]?
     /// The title of the gradebook's column; nil for the default.
     var column: String?
+    /// The column into which the grades were last exported.
+    var lastColumn: GradeColumn.Record?
+    /// The rows of students who are only on later rosters, in the columns of `roster`.
+    var joiners: CSVTable?
+    /// Nil while the teams of `roster` apply.
+    var teams: Teams?
     var sharesWithTeams: Bool?
     /// The recorded submission times, keyed by submission name, in the order in which they were stored.
     var times: [String: [Receipt]]?
@@ -47,22 +53,6 @@ struct Facts: Codable, Equatable {
     var command: [String]?
     /// The instructor sets this to withdraw the assignment's grades. Grading it again resets it.
     var isWithdrawn: Bool? = false
-
-    var hasRoster: Bool { earlier?.needsRoster ?? (roster != nil) }
-
-    var allRosters: [CSVTable] { [roster].compactMap(\.self) + (formerRosters ?? []) }
-
-    /// Sets the roster, and remembers the students who are only on the earlier ones or on `others`.
-    mutating func setRoster(_ new: CSVTable?, remembering others: [CSVTable] = []) {
-        let earlier: [CSVTable] = (allRosters + others).filter { $0 != new }
-        roster = new
-        guard !earlier.isEmpty else { return }
-        var seen: Set<Set<String>> = Set(new?.students.map(\.identity) ?? [])
-        let former: [CSVTable] = earlier.map { table in
-            table.keeping(Set(table.students.filter { seen.insert($0.identity).inserted }.map(\.cells)))
-        }.filter { !$0.rows.isEmpty }
-        formerRosters = former.isEmpty ? nil : former
-    }
 
     /// Whether the command would have graded a part, if the course had had tests of it; nil if that is not known.
     func wouldInclude(_ part: String) -> Bool? {

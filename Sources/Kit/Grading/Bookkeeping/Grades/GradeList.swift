@@ -10,6 +10,15 @@ struct GradeList: Codable {
         let isScaled: Bool
         /// Whether the grade is a smaller share of its maximum than before.
         let falls: Bool
+        /// Nil unless the grade fell or vanished without an explanation.
+        let loss: Loss?
+
+        /// The values that differ, and why.
+        var text: String {
+            let gradebook: String = "in the gradebook, \(cells.joined(separator: " -> "))"
+            if old == new { return "\(gradebook) (\(cause))" }
+            return "\(old) -> \(new) (\(cause))" + (isScaled && cells[0] != cells[1] ? "; \(gradebook)" : "")
+        }
     }
 
     var grades: [ListedGrade]
@@ -28,11 +37,12 @@ struct GradeList: Codable {
     var wasSuperseded: Bool?
     /// True for a shard, which may lack a student's last attempt. A merge does not compare grades with such a list.
     var isPartial: Bool?
+    /// Those that still need attention; nil if there are none.
+    var losses: [Loss]?
 
     init(_ grades: AssignmentGrades) {
         // Ignore an ambiguous column here, because `Gradebook` reports it.
-        let column = try? GradeColumn(
-            in: grades.match.roster, named: grades.facts.column, assignment: grades.name)
+        let column: GradeColumn? = try? GradeColumn(in: grades.match.roster, for: grades)
         worth = grades.facts.roster == nil ? nil : column?.worth ?? grades.maxima.last.map(Double.init)
         self.grades = grades.listed
         submissions = grades.submissions.map(\.name)
@@ -45,6 +55,9 @@ struct GradeList: Codable {
             let label: String = renaming.label(for: grade.student)
             grades[index].student = label
             if label != grade.student { premises?.rename(grade.student, to: label) }
+        }
+        for (index, loss) in (losses ?? []).enumerated() {
+            losses?[index].grade.student = renaming.label(for: loss.grade.student)
         }
     }
 
@@ -76,15 +89,36 @@ struct GradeList: Codable {
         return pairs.compactMap { old, new -> Change? in
             let cells: [String?] = [old?.cell(worth: oldWorth), new?.cell(worth: worth)]
             guard old?.value != new?.value || cells[0] != cells[1], new?.isPending != true else { return nil }
-            // The margin keeps equal shares equal after division.
-            let falls: Bool = (new?.share ?? .infinity) + 1e-9 < (old?.share ?? 0)
+            let cause: String = cause ?? Self.cause(old, new, common: common)
+            let isLower: Bool = old?.isAbove(new) == true
+            // Without a roster, a list holds the scores of submissions, which need not be any student's.
+            let loss: Loss? = old.flatMap {
+                isLower && before.hasRoster == hasRoster && !Self.isExplained($0, new, common: common)
+                    ? Loss(grade: $0, cause: cause) : nil
+            }
             return Change(
                 student: (new ?? old)?.student ?? "",
                 submission: (new ?? old)?.submissions.joined(separator: " and ") ?? "", old: old?.shown ?? "no grade",
-                new: new?.shown ?? "no grade", cause: cause ?? Self.cause(old, new, common: common),
+                new: new?.shown ?? "no grade", cause: cause,
                 cells: cells.map { $0 ?? "no grade" }, isScaled: cells != [old, new].map { $0?.cell(worth: nil) },
-                falls: falls)
+                falls: isLower && new?.value != nil, loss: loss)
         }.sorted { ($0.student, $0.submission) < ($1.student, $1.submission) }
+    }
+
+    /// Whether a new run, an adjustment or a change of points accounts for a different grade.
+    private static func isExplained(_ old: ListedGrade, _ new: ListedGrade?, common: Set<String>) -> Bool {
+        guard let new else { return old.submissions.isEmpty }
+        if old.submissions != new.submissions {
+            let moved: Set<String> = Set(old.submissions).symmetricDifference(new.submissions)
+            return !common.isSuperset(of: new.submissions)
+                && (moved.isDisjoint(with: common) || old.account == new.account)
+        }
+        func differs(_ input: String) -> Bool { old.inputs[input] ?? new.inputs[input] != new.inputs[input] }
+        if old.earned != new.earned || differs(GradeRecord.Basis.submissionInput) { return true }
+        // A team's rows follow its members, so a new team changes the adjustments too.
+        let time: String = ScoreAdjuster.teamTimeInput
+        return !differs(ListedGrade.teamInput)
+            && (differs(ScoreAdjuster.adjustmentsInput) || old.inputs[time] != new.inputs[time])
     }
 
     /// - Parameter common: the submissions that were in the class folder both times.

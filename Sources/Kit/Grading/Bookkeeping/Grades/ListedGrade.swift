@@ -19,6 +19,8 @@ struct ListedGrade: Codable, Equatable {
     /// The value of each input, keyed by the name that reports use for it.
     let inputs: [String: String]
 
+    static let teamInput: String = "the team"
+
     /// - Parameter sheet: the sheet that determines the grade; nil if there is none, or if duplicates disagree.
     init(
         _ student: Roster.Student, outcome: Outcome?, of own: [Submitted], sheet: ScoreSheet?, maximum: Int,
@@ -54,6 +56,13 @@ struct ListedGrade: Codable, Equatable {
 
     /// The result as a fraction of the maximum.
     var share: Double? { maximum.map { numbers[0] / $0 } }
+
+    /// Whether a later grade is missing, or is a smaller share of its maximum.
+    func isAbove(_ later: ListedGrade?) -> Bool {
+        guard let later, later.value != nil else { return value != nil }
+        // The margin keeps equal shares equal after division.
+        return (later.share ?? .infinity) + 1e-9 < (share ?? 0)
+    }
 
     /// `text`, with the maximum score appended if it is missing.
     var shown: String { text + (maximum.flatMap { text.contains(" of ") ? nil : " of \(decimalText($0))" } ?? "") }

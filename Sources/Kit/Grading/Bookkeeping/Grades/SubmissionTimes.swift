@@ -146,7 +146,7 @@ struct SubmissionTimes {
         if isNeeded, time != shown {
             overridesRoster = true
             lines.append(
-                "kept: the work of \(author.shown) has not changed since \(time), although the roster shows "
+                "note: the work of \(author.shown) has not changed since \(time), although the roster shows "
                     + (shown?.description ?? "no time"))
         }
         return time

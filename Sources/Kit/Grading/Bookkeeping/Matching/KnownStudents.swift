@@ -8,7 +8,8 @@ struct KnownStudents {
     /// - Parameter latest: the roster that was passed last.
     init(_ tables: [CSVTable] = [], latest: CSVTable? = nil) {
         var seen: Set<Set<String>> = []
-        everybody = Roster(tables.flatMap(\.students).filter { seen.insert($0.identity).inserted })
+        everybody = Roster(
+            (tables + [latest].compactMap(\.self)).flatMap(\.students).filter { seen.insert($0.identity).inserted })
         self.latest = try? latest.map(Roster.init)
     }
 
@@ -72,11 +73,12 @@ extension Roster {
         row(of: other).flatMap { students[$0].hasSameIDs(as: other) ? $0 : nil }
     }
 
-    /// Whether it has a student, an ID, a team or a time that an earlier roster lacks.
+    /// Whether it has a student, an ID or a time that an earlier roster lacks.
     func hasNews(since old: Roster) -> Bool {
-        students.contains { student in
+        func texts(_ student: Student) -> Set<String> { Set(student.values.filter { $0.kind != .team }.map(\.text)) }
+        return students.contains { student in
             guard let earlier = old.row(of: student).map({ old.students[$0] }) else { return true }
-            return Set(student.values.map(\.text)) != Set(earlier.values.map(\.text))
+            return texts(student) != texts(earlier)
                 || timeColumn.map { student.cells[$0] } != old.timeColumn.map { earlier.cells[$0] }
         }
     }

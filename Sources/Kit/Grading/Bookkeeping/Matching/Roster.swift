@@ -5,7 +5,7 @@ import Grading
 /// The students of a class: a course system's export, or any CSV with a header.
 package struct Roster {
     /// The kind of identifier in a roster column, or in text that the instructor typed.
-    enum Kind: Hashable {
+    enum Kind: String, Codable {
         case canvas, moodle, number, user, email, github, repository, name, team
         /// An email address without its domain.
         case mailbox
@@ -54,6 +54,8 @@ package struct Roster {
     private(set) var kinds: Set<Kind> = []
     /// The index of the account that Canvas adds for an instructor's Student View.
     private(set) var testStudent: Int?
+    /// Whether it comes from a system that credits a submission to the whole team.
+    private(set) var sharesWithTeams: Bool = false
     private var indices: [Key: [Int]] = [:]
 
     var path: String { table?.path ?? "" }
@@ -90,9 +92,11 @@ package struct Roster {
         let table = try CSVTable(
             path, kind: "the roster",
             withoutHeader: "with a column such as ID, Username, Email or Name: add one. \(Self.moodleAdvice)"
-        ) { $0 == "lastname" || ![nil, .team].contains(Self.kindsOfTitles[$0]) }
+        ) { ["lastname", "usernames"].contains($0) || ![nil, .team].contains(Self.kindsOfTitles[$0]) }
         let isCanvas: Bool = table.rows.prefix(3).contains { $0.cells.contains { $0.letters == "pointspossible" } }
-        try self.init(isCanvas ? table.beginning(with: Self.canvasTitles) : table)
+        let classroom: CSVTable? = ClassroomExport(table)?.roster
+        try self.init(classroom ?? (isCanvas ? table.beginning(with: Self.canvasTitles) : table))
+        sharesWithTeams = classroom != nil && kinds.contains(.team) && !table.titles.contains("team")
         let file: String = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
         let saved: Date? = (try? FileManager.default.attributesOfItem(atPath: file))?[.modificationDate] as? Date
         modificationTime = (saved ?? Date()).timeIntervalSince1970
@@ -106,7 +110,10 @@ package struct Roster {
         if titles.contains("team") { kinds = zip(titles, kinds).map { $1 == .team && $0 != "team" ? nil : $1 } }
         if system == .canvas, let column = index(of: "id") { kinds[column] = .canvas }
         if system == .moodle, let column = index(of: "identifier") { kinds[column] = .moodle }
-        for row in table.rows { try add(row, kinds: kinds) }
+        let ids: [Int] = kinds.indices.filter { (Kind.lasting + [.moodle]).map(Optional.some).contains(kinds[$0]) }
+        let joined: RepeatedRows = RepeatedRows(table, ids: ids)
+        (self.table, report) = (joined.table, joined.report)
+        for row in joined.table.rows { try add(row, kinds: kinds) }
         guard !students.isEmpty else { throw Problem("\(path) has a header, but no students.") }
         // If several rows look like it, they are real students with such logins.
         let suspects: [Int] = system == .canvas ? students.indices.filter { Self.isLikeTestStudent(students[$0]) } : []
@@ -145,7 +152,9 @@ package struct Roster {
                     "\(path) comes from Canvas, but lacks one of the columns Student, ID and "
                         + "Section. Canvas could not import it: export it again.")
             }
-            pointsPossible = row.cells
+            // A number among the students' IDs means that the cells have shifted.
+            let isShifted: Bool = row.cells[...(index(of: "section") ?? 0)].contains { $0.contains(where: \.isNumber) }
+            pointsPossible = isShifted ? nil : row.cells
             return
         }
         let values = zip(kinds, row.cells).compactMap { kind, cell in cell.isEmpty ? nil : kind.map { ($0, cell) } }
@@ -178,7 +187,7 @@ package struct Roster {
         id.contains("+") && id.wholeMatch(of: /[0-9](?:[.,][0-9]+)?[Ee]\+[0-9]+/) != nil
     }
 
-    private mutating func add(_ student: Student) {
+    mutating func add(_ student: Student) {
         var student = student
         // Any ID column may hold addresses, as GitHub Classroom's identifier often does.
         for (kind, text) in student.values where Kind.ids.contains(kind) && text.contains("@") {
@@ -194,6 +203,19 @@ package struct Roster {
         students.append(student)
     }
 
+    /// Replaces every student's team or repository.
+    mutating func set(_ kind: Kind, to texts: [String?]) {
+        indices = indices.filter { $0.key.kind != kind }
+        kinds.remove(kind)
+        for (index, text) in texts.enumerated() {
+            students[index].values.removeAll { $0.kind == kind }
+            guard let text, case let key = Self.key(kind, text), !key.text.isEmpty else { continue }
+            students[index].values.append((kind, text))
+            indices[key, default: []].append(index)
+            kinds.insert(kind)
+        }
+    }
+
     /// - Parameter isUnique: whether the name can find the student. Otherwise it only confirms a match by ID.
     mutating func addName(_ name: String, to student: Int, isUnique: Bool) {
         students[student].otherNames.append(name)
@@ -207,6 +229,11 @@ package struct Roster {
     /// - Parameter title: normalised by `letters`.
     func index(of title: String) -> Int? { titles.firstIndex(of: title) }
 
+    /// Whether a column says something about one assignment, and not about the student.
+    func isOfAssignment(_ column: Int) -> Bool {
+        column == timeColumn || [.team, .repository].contains(Self.kindsOfTitles[titles[column]])
+    }
+
     /// The indices of the students who have this identifier, as one of these kinds.
     func find(_ text: String, as kinds: [Kind]) -> [Int] {
         Set(kinds.filter(self.kinds.contains).flatMap { indices[Self.key($0, text)] ?? [] }).sorted()
@@ -214,7 +241,13 @@ package struct Roster {
 
     /// The members of a team. File names lose spaces and punctuation, so several teams may fit.
     func team(_ name: String) -> (members: [Int], isUnique: Bool) {
-        let members = find(name, as: [.team])
+        var members: [Int] = find(name, as: [.team])
+        // A spreadsheet saves the team 007 as 7.
+        if members.isEmpty, kinds.contains(.team), name.allSatisfy(\.isNumber),
+            find(name, as: Kind.ids + [.canvas, .moodle]).isEmpty
+        {
+            members = students.indices.filter { students[$0].team == Self.normalized(name) }
+        }
         let teams = Dictionary(grouping: members) { students[$0].value(.team)?.lowercased().split(separator: " ") }
         if let exact = teams[name.lowercased().split(separator: " ")] { return (exact, true) }
         return (members, teams.count < 2)

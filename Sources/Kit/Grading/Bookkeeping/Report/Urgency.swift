@@ -5,10 +5,8 @@ enum Urgency {
     case information
     case action
 
-    /// The phrases with which a line `kept:` says that a grade or one of the instructor's files was not applied.
-    private static let unappliedInputs: [String] = [
-        "which labs did not write", "keeps the roster", "is from an earlier version",
-    ]
+    /// The labels of the lines that say that a grade fell, moved to another column or is missing from the file.
+    private static let doubts: [Substring] = ["fell", "column", "kept", "left out"]
 
     init(of line: String) {
         switch line.prefix(while: { $0 != ":" }) {
@@ -16,12 +14,16 @@ enum Urgency {
         case "adjusted": self = line.contains("not applied without a score") ? .action : .detail
         case "late": self = line.contains("its time is unknown") ? .action : .detail
         case "duplicate": self = line.hasSuffix("the last attempt counts") ? .detail : .action
-        case "kept": self = Self.unappliedInputs.contains(where: line.contains) ? .action : .information
         case "changed", "would change", "graded again", "replaced", "scaled", "roster", "superseded", "withdrawn",
             "note", "dropped", "excused", "feedback":
             self = .information
         default: self = .action
         }
+    }
+
+    /// The labels of those lines that the instructor must check before an import.
+    static func doubts(among lines: [String]) -> [Substring] {
+        doubts.filter { label in lines.contains { $0.hasPrefix("\(label):") } }
     }
 
     /// Moves the lines that need action to the end, below a heading.

@@ -1,0 +1,80 @@
+import GradePolicy
+
+/// Converts either of Classroom 50's exports into a roster with one row for each student. The web page's has a row for
+/// each group, and the command line's has one for each attempt of each student.
+struct ClassroomExport {
+    private let table: CSVTable
+    private let user: Int
+    private let time: Int?
+    private let isFromWeb: Bool
+
+    /// - Returns: nil if the table is no such export.
+    init?(_ table: CSVTable) {
+        self.table = table
+        isFromWeb = table.titles.contains("usernames")
+        time = table.titles.firstIndex(of: isFromWeb ? "submittedat" : "datetime")
+        let hasScores: Bool = ["score", "maxscore", "submissiontag"].contains(where: table.titles.contains)
+        guard let column = table.titles.firstIndex(of: isFromWeb ? "usernames" : "username"),
+            isFromWeb || time != nil && hasScores
+        else { return nil }
+        user = column
+    }
+
+    var roster: CSVTable {
+        var header: [String] = table.header
+        header[user] = "username"
+        if let time { header[time] = "submission_timestamp" }
+        let groups: [(name: String, row: CSV.Row)] = isFromWeb ? groupsOfWeb : groupsOfAttempts
+        let members: [String: [String]] = Dictionary(grouping: groups, by: \.name)
+            .mapValues { $0.map { $0.row.cells[user] }.sorted() }
+        let addsTeams: Bool = !table.titles.contains("team") && members.values.contains { $0.count > 1 }
+        let rows: [CSV.Row] = groups.map { name, row in
+            let team: String = members[name].flatMap { $0.count > 1 ? $0.joined(separator: "+") : nil } ?? ""
+            return CSV.Row(line: row.line, cells: row.cells + [repository(of: row) ?? ""] + (addsTeams ? [team] : []))
+        }
+        return table.replacing(header: header + ["repository"] + (addsTeams ? ["Team"] : []), rows: rows)
+    }
+
+    private var groupsOfWeb: [(name: String, row: CSV.Row)] {
+        let names: [Int] = table.titles.indices.filter { ["name", "firstname", "lastname"].contains(table.titles[$0]) }
+        return table.rows.flatMap { row in
+            let users: [Substring] = row.cells[user].split { $0.isWhitespace || ",;".contains($0) }
+            return (users.isEmpty ? [""] : users).map { login in
+                var own: CSV.Row = row
+                own.cells[user] = String(login)
+                // A group's row does not say whose name it has.
+                for column in names where users.count > 1 { own.cells[column] = "" }
+                return ("\(row.line)", own)
+            }
+        }
+    }
+
+    /// Each student's latest attempt. The members of a group share their attempts.
+    private var groupsOfAttempts: [(name: String, row: CSV.Row)] {
+        let dates: DateOrder = DateOrder(of: table, columns: [time].compactMap(\.self))
+        func isEarlier(_ first: CSV.Row, _ second: CSV.Row) -> Bool {
+            guard let time, let later = dates.timestamp(second.cells[time]) else { return false }
+            guard let earlier = dates.timestamp(first.cells[time]) else { return first.cells[time].isEmpty }
+            return later.minutes(after: earlier, in: nil) ?? 0 > 0
+        }
+        let attempts: [String: [CSV.Row]] = Dictionary(grouping: table.rows) {
+            $0.cells[user].isEmpty ? " \($0.line)" : $0.cells[user].lowercased()
+        }
+        return attempts.values.compactMap { $0.max(by: isEarlier) }.sorted { $0.line < $1.line }.map { row in
+            // A student can choose a tag's name, so only one with a time and a commit identifies an attempt.
+            let tag: String? = cell("submissiontag", of: row)
+                .flatMap { $0.wholeMatch(of: /submit\/[0-9]{4}-.*-[0-9a-f]{7,}/) == nil ? nil : $0 }
+            return (repository(of: row) ?? tag ?? " \(row.line)", row)
+        }
+    }
+
+    /// The name that the links give, which is also that of the repository's clone.
+    private func repository(of row: CSV.Row) -> String? {
+        let links: [String] = ["commit", "review", "release", "reviewurl"].compactMap { cell($0, of: row) }
+        return links.map { $0.split(separator: "/") }.first { $0.count > 3 && $0[0] == "https:" }.map { String($0[3]) }
+    }
+
+    private func cell(_ title: String, of row: CSV.Row) -> String? {
+        table.titles.firstIndex(of: title).map { row.cells[$0] }
+    }
+}

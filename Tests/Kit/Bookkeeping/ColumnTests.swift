@@ -1,0 +1,85 @@
+import XCTest
+
+@testable import Bookkeeping
+
+/// Which column gets an assignment's grades, and when that needs attention.
+final class ColumnTests: ClassTestCase {
+    private func use(_ titles: String..., cells: String = "") throws {
+        let worths = titles.map { _ in ",60" }.joined()
+        try useRoster(
+            "Student,ID,Section,\(titles.joined(separator: ","))\nPoints Possible,,\(worths)\nJo,12,A,\(cells)")
+    }
+
+    private func assertGoes(into title: String, isDoubted: Bool, line: UInt = #line) throws {
+        try grade(["jo_12_1_a.zip": "30"])
+        XCTAssertEqual(try lines("Grades/gradebook.csv")[0], "Student,ID,Section,\(title)", line: line)
+        XCTAssertEqual(attention.contains { $0.hasPrefix("column:") }, isDoubted, "\(output)", line: line)
+        XCTAssertEqual(output.last?.contains("; import "), !isDoubted, "\(output)", line: line)
+    }
+
+    func testATitleMayHaveASubtitle() throws {
+        let cases: [(titles: [String], chosen: String, isDoubted: Bool)] = [
+            (["Lab 2A: Election (5)", "Lab 2AB: X (6)"], "Lab 2A: Election (5)", false),
+            (["Lab 2A - Election (5)", "Lab 2A (6)"], "Lab 2A (6)", false),
+            (["Lab 2A: Code (5)", "Lab 2A: Essay (6)"], "Lab2A", true),
+            (["Lab 2A essay (5)", "Quiz (6)"], "Lab2A", true), (["Lab 2 (5)", "Lab2A+Lab2B (6)"], "Lab2A", false),
+        ]
+        for (titles, chosen, isDoubted) in cases {
+            try shell("rm -rf Grades")
+            try use(titles[0], titles[1])
+            try assertGoes(into: chosen, isDoubted: isDoubted)
+        }
+    }
+
+    func testAMoveNeedsAttentionUntilTheNewColumnHasGrades() throws {
+        try use("Lab 2A (5)")
+        try assertGoes(into: "Lab 2A (5)", isDoubted: false)
+        try use("Old (5)", "Lab 2A (6)", cells: "60")
+        try assertGoes(into: "Old (5)", isDoubted: true)
+        options.column = "Lab 2A (6)"
+        for _ in 1...2 { try assertGoes(into: "Lab 2A (6)", isDoubted: true) }
+        try use("Old (5)", "Lab 2A (6)", cells: "60,60")
+        try grade()
+        try assertGoes(into: "Lab 2A (6)", isDoubted: false)
+    }
+
+    func testANewColumnThatWasRenamedBeforeTheNextExport() throws {
+        try use("Quiz (4)")
+        try assertGoes(into: "Lab2A", isDoubted: false)
+        try use("Election (5)", cells: "30")
+        try assertGoes(into: "Lab2A", isDoubted: true)
+    }
+
+    func testAnOlderFolderFindsItsRenamedColumn() throws {
+        try use("Lab 2A (5)")
+        try grade(["jo_12_1_a.zip": "30"])
+        var facts = try JSONDecoder().decode(Facts.self, from: Data(text("Grades/facts/Lab2A.json").utf8))
+        facts.lastColumn = nil
+        try JSONEncoder().encode(facts).write(to: URL(fileURLWithPath: "\(grades)/facts/Lab2A.json"))
+        try use("Election (5)", cells: "60")
+        try assertGoes(into: "Election (5)", isDoubted: false)
+    }
+
+    func testDamagedPointsPossible() throws {
+        for row in ["", "Points Possible,,,", "Points,,,60", "Points Possible,,60,5"] {
+            try shell("rm -rf Grades")
+            try useRoster("Student,ID,Section,Lab 2A (5)\n\(row)\nJo,12,A,")
+            try assertGoes(into: "Lab 2A (5)", isDoubted: true)
+        }
+    }
+
+    func testAChangeShowsOnlyTheValuesThatDiffer() throws {
+        try useCourse("seeds = 1")
+        try use("Lab 2A (5)")
+        try grade(["jo_12_1_a.zip": "30"])
+        options.course.testPoints["Lab2A/testPublic"] = 12
+        try merge([], to: grades)
+        XCTAssertEqual(
+            output.filter { $0.contains("Jo") },
+            ["changed: Lab2A of Jo (12): 30 of 30 -> 20 of 20 (the points changed)"])
+        assertDidNotSay("jo_12_1_a")
+        try useRoster("Student,ID,Section,Lab 2A (5)\nPoints Possible,,,50\nJo,12,A,")
+        try merge([], to: grades)
+        assertSaid("changed: Lab2A of Jo (12): in the gradebook, 60 -> 50 (the gradebook's maximum changed)")
+    }
+}

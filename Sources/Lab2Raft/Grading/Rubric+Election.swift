@@ -117,8 +117,8 @@ extension Rubric {
             "2A.19",
             """
             A candidate may give up in its first 100 ms only if it has lost or its term has changed; a leader must \
-            stay in office until it sees a newer term, provided that a majority has kept replying to it for the \
-            last 1 s, or ever since its election.
+            stay in office until it sees or begins a newer term, provided that a majority has kept replying to it \
+            for the last 1 s, or ever since its election.
             """,
             kinds: [.candidacyGivenUp, .leaderSteppedDown], isGeneral: true,
             tests: ["testASlowRivalOfTheSameTerm", "testOverlappingElections"]),

@@ -80,6 +80,22 @@ final class AttentionTests: ClassTestCase {
         }
     }
 
+    func testAnAdjustmentDoesNotExplainAnotherCause() throws {
+        try useCourse(course)
+        try useRoster("Username,Team,submission_timestamp\njo,red,2027-02-10\nal,red,\ned,blue,2027-02-08\n")
+        let row: String = "al,2A,submitted,2027-02-01,mail"
+        try adjust(row)
+        options.sharesWithTeams = true
+        try grade(["jo/a": "30", "ed/a": "30"])
+        try useCourse(course.replacing("02-08", with: "02-07").replacing("2 days", with: "9 days"))
+        try adjust(row, "ed,2A,points,1,appeal")
+        try merge([], to: grades)
+        assertNeedsAttention("fell: Lab2A of ed from 30 of 30 to 28 of 30")
+        try useRoster("Username,Team,submission_timestamp\njo,red,2027-02-10\nal,green,\ned,blue,2027-02-08\n")
+        try merge([], to: grades, assignment: "Lab2A")
+        assertSaid("of jo from 30 of 30 to 21 of 30", "of ed from", "before you import")
+    }
+
     func testDoubtfulRowsNeedAttentionUntilTheirRemedy() throws {
         try useCourse(course)
         try useRoster("Username,Team\njo,red\nal,red\n")

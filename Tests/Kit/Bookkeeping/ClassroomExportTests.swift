@@ -35,6 +35,15 @@ final class ClassroomExportTests: ClassTestCase {
         }
     }
 
+    func testALaterExportMovesNobodyToAnotherRepository() throws {
+        let later = web.replacing("\"ann, bob\"", with: "ann").replacing(",cy,", with: ",\"bob, cy\",")
+        for export in [web, later] {
+            try useRoster(export)
+            try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"])
+        }
+        assertSaid("no earlier grade of Lab2A changed", "Lab2A keeps its teams")
+    }
+
     func testAStudentInTwoGroupsNeedsAttention() throws {
         try useRoster(web.replacing(",cy,", with: ",\"bob, cy\","))
         try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"])

@@ -31,16 +31,33 @@ final class ColumnTests: ClassTestCase {
         }
     }
 
-    func testAMoveNeedsAttentionUntilTheNewColumnHasGrades() throws {
+    func testAMoveNeedsAttentionUntilItIsImportedOrAskedFor() throws {
         try use("Lab 2A (5)")
         try assertGoes(into: "Lab 2A (5)", isDoubted: false)
-        try use("Old (5)", "Lab 2A (6)", cells: "60")
-        try assertGoes(into: "Old (5)", isDoubted: true)
-        options.column = "Lab 2A (6)"
+        try use("Lab 2A (6)")
         for _ in 1...2 { try assertGoes(into: "Lab 2A (6)", isDoubted: true) }
-        try use("Old (5)", "Lab 2A (6)", cells: "60,60")
-        try grade()
+        try use("Lab 2A (6)", cells: "60")
         try assertGoes(into: "Lab 2A (6)", isDoubted: false)
+        try use("Old (6)", "Lab2A (7)", cells: "60")
+        try assertGoes(into: "Old (6)", isDoubted: true)
+        options.column = "Lab2A"
+        for isDoubted in [true, false] { try assertGoes(into: "Lab2A (7)", isDoubted: isDoubted) }
+    }
+
+    func testARenamedColumnWithoutANumber() throws {
+        for title in ["Lab2A", "Election"] {
+            try useRoster("Username,\(title)\njo,\n")
+            try grade(["jo/a": "30"])
+        }
+        assertNeedsAttention("goes into the new column")
+    }
+
+    func testAColumnThatHoldsAnotherAssignmentIsRefused() throws {
+        try use("Lab 2A (5)", "Lab 2B (6)")
+        try assertGoes(into: "Lab 2A (5)", isDoubted: false)
+        try use("Lab 2B (5)", "Lab 2A (6)", cells: "60")
+        part = "Lab2B"
+        assertProblem("holds the grades of Lab2A") { try preview() }
     }
 
     func testANewColumnThatWasRenamedBeforeTheNextExport() throws {
@@ -50,14 +67,20 @@ final class ColumnTests: ClassTestCase {
         try assertGoes(into: "Lab2A", isDoubted: true)
     }
 
-    func testAnOlderFolderFindsItsRenamedColumn() throws {
-        try use("Lab 2A (5)")
-        try grade(["jo_12_1_a.zip": "30"])
-        var facts = try JSONDecoder().decode(Facts.self, from: Data(text("Grades/facts/Lab2A.json").utf8))
-        facts.lastColumn = nil
-        try JSONEncoder().encode(facts).write(to: URL(fileURLWithPath: "\(grades)/facts/Lab2A.json"))
-        try use("Election (5)", cells: "60")
-        try assertGoes(into: "Election (5)", isDoubted: false)
+    func testAnOlderFolderKeepsItsColumn() throws {
+        let cases = [
+            ("Lab 2A (5)", "Election (5)", "Election (5)"), ("Lab 2A - Survey (5)", "Lab 2A - Survey (5)", "Lab2A"),
+        ]
+        for (before, after, chosen) in cases {
+            try shell("rm -rf Grades")
+            try use(before)
+            try grade(["jo_12_1_a.zip": "30"])
+            var facts = try JSONDecoder().decode(Facts.self, from: Data(text("Grades/facts/Lab2A.json").utf8))
+            facts.lastColumn = nil
+            try JSONEncoder().encode(facts).write(to: URL(fileURLWithPath: "\(grades)/facts/Lab2A.json"))
+            try use(after)
+            try assertGoes(into: chosen, isDoubted: chosen != after)
+        }
     }
 
     func testDamagedPointsPossible() throws {
@@ -65,6 +88,16 @@ final class ColumnTests: ClassTestCase {
             try shell("rm -rf Grades")
             try useRoster("Student,ID,Section,Lab 2A (5)\n\(row)\nJo,12,A,")
             try assertGoes(into: "Lab 2A (5)", isDoubted: true)
+        }
+    }
+
+    func testAKnownMaximumOutlastsADamagedRow() throws {
+        try use("Quiz (4)", "Lab 2A (5)")
+        try grade(["jo_12_1_a.zip": "30"])
+        for row in ["60,0", ",10"] {
+            try useRoster("Student,ID,Section,Quiz (4),Lab 2A (5)\nPoints Possible,,,\(row)\nJo,12,A,,")
+            try assertGoes(into: "Lab 2A (5)", isDoubted: true)
+            XCTAssertEqual(try lines("Grades/gradebook.csv").dropFirst(), ["Points Possible,,,60", "Jo,12,A,60"])
         }
     }
 

@@ -196,7 +196,7 @@ final class GradebookTests: ClassTestCase {
             options.overwrites = !option.isEmpty
             if option.isEmpty { try useRoster(canvas([cell == "EX" ? cell : "", "", ""])) }
             try merge([], to: grades, assignment: "Lab2A")
-            assertSaid("\(option.isEmpty ? 0 : 1) of 3 students", cell == "EX" ? "before you import" : "; import")
+            assertSaid("\(option.isEmpty ? 0 : 1) of 3 students", option.isEmpty ? "is empty" : "; import")
         }
     }
 

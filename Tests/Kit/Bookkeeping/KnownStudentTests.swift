@@ -22,6 +22,18 @@ final class KnownStudentTests: ClassTestCase {
         assertProblem("\"aro\" is not on the roster") { try grade() }
     }
 
+    func testALateJoinersWorkCountsWithTheRosterOfAWholeTerm() throws {
+        try useRoster(canvas().replacing(/"Roe.*\n/, with: ""))
+        for name in ["Lab2B", "Lab2A"] {
+            part = name
+            try grade(["doejo_12_1_a.zip": "30", "roeal_13_2_a.zip": "22"])
+        }
+        try useRoster(canvas())
+        try merge([], to: grades)
+        XCTAssertEqual(try results(), ["Doe": "30", "Roe": "22"])
+        assertDidNotSay("not on the roster")
+    }
+
     func testARowOfAStudentWhoIsStillThereIsNeverOnlyANote() throws {
         try useRoster("Name,Username\nJo Doe,jo\n")
         try grade(["Jo Doe/a": "30"])

@@ -25,6 +25,9 @@ struct ScoreAdjuster {
     let inputs: [String: String]
     static let adjustmentsInput: String = "the adjustments"
     static let teamTimeInput: String = "the team's time"
+    static let policyInput: String = "the deadline or the late policy"
+    static let timeInput: String = "the submission time"
+    static let hoursInput: String = "the late hours used on earlier assignments"
 
     /// - Parameters:
     ///   - time: when it was submitted; nil if neither the download nor the roster says.
@@ -42,13 +45,13 @@ struct ScoreAdjuster {
         let terms = [policy.deadline?.description, policy.penalty?.description, zone?.identifier]
         var inputs: [String: String] = [
             Self.adjustmentsInput: rows.filter { !$0.isTeammatesTime }.map { "\($0.change)" }.joined(separator: ", "),
-            "the deadline or the late policy": (terms + [policy.grace, policy.limit].map { $0?.description })
+            Self.policyInput: (terms + [policy.grace, policy.limit].map { $0?.description })
                 .map { $0 ?? "-" }.joined(separator: ", ") + (lateHours.map { ", \($0.hours.budget) late hours" } ?? "")
                 ,
         ]
         inputs[Self.teamTimeInput] = rows.first(where: \.isTeammatesTime)?.change.time?.description
-        inputs["the submission time"] = time?.description
-        inputs["the late hours used on earlier assignments"] = lateHours.map { "\($0.hours.usedBefore - $0.prepaid)" }
+        inputs[Self.timeInput] = time?.description
+        inputs[Self.hoursInput] = lateHours.map { "\($0.hours.usedBefore - $0.prepaid)" }
         self.inputs = inputs
         var time = time
         var deadline = policy.deadline

@@ -98,11 +98,10 @@ package struct ClassGrades {
         lists[grades.assignment.key] = list
         notes += grades.questions
         // A hand-made gradebook has every assignment's column.
-        if isChosen(grades.assignment) || grades.match.roster.system == .plain
+        let isRelevant: Bool =
+            isChosen(grades.assignment) || grades.match.roster.system == .plain
             || changes[grades.assignment.key]?.isEmpty == false
-        {
-            notes += Loss.report(losses, in: grades)
-        }
+        if isRelevant, grades.questions.isEmpty { notes += Loss.report(losses, in: grades) }
         let fallen: Int = changes[grades.assignment.key]?.count(where: \.falls) ?? 0
         guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
         notes.append(

@@ -43,6 +43,8 @@ extension GradesFolder {
 
     private func adopting(_ options: ClassOptions, for assignment: Assignment, of count: Int) throws -> Facts {
         var facts = facts(of: assignment)
+        // A later export may be another assignment's, whose groups mean nothing here.
+        let shares: Bool = options.sharesWithTeams || !facts.hasRoster && options.roster?.sharesWithTeams == true
         try adoptRoster(of: options, into: &facts, of: assignment, isAlone: count == 1)
         // Discard the legacy grades once they can be recomputed. Late penalties, which are the steps without a reason,
         // need the course file for that.
@@ -71,7 +73,7 @@ extension GradesFolder {
         if options.resetsTimes { facts.times = nil }
         func stored(_ file: String) -> StoredPath { StoredPath(file, from: path) }
         facts.column = options.column ?? facts.column
-        facts.sharesWithTeams = options.asksForTeams && hasTeams || facts.sharesWithTeams == true
+        facts.sharesWithTeams = shares && hasTeams || facts.sharesWithTeams == true
         facts.matching = options.matching.map(stored) ?? facts.matching
         facts.adjustments = options.adjustments.map(stored) ?? facts.adjustments
         if let values = options.testOptions {
@@ -99,16 +101,18 @@ extension GradesFolder {
             facts.addJoiners(from: new)
             notices.append(
                 "note: \(assignment.title) keeps the roster with which it was graded. To replace it, pass "
-                    + "--assignment \(assignment.key)")
+                    + "--assignment \(assignment.key) with this --roster")
         }
         if options.sharesWithTeams, options.namesAssignment, new.kinds.contains(.team) {
             facts.teams = facts.roster == new.table ? nil : Teams(of: new)
-        } else if let moved = facts.currentTeams?.differences(from: new), !moved.isEmpty {
-            let others: String = moved.count > 3 ? " and \(moved.count - 3) more" : ""
+        } else if facts.teams != nil || facts.roster != new.table,
+            let moved = facts.currentTeams?.differences(from: new), let first = moved.first
+        {
+            let others: String = moved.count > 1 ? " and \(counted(moved.count - 1, "other student"))" : ""
             notices.append(
                 "note: \(assignment.title) keeps its teams, although \(new.path) has another for "
-                    + "\(new.shown(Array(moved.prefix(3))))\(others). Only if they were wrong, run labs merge with "
-                    + "that roster, --teams and --assignment \(assignment.key)")
+                    + "\(new.shown([first]))\(others). If that roster is right for \(assignment.title), pass it to "
+                    + "labs merge with --teams and --assignment \(assignment.key)")
         }
     }
 
@@ -118,14 +122,15 @@ extension GradesFolder {
             guard let own = facts[assignment.key], own.lastColumn == nil, let roster = try? own.students() else {
                 continue
             }
-            let column: GradeColumn? = try? GradeColumn(in: roster, facts: own, assignment: name(of: assignment))
+            let column: GradeColumn? = try? GradeColumn(
+                in: roster, facts: own, assignment: name(of: assignment), allowsSubtitle: false)
             facts[assignment.key]?.lastColumn = column?.record
         }
     }
 
     /// Reports the stored options that still apply, so that one passed by mistake does not go unnoticed.
     private func noteOptions(keptIn kept: Facts, of assignment: Assignment, despite options: ClassOptions) {
-        if kept.sharesWithTeams == true, !options.asksForTeams {
+        if kept.sharesWithTeams == true, !options.sharesWithTeams, kept.roster?.titles.contains("repository") != true {
             notices.append(
                 "note: \(assignment.title) keeps --teams. To drop it, set sharesWithTeams to false in "
                     + factsPath(assignment.key))

@@ -98,7 +98,7 @@ extension GradesFolder {
             swap(&merged, &rest)
         }
         if merged.roster == nil { (merged.roster, merged.joiners) = (rest.roster, rest.joiners) }
-        if merged.currentTeams == nil { merged.teams = rest.currentTeams }
+        merged.teams = merged.roster == own.roster ? own.teams : own.currentTeams ?? theirs.teams
         merged.setRoster(merged.roster, remembering: rest.allRosters)
         merged.lastColumn = own.lastColumn ?? theirs.lastColumn
         merged.column = merged.column ?? rest.column

@@ -22,12 +22,23 @@ struct GradeColumn {
     struct Record: Codable, Equatable {
         /// The value of `--roster-column`, or the assignment's name.
         let wanted: String
-        let title, name: String
+        /// Whether `wanted` comes from that option.
+        let isChosen: Bool
+        var title: String = ""
+        var name: String = ""
         /// The course system's number for it, which outlasts its title.
         var number: String?
         var worth: Double?
         /// Whether the roster had it.
         var exists: Bool = false
+
+        func hasSameRequest(as other: Record) -> Bool { wanted == other.wanted && isChosen == other.isChosen }
+
+        func isIn(_ roster: Roster) -> Bool {
+            roster.header.contains {
+                $0 == title || number != nil && GradeColumn.number(in: $0, from: roster.system) == number
+            }
+        }
     }
 
     /// What course systems put into a cell that has no grade, normalised by `letters`.
@@ -54,9 +65,12 @@ struct GradeColumn {
         try self.init(in: roster, facts: grades.facts, assignment: grades.name)
     }
 
-    init(in roster: Roster, facts: Facts, assignment: String) throws {
+    /// - Parameter allowsSubtitle: whether a title such as `Lab 2A: Election` fits.
+    init(in roster: Roster, facts: Facts, assignment: String, allowsSubtitle: Bool = true) throws {
         let wanted: String = facts.column ?? (roster.system == .moodle ? "Grade" : assignment)
-        let number: String? = facts.lastColumn?.wanted == wanted ? facts.lastColumn?.number : nil
+        let request: Record = Record(wanted: wanted, isChosen: facts.column != nil)
+        let known: Record? = facts.lastColumn?.hasSameRequest(as: request) == true ? facts.lastColumn : nil
+        let number: String? = known?.number
         let letters: String = Self.name(wanted)
         let tests: [(String) -> Bool] = [
             { number != nil && Self.number(in: $0, from: roster.system) == number }, { $0 == wanted },
@@ -69,26 +83,31 @@ struct GradeColumn {
                 "\(roster.path) has \(matches.count) columns called \(wanted.debugDescription): pass "
                     + "--roster-column with one of \(roster.header.map(\.debugDescription).joined(separator: ", ")).")
         }
+        // Grades that have gone into a new column must not move to one that only resembles it.
+        let looksFurther: Bool = allowsSubtitle && matches.isEmpty && known?.exists != false
         let subtitled: [Int] = roster.header.indices.filter { index in
-            let rest: Substring? = matches.isEmpty ? Self.rest(of: roster.header[index], after: wanted) : nil
+            let rest: Substring? = looksFurther ? Self.rest(of: roster.header[index], after: wanted) : nil
             return [":", " :", " - ", " \u{2013}", " \u{2014}"].contains { rest?.hasPrefix($0) == true }
         }
         let index: Int? = matches.first ?? (subtitled.count == 1 ? subtitled[0] : nil)
-        try self.init(in: roster, at: index, wanted: wanted, last: facts.lastColumn)
+        try self.init(in: roster, at: index, request: request, last: facts.lastColumn)
     }
 
-    init(in roster: Roster, at index: Int?, wanted: String = "", last: Record? = nil) throws {
+    init(in roster: Roster, at index: Int?, request: Record = Record(wanted: "", isChosen: false), last: Record? = nil)
+        throws
+    {
         self.index = index
         system = roster.system
+        let wanted: String = request.wanted
         let needsSuffix = roster.system == .brightspace && !wanted.lowercased().contains(" points grade")
         let title: String = index.map { roster.header[$0] } ?? wanted + (needsSuffix ? " Points Grade" : "")
         let number: String? = Self.number(in: title, from: roster.system)
         let same: Record? = (number != nil && number == last?.number) || title == last?.title ? last : nil
-        lacksWorth = system == .canvas && index.map { roster.pointsPossible?[$0].isEmpty ?? true } == true
+        let worth: Double? = try index.flatMap { try Self.worth(of: $0, in: roster) }
+        lacksWorth = index.map { Self.isDamaged($0, in: roster, worth: worth, before: same?.worth) } == true
         record = Record(
-            wanted: wanted, title: title, name: same?.name ?? Self.name(wanted), number: number,
-            worth: lacksWorth ? same?.worth : try index.flatMap { try Self.worth(of: $0, in: roster) },
-            exists: index != nil)
+            wanted: wanted, isChosen: request.isChosen, title: title, name: same?.name ?? Self.name(wanted),
+            number: number, worth: lacksWorth ? same?.worth : worth, exists: index != nil)
         if let display = title.firstMatch(of: /\[Total Pts:[^\]]*[0-9] ([A-Za-z][^\]]*)\]/.ignoresCase())?.1,
             display.letters != "score"
         {
@@ -99,11 +118,10 @@ struct GradeColumn {
     }
 
     /// Whether grades that went into that column would now go elsewhere.
-    func differs(from last: Record) -> Bool {
-        if let number = last.number, record.number != nil || index == nil && system != .plain {
-            return number != record.number
-        }
-        return name != last.name
+    func differs(from last: Record, in roster: Roster) -> Bool {
+        if let number = last.number, record.number != nil { return number != record.number }
+        // An export of repositories never has a column for grades.
+        return name != last.name || last.exists && index == nil && !roster.kinds.contains(.repository)
     }
 
     func cell(of student: Roster.Student, log: inout ExportLog) -> Cell {
@@ -145,6 +163,14 @@ struct GradeColumn {
         case .blackboard: title.firstMatch(of: /\|([0-9]+)$/).map { String($0.1) }
         default: nil
         }
+    }
+
+    /// Whether Canvas's row of maximum points has lost a column's value, or has shifted another one into its place.
+    private static func isDamaged(_ column: Int, in roster: Roster, worth: Double?, before: Double?) -> Bool {
+        guard roster.system == .canvas else { return false }
+        guard let row = roster.pointsPossible, !row[column].isEmpty else { return true }
+        guard let before, worth != before else { return false }
+        return worth == nil || zip(roster.header, row).contains { $1.isEmpty && number(in: $0, from: .canvas) != nil }
     }
 
     private static func worth(of column: Int, in roster: Roster) throws -> Double? {

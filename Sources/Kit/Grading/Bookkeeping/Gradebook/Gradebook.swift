@@ -6,6 +6,11 @@ struct Gradebook {
     struct Column {
         let grades: AssignmentGrades
         let column: GradeColumn
+
+        /// Whether the assignment has been exported to the column with this number.
+        var isEstablished: Bool {
+            column.record.number != nil && column.record.number == grades.facts.lastColumn?.number
+        }
     }
 
     /// A changed grade that the file cannot enter.
@@ -67,8 +72,18 @@ struct Gradebook {
         self.columns = columns.sorted { $0.grades.assignment.key < $1.grades.assignment.key }
         renaming = Renaming(to: roster, from: view.rosters)
         export = GradebookExport(roster)
-        let taken: Set<Int> = Set(grades.all.compactMap { [roster] in try? GradeColumn(in: roster, for: $0).index })
+        let all: [Column] = grades.all.compactMap { [roster] in
+            try? Column(grades: $0, column: GradeColumn(in: roster, for: $0))
+        }
+        let taken: Set<Int> = Set(all.compactMap(\.column.index))
         for own in self.columns {
+            if !own.isEstablished, !own.column.record.isChosen,
+                let owner = all.first(where: { $0.isEstablished && $0.column.index == own.column.index })
+            {
+                throw Problem(
+                    "\(roster.path): \(own.column.shown) holds the grades of \(owner.grades.name). Pass "
+                        + "--roster-column with the title of the column for \(own.grades.name).")
+            }
             let check: ColumnCheck = ColumnCheck(own: own, roster: roster, taken: taken, log: view.log)
             report += check.report
             records[own.grades.assignment.key] = check.record

@@ -25,6 +25,9 @@ struct GradebookExport {
     /// Whether there is a new excuse that the course system cannot import.
     private(set) var lacksExcuse: Bool = false
 
+    /// Whether a course system would get nothing from this export.
+    var isEmpty: Bool { roster.system != .plain && !lacksExcuse && columns.allSatisfy(\.cells.isEmpty) }
+
     init(_ roster: Roster) {
         self.roster = roster
     }

@@ -48,6 +48,10 @@ struct ImportAdvice {
             let remedy: String = remedy(forGapsIn: gradebook, of: grades, log: &log)
             conclusion = "\(start)\(file) lacks \(counted(gradebook.gaps.count, "changed grade")); \(remedy)"
             pending = Set(pending + gradebook.gaps.map(\.column.grades.assignment.key)).sorted()
+        } else if let gradebook, gradebook.export.isEmpty, missing.isEmpty {
+            conclusion = "\(start)\(file) is empty"
+            gradebook.export.recordImport(in: &log)
+            pending = []
         } else if let gradebook {
             // The instructor's own table takes its other columns from this roster, even if there was a newer one.
             let export: String =

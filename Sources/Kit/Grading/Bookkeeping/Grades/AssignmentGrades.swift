@@ -26,6 +26,8 @@ struct AssignmentGrades {
     private(set) var report: [String] = []
     /// The sheets by submission name, with the current points and each student's adjusted result.
     private var sheets: [String: ScoreSheet] = [:]
+    /// Each team's name and a digest of its members, by its name.
+    private var teams: [String: String] = [:]
 
     /// - Parameters:
     ///   - roster: the result of `facts.students`.
@@ -44,9 +46,9 @@ struct AssignmentGrades {
         self.lateHours = lateHours
         if let earlier = facts.earlier {
             match = RosterMatch(keeping: earlier.outcomes, submissions)
-        } else if let roster = roster.map({
-            known.addingNames(to: Self.admit(to: $0, facts, adjustments, of: assignment))
-        }) {
+        } else if let listed = roster {
+            let joined: Roster = facts.admittingJoiners(to: listed, of: assignment, submissions, adjustments)
+            let roster: Roster = known.addingNames(to: joined)
             let corrections = try matching?.corrections(of: assignment, among: submissions, in: roster, known: known)
             match = RosterMatch(
                 roster, submissions, title: assignment.title, corrections: corrections?.students ?? [:],
@@ -66,25 +68,16 @@ struct AssignmentGrades {
         }
         unmatchedRows = found.unmatchedRows
         let maximum = maxima.last ?? 0
+        for case (let name?, let members) in Dictionary(grouping: match.roster.students, by: \.team) {
+            let ids: [String] = members.map { $0.lastingIDs.map(\.text).min() ?? $0.shown }.sorted()
+            teams[name] = "\(name):\(crc32(ids.joined(separator: "\n").utf8))"
+        }
         var results: [String] = []
         self.lateHours.begin(assignment, roster: match.roster, rules: rules)
         for student in match.roster.students.indices {
             results += try grade(student, rows: found.rows[student] ?? [], maximum: maximum)
         }
         report += found.report + times.report + match.report + match.absences(besides: outcomes.keys) + results
-    }
-
-    /// Adds the students who joined later, and whom an adjustment of this assignment names.
-    private static func admit(to roster: Roster, _ facts: Facts, _ file: Adjustments?, of assignment: Assignment)
-        -> Roster
-    {
-        guard let joiners = try? facts.joiners.map(Roster.init), let file else { return roster }
-        let names: [String] = file.rows.filter { $0.assignment.map(assignment.isCalled) == true }.map(\.student)
-        var result: Roster = roster
-        for index in Set(names.filter { roster.candidates(for: $0).isEmpty }.flatMap(joiners.candidates)).sorted() {
-            result.add(joiners.students[index])
-        }
-        return result
     }
 
     /// What the instructor must decide before these grades are imported.
@@ -148,7 +141,7 @@ struct AssignmentGrades {
             }
             inputs.merge(found, uniquingKeysWith: +)
         }
-        inputs[ListedGrade.teamInput] = match.roster.students[index].team ?? ""
+        inputs[ListedGrade.teamInput] = match.roster.students[index].team.flatMap { teams[$0] } ?? ""
         let ungraded = all.firstIndex { $0.result == nil && !$0.isExcused }
         let agree = all.allSatisfy { $0.result == all[0].result }
         if ungraded == nil, agree { outcomes[index] = all[0] }

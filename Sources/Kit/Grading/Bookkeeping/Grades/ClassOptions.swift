@@ -24,8 +24,6 @@ package struct ClassOptions {
     /// The values of the options with which the tests run; nil if the command runs none.
     package var testOptions: [String: [String]]?
 
-    var asksForTeams: Bool { sharesWithTeams || roster?.sharesWithTeams == true }
-
     /// The options of `testOptions` whose values are paths.
     package static let pathOptions: [String] = ["--hidden", "--seeds-file"]
 

@@ -1,3 +1,5 @@
+import Grading
+
 /// Keeps an assignment's teams, and the students who have left or joined, when its roster changes.
 extension Facts {
     var hasRoster: Bool { earlier?.needsRoster ?? (roster != nil) }
@@ -12,6 +14,24 @@ extension Facts {
     func students(passed: Roster? = nil) throws -> Roster? {
         let read: Roster? = try roster == passed?.table ? passed : roster.map(Roster.init)
         return read.map { teams?.applied(to: $0) ?? $0 }
+    }
+
+    /// Adds the students who joined later, if they have submitted or an adjustment of this assignment names them.
+    func admittingJoiners(to roster: Roster, of assignment: Assignment, _ all: [Submitted], _ file: Adjustments?)
+        -> Roster
+    {
+        guard let later = try? joiners.map(Roster.init) else { return roster }
+        func matches(in roster: Roster) -> [String: [Matcher.Match]] {
+            Matcher(roster, authors: all.map(\.author), title: assignment.title).matches(of: all)
+        }
+        let own: [String: [Matcher.Match]] = matches(in: roster)
+        let authors: [Int] = matches(in: later).filter { own[$0.key]?.allSatisfy { $0.status == .unknown } == true }
+            .values.joined().flatMap(\.students)
+        let named: [Int] = (file?.rows ?? []).filter { $0.assignment.map(assignment.isCalled) == true }.map(\.student)
+            .filter { roster.candidates(for: $0).isEmpty }.flatMap(later.candidates)
+        var result: Roster = roster
+        for index in Set(authors + named).sorted() { result.add(later.students[index]) }
+        return result
     }
 
     /// The students of earlier rosters whom this one lacks.
@@ -36,7 +56,7 @@ extension Facts {
         formerRosters = former.isEmpty ? nil : former
     }
 
-    /// Remembers the students of a later roster who have never been on this one, so that an adjustment can name them.
+    /// Remembers the students of a later roster who have never been on this one.
     mutating func addJoiners(from later: Roster) {
         // Moodle numbers the participants anew for each assignment.
         guard let roster, let own = try? Roster(roster), own.system == later.system, own.system != .moodle else {

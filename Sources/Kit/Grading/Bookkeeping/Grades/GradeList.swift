@@ -114,11 +114,17 @@ struct GradeList: Codable {
                 && (moved.isDisjoint(with: common) || old.account == new.account)
         }
         func differs(_ input: String) -> Bool { old.inputs[input] ?? new.inputs[input] != new.inputs[input] }
-        if old.earned != new.earned || differs(GradeRecord.Basis.submissionInput) { return true }
-        // A team's rows follow its members, so a new team changes the adjustments too.
+        if differs(GradeRecord.Basis.submissionInput) { return true }
+        // An appeal must not hide a new penalty that comes from elsewhere.
+        let lateness: [String] = [ScoreAdjuster.policyInput, ScoreAdjuster.timeInput, ScoreAdjuster.hoursInput]
+        if new.value != String(new.earned), lateness.contains(where: differs) { return false }
+        if old.earned != new.earned { return true }
+        // A team's rows follow its name, and its time follows its members.
+        let names: [Substring?] = [old, new].map { $0.inputs[ListedGrade.teamInput]?.prefix { $0 != ":" } }
         let time: String = ScoreAdjuster.teamTimeInput
-        return !differs(ListedGrade.teamInput)
-            && (differs(ScoreAdjuster.adjustmentsInput) || old.inputs[time] != new.inputs[time])
+        return old.inputs[time] != new.inputs[time]
+            ? !differs(ListedGrade.teamInput)
+            : differs(ScoreAdjuster.adjustmentsInput) && names[0] ?? names[1] == names[1]
     }
 
     /// - Parameter common: the submissions that were in the class folder both times.

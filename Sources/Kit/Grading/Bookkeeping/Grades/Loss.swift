@@ -1,7 +1,7 @@
 import GradePolicy
 
 /// A grade that fell or vanished, although no new run, adjustment or change of points explains it. It needs attention
-/// until the grade returns, an adjustment sets it, or a new roster shows that the gradebook has no higher one.
+/// until the grade returns, an adjustment sets it, or a new roster shows that the gradebook has it.
 struct Loss: Codable {
     /// The grade before it fell.
     var grade: ListedGrade
@@ -19,7 +19,7 @@ struct Loss: Codable {
         guard !earlier.isEmpty || !new.isEmpty else { return [] }
         let open: [Loss] = earlier.filter { loss in
             new.contains { $0.grade.student == loss.grade.student }
-                || gradebook.map { loss.isStillShown(in: $0, of: grades) } ?? true
+                || gradebook.map { loss.isPending(in: $0, of: grades) } ?? true
         }
         var seen: Set<String> = Set(grades.facts.dropped(from: grades.match.roster).map(\.shown))
         return (open + new).filter { loss in
@@ -46,16 +46,16 @@ struct Loss: Codable {
         grades.listed.first { $0.student == grade.student }
     }
 
-    /// Whether the gradebook may still hold more than the current grade.
-    private func isStillShown(in gradebook: Roster, of grades: AssignmentGrades) -> Bool {
+    /// Whether the gradebook has yet to get the lower grade.
+    private func isPending(in gradebook: Roster, of grades: AssignmentGrades) -> Bool {
         // A Moodle worksheet shows only its own assignment.
         guard gradebook.system != .moodle || gradebook.table == grades.facts.roster,
             let column = try? GradeColumn(in: gradebook, for: grades)
         else { return true }
         let own: Roster = grades.match.roster
-        guard let index = own.find(grade.student, as: [.shown]).first, let row = gradebook.row(of: own.students[index]),
-            let shown = column.cell(of: gradebook.students[row]).text.flatMap(Double.init)
+        guard let index = own.find(grade.student, as: [.shown]).first, let row = gradebook.row(of: own.students[index])
         else { return false }
-        return current(in: grades)?.cell(worth: column.worth).flatMap(Double.init).map { $0 < shown } ?? true
+        let cell: String? = column.cell(of: gradebook.students[row]).text
+        return column.index == nil || cell != current(in: grades)?.cell(worth: column.worth)
     }
 }

@@ -79,6 +79,11 @@ struct RosterMatch {
                 isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
             report += status == .byName && hasOnlyNames ? shown.map { "note: \($0)" } : shown
         }
+        if roster.kinds.contains(.repository), lines[.byWords] != nil,
+            all.allSatisfy({ roster.find($0.name, as: [.repository]).isEmpty })
+        {
+            report.append("check: no submission is a repository of \(roster.path). Is it another assignment's export?")
+        }
         choose(among: found)
         report.sort()
         if found.isEmpty, !all.isEmpty, corrections.isEmpty {

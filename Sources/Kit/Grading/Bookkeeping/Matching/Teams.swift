@@ -28,17 +28,25 @@ struct Teams: Codable, Equatable {
         members = roster.students.map(Member.init)
     }
 
-    /// The roster with these teams instead of its own. A team of students who are all new stays as it is, and so do
-    /// the roster's repositories, which belong to one assignment.
+    /// The roster with these teams instead of its own. A team of students who are all new stays as it is.
     func applied(to roster: Roster) -> Roster {
         let old: Roster = Roster(members.map(\.student))
         let known: [Roster.Student?] = rows(of: roster, in: old).map { $0.map { old.students[$0] } }
+        let pairs: [(new: Roster.Student, known: Roster.Student?)] = Array(zip(roster.students, known))
         var result: Roster = roster
-        if !roster.kinds.contains(.repository) { result.set(.repository, to: known.map { $0?.value(.repository) }) }
-        guard old.kinds.contains(.team) else { return result }
-        let pairs: [(Roster.Student, Roster.Student?)] = Array(zip(roster.students, known))
+        guard old.kinds.contains(.team) else {
+            // Repositories belong to one assignment, so a roster that has some is up to date.
+            if !roster.kinds.contains(.repository) { result.set(.repository, to: known.map { $0?.value(.repository) }) }
+            return result
+        }
         let taken: Set<String?> = Set(pairs.flatMap { $1 == nil ? [] : [$0.team, $1?.team] })
         result.set(.team, to: pairs.map { ($1 ?? (taken.contains($0.team) ? nil : $0))?.value(.team) })
+        // To move a student to another repository would join two of these teams.
+        let repositories: [String?] = pairs.map { new, known in
+            known?.value(.repository)
+                ?? new.value(.repository).flatMap { old.find($0, as: [.repository]).isEmpty ? $0 : nil }
+        }
+        result.set(.repository, to: repositories)
         return result
     }
 

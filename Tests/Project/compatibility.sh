@@ -78,7 +78,7 @@ holds "it keeps its profile's version" grep -qF "(profile standard 1)" "$work/ou
 mkdir -p "$work/.labs/failures"
 cp "$stored"/failures/* "$work/.labs/failures"
 expect 0 "1 failure was kept earlier" env -C "$work" "$labs" soak testInitialElection --seeds 2 --graders "$graders"
-expect 0 "submissions; see" "$labs" merge "$stored/Grades" --to "$work/merged"
+expect 0 "no earlier grade of Lab2A changed" "$labs" merge "$stored/Grades" --to "$work/merged"
 holds "the merged table keeps its grades" extends "$work/merged/scores.csv" "$stored/Grades/scores.csv"
 
 # --- Make targets, variables and a deprecated option

@@ -86,7 +86,7 @@ waits() {
     # The command must read the folder only after its wait.
     printf 'student,assignment,kind,value,reason\nbob,all,score,1,before %s\n' "$1" >"$work/stale-grades/adjustments.csv"
     exec 8>&-
-    if wait $! && grep -q "before $1" "$log"; then
+    if wait $! && grep -qr "before $1" "$work/stale-grades/reports"; then
         passed=$((passed + 1))
         echo "ok: labs $1 waits for the folder"
     else

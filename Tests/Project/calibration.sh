@@ -14,12 +14,16 @@ if [ -n "${2:-}" ]; then profiles+=" strict-2"; fi
 work=.build/calibration
 # The zoo's scratch path has the kit built already.
 scratch=$zoo_scratch
+configuration=debug
+options=()
+# The fast build makes the same runs. From ten seeds on, it saves more time than its compilation takes.
+if ((seeds >= 10)); then scratch+=/fast configuration=release options=(-Xswiftc -enable-testing); fi
 rm -rf "$work"
 mkdir -p "$work"
-LAB_ONLY=Lab2,Lab3 LAB_SOLUTION=Tests/Project/Calibration \
-    swift build --build-system native --build-tests --scratch-path "$scratch" >"$work/build.log" 2>&1 ||
+LAB_ONLY=Lab2,Lab3 LAB_SOLUTION=Tests/Project/Calibration swift build --build-system native --build-tests \
+    -c "$configuration" "${options[@]}" --scratch-path "$scratch" >"$work/build.log" 2>&1 ||
     { grep error: "$work/build.log" && exit 1; }
-cp "$scratch/debug/QuorumPackageTests.xctest" "$work/graders.xctest"
+cp "$scratch/$configuration/QuorumPackageTests.xctest" "$work/graders.xctest"
 
 # One variant for each of the rules below, and two of Lab 3.
 sample='go-raft|candidate-ignores-leader|never-clears-vote|commits-old-terms|A|go-snapshots|no-duplicate-detection'

@@ -96,6 +96,42 @@ final class AttentionTests: ClassTestCase {
         assertSaid("of jo from 30 of 30 to 21 of 30", "of ed from", "before you import")
     }
 
+    func testAHigherScoreDoesNotHideANewPenalty() throws {
+        try useCourse(course.replacing("2 days", with: "9 days"))
+        let header: String = "Username,Team,submission_timestamp\n"
+        try useRoster(header + "jo,red,2027-02-14\nal,red,\ned,blue,\n")
+        let row: String = "al,2A,submitted,2027-02-01,mail"
+        try adjust(row)
+        options.sharesWithTeams = true
+        try grade(["jo/a": "22", "ed/a": "30"])
+        try useRoster(header + "jo,red,2027-02-14\nal,green,\ned,blue,2027-02-10\n")
+        try adjust(row, "ed,2A,points,1,appeal")
+        options.course.testPoints["Lab2A/testPublic"] = 42
+        try merge([], to: grades, assignment: "Lab2A")
+        assertNeedsAttention("of jo from 22 of 30 to 12 of 50")
+        assertNeedsAttention(
+            "of ed from 30 of 30 to 41 of 50, because the adjustments and the points and the submission")
+    }
+
+    func testAnAdjustmentExplainsTheFallThatItCauses() throws {
+        try useCourse(course)
+        try useRoster("Username\njo\nal\n")
+        try adjust("al,2A,submitted,2027-02-07,mail")
+        try grade([
+            "Lab2A_jo_attempt_2027-02-07-10-00-00_a.zip": "30", "Lab2A_al_attempt_2027-02-09-10-00-00_a.zip": "30",
+        ])
+        let row: String = "jo,2A,submitted,2027-02-09,mail"
+        try adjust(row)
+        try merge([], to: grades)
+        XCTAssertEqual(try results(), ["jo": "27", "al": "27"])
+        assertDidNotSay("fell:")
+        try useCourse(course.replacing("2 days", with: "3 days"))
+        try adjust(row, "al,2A,points,-1,style")
+        try merge([], to: grades)
+        XCTAssertEqual(try results(), ["jo": "27", "al": "26"])
+        assertDidNotSay("fell:")
+    }
+
     func testDoubtfulRowsNeedAttentionUntilTheirRemedy() throws {
         try useCourse(course)
         try useRoster("Username,Team\njo,red\nal,red\n")

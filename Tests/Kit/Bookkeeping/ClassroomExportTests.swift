@@ -44,6 +44,14 @@ final class ClassroomExportTests: ClassTestCase {
         assertSaid("no earlier grade of Lab2A changed", "Lab2A keeps its teams")
     }
 
+    func testTheRightExportReplacesAnotherAssignments() throws {
+        for export in [web.replacing("ds-raft", with: "ds-kv"), web] {
+            try useRoster(export)
+            try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"])
+        }
+        assertDidNotSay("no submission is a repository", "by words")
+    }
+
     func testAStudentInTwoGroupsNeedsAttention() throws {
         try useRoster(web.replacing(",cy,", with: ",\"bob, cy\","))
         try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"])

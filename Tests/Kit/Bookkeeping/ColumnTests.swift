@@ -44,12 +44,23 @@ final class ColumnTests: ClassTestCase {
         for isDoubted in [true, false] { try assertGoes(into: "Lab2A (7)", isDoubted: isDoubted) }
     }
 
-    func testARenamedColumnWithoutANumber() throws {
-        for title in ["Lab2A", "Election"] {
-            try useRoster("Username,\(title)\njo,\n")
-            try grade(["jo/a": "30"])
+    func testAMoveFromAColumnWithoutANumber() throws {
+        let cases: [(chosen: String?, before: String, after: String, isDoubted: Bool)] = [
+            (nil, "Lab2A", "Election", true), ("Raft", "Raft", "Election", true),
+            (nil, "Lab 2A: Election", "Lab 2A: Election,Lab 2A", true), (nil, "Name,Lab2A", "Name", false),
+        ]
+        for (chosen, before, after, isDoubted) in cases {
+            try shell("rm -rf Grades")
+            for titles in [before, after, after] {
+                try useRoster("Username,\(titles)\njo,\n")
+                options.column = titles == before ? chosen : nil
+                try grade(["jo/a": "30"])
+            }
+            XCTAssertEqual(attention.contains { $0.contains("before. Pass --roster-column") }, isDoubted, after)
+            options.column = chosen ?? "Lab 2A"
+            for _ in 1...2 { try grade() }
+            XCTAssertEqual(attention, [], after)
         }
-        assertNeedsAttention("goes into the new column")
     }
 
     func testAColumnThatHoldsAnotherAssignmentIsRefused() throws {
@@ -99,6 +110,9 @@ final class ColumnTests: ClassTestCase {
             try assertGoes(into: "Lab 2A (5)", isDoubted: true)
             XCTAssertEqual(try lines("Grades/gradebook.csv").dropFirst(), ["Points Possible,,,60", "Jo,12,A,60"])
         }
+        assertSaid("put 0 into")
+        try useRoster("Student,ID,Section,Quiz (4),Lab 2A (5)\nPoints Possible,,,0,10\nJo,12,A,,")
+        try assertGoes(into: "Lab 2A (5)", isDoubted: false)
     }
 
     func testAChangeShowsOnlyTheValuesThatDiffer() throws {

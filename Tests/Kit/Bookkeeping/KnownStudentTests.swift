@@ -34,6 +34,40 @@ final class KnownStudentTests: ClassTestCase {
         assertDidNotSay("not on the roster")
     }
 
+    func testEachLateJoinerGetsOnlyTheirOwnGrade() throws {
+        try useRoster("Username\njo\n")
+        try grade(["jo/a": "30", "uma/a": "22"])
+        part = "Lab2B"
+        try grade(["jo/a": "30", "vic/a": "30"])
+        let fromCanvas = "Student,ID,SIS Login ID,Section\nPoints Possible,,,\nJo,1,jo,A\nUma,2,uma,A\nVic,3,vic,A\n"
+        for roster in ["Username\njo\numa\nvic\n", fromCanvas] {
+            try useRoster(roster)
+            try merge([], to: grades)
+        }
+        options.roster = nil
+        try merge([], to: grades)
+        XCTAssertEqual(try lines("Grades/gradebook.csv"), ["Username,Lab2A,Lab2B", "jo,30,30", "vic,,30"])
+        assertSaid("the Lab2A of uma")
+    }
+
+    func testAMergeKeepsTheTeamsOfEitherFolder() throws {
+        let plain = "Username\njo\ned\n"
+        try useRoster(plain)
+        try grade(["jo/a": "30"], to: "\(folder)/A")
+        try useRoster("Username,Team\njo,red\ned,red\n")
+        options.sharesWithTeams = true
+        try grade(to: "\(folder)/B")
+        try useRoster(plain)
+        options.sharesWithTeams = false
+        try grade(to: "\(folder)/B")
+        options.roster = nil
+        for names in [["A", "B"], ["B", "A"]] {
+            try shell("rm -rf Grades")
+            try merge(names.map { "\(folder)/\($0)" }, to: grades)
+            XCTAssertEqual(try results(), ["jo": "30", "ed": "30"], "\(names)")
+        }
+    }
+
     func testARowOfAStudentWhoIsStillThereIsNeverOnlyANote() throws {
         try useRoster("Name,Username\nJo Doe,jo\n")
         try grade(["Jo Doe/a": "30"])

@@ -99,6 +99,7 @@ extension GradesFolder {
         }
         if merged.roster == nil { (merged.roster, merged.joiners) = (rest.roster, rest.joiners) }
         merged.teams = merged.roster == own.roster ? own.teams : own.currentTeams ?? theirs.teams
+        if merged.currentTeams == nil { merged.teams = theirs.currentTeams }
         merged.setRoster(merged.roster, remembering: rest.allRosters)
         merged.lastColumn = own.lastColumn ?? theirs.lastColumn
         merged.column = merged.column ?? rest.column

@@ -7,32 +7,43 @@ struct ColumnCheck {
     /// The columns of all the folder's assignments.
     let taken: Set<Int>
     let log: ExportLog
+    /// Whether this command has named the column.
+    let isNamed: Bool
 
     private var column: GradeColumn { own.column }
     private var last: GradeColumn.Record? { own.grades.facts.lastColumn }
+    /// Whether the instructor has asked for another column than before.
+    private var isNewRequest: Bool { column.record.isChosen && last?.hasSameRequest(as: column.record) != true }
 
     var report: [String] {
         let start: String = "column: \(own.grades.name) goes into \(column.shown)"
         let remedy: String = "Pass --roster-column with the right title."
         var lines: [String] = []
         if let last, hasMoved {
-            let advice: String = column.record.isChosen ? "Clear the old column if its grades no longer count." : remedy
-            lines.append("\(start), but went into \(last.title.debugDescription) before. \(advice)")
+            let advice: String = isNewRequest ? "Clear the old column if its grades no longer count." : remedy
+            let past: String =
+                last.title == column.title ? "the roster had that column" : "went into \(last.title.debugDescription)"
+            lines.append("\(start), but \(past) before. \(advice)")
         } else if let rival = roster.header.indices.first(where: isRival) {
             lines.append("\(start), but the roster also has \(roster.header[rival].debugDescription). \(remedy)")
         }
         if column.lacksWorth {
             let effect: String = column.worth.map { "scaled to \(decimalText($0)) as before" } ?? "not scaled"
+            // An empty cell of another column looks like a shifted row, but Canvas also exports those.
+            let cell: String? = column.index.flatMap { roster.pointsPossible?[$0] }
+            let isUnclear: Bool = cell?.contains { ("1"..."9").contains($0) } == true
             lines.append(
                 "\(start), whose Points Possible are missing or damaged in \(roster.path). The grades are \(effect), "
-                    + "and an import sets the column's maximum. Export the roster again.")
+                    + "and an import sets the column's maximum. Export the roster again."
+                    + (isUnclear
+                        ? " If \(cell ?? "") is right, put 0 into the empty cells of the other assignments." : ""))
         }
         return lines
     }
 
     /// What to remember. A move that the instructor did not ask for stays open until it has been imported.
     var record: GradeColumn.Record {
-        guard let last, last.exists, hasMoved, !column.record.isChosen else { return column.record }
+        guard let last, last.exists, hasMoved, !isNewRequest, !isNamed else { return column.record }
         return last
     }
 
@@ -40,9 +51,22 @@ struct ColumnCheck {
         guard let last, column.differs(from: last, in: roster), column.index.map(holdsExportedGrades) != true else {
             return false
         }
+        // A class list without any column of grades cannot have a renamed one.
+        if roster.system == .plain, column.index == nil, column.name == last.name,
+            !roster.header.indices.contains(where: mayHoldGrades)
+        {
+            return false
+        }
         // To name a column is the remedy when the old one has gone.
-        let isAnswer: Bool = column.record.isChosen && !last.hasSameRequest(as: column.record)
-        return !isAnswer || last.isIn(roster)
+        return !isNewRequest || last.isIn(roster)
+    }
+
+    private func mayHoldGrades(_ index: Int) -> Bool {
+        guard !taken.contains(index), !roster.describesStudents(index),
+            let other = try? GradeColumn(in: roster, at: index)
+        else { return false }
+        let cells: [GradeColumn.Cell] = roster.students.map(other.cell)
+        return cells.contains(where: \.isNumber) || cells.allSatisfy { $0.text == nil }
     }
 
     private func isRival(_ index: Int) -> Bool {
@@ -54,10 +78,10 @@ struct ColumnCheck {
             return GradeColumn.name(title) == GradeColumn.name(wanted)
                 && GradeColumn.name(roster.header[chosen]) != GradeColumn.name(wanted)
         }
-        // To pass --roster-column again confirms a new column.
-        guard !column.record.isChosen || last?.hasSameRequest(as: column.record) != true,
-            roster.pointsPossible?[index].letters != "readonly"
-        else { return false }
+        // A new column that the instructor has named is questioned only once.
+        guard !column.record.isChosen || isNewRequest, roster.pointsPossible?[index].letters != "readonly" else {
+            return false
+        }
         // The new column may have been imported, and renamed before any roster showed it.
         return GradeColumn.rest(of: title, after: wanted) != nil
             || roster.system != .plain && holdsExportedGrades(index)

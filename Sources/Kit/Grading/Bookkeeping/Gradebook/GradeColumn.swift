@@ -120,6 +120,7 @@ struct GradeColumn {
     /// Whether grades that went into that column would now go elsewhere.
     func differs(from last: Record, in roster: Roster) -> Bool {
         if let number = last.number, record.number != nil { return number != record.number }
+        if last.exists, title != last.title, last.isIn(roster) { return true }
         // An export of repositories never has a column for grades.
         return name != last.name || last.exists && index == nil && !roster.kinds.contains(.repository)
     }

@@ -84,7 +84,9 @@ struct Gradebook {
                     "\(roster.path): \(own.column.shown) holds the grades of \(owner.grades.name). Pass "
                         + "--roster-column with the title of the column for \(own.grades.name).")
             }
-            let check: ColumnCheck = ColumnCheck(own: own, roster: roster, taken: taken, log: view.log)
+            let isNamed: Bool = grades.options.column != nil && grades.isChosen(own.grades.assignment)
+            let check: ColumnCheck = ColumnCheck(
+                own: own, roster: roster, taken: taken, log: view.log, isNamed: isNamed)
             report += check.report
             records[own.grades.assignment.key] = check.record
         }
@@ -163,7 +165,10 @@ struct Gradebook {
     /// Maps a student's index in the assignment's roster to the index in the gradebook's roster.
     private func row(of student: Int, in grades: AssignmentGrades) -> Int? {
         let own: Roster = grades.match.roster
-        return own.table == roster.table && student < roster.students.count
-            ? student : roster.row(of: own.students[student])
+        // Each assignment adds its own late joiners after the table's rows.
+        let isSame: Bool =
+            own.table == roster.table && student < roster.students.count
+            && own.students[student].cells == roster.students[student].cells
+        return isSame ? student : roster.row(of: own.students[student])
     }
 }

@@ -138,6 +138,9 @@ struct AssignmentGrades {
                 let adjuster = try times.adjuster(of: index, for: submission, rows: rows, lateHours: hours)
                 all.append(adjuster.outcome(earned: earned, maximum: total?.worth ?? maximum))
                 found.merge(adjuster.inputs, uniquingKeysWith: +)
+                // The download's time has not changed when an adjustment stops replacing it.
+                let time: String = ScoreAdjuster.timeInput
+                found[time] = found[time] ?? submission?.author.time.flatMap { Timestamp($0) }?.description
             }
             inputs.merge(found, uniquingKeysWith: +)
         }

@@ -115,16 +115,18 @@ struct GradeList: Codable {
         }
         func differs(_ input: String) -> Bool { old.inputs[input] ?? new.inputs[input] != new.inputs[input] }
         if differs(GradeRecord.Basis.submissionInput) { return true }
-        // An appeal must not hide a new penalty that comes from elsewhere.
-        let lateness: [String] = [ScoreAdjuster.policyInput, ScoreAdjuster.timeInput, ScoreAdjuster.hoursInput]
-        if new.value != String(new.earned), lateness.contains(where: differs) { return false }
+        // An appeal or a new run must not hide a penalty that comes from elsewhere.
+        if new.penaltyShare > old.penaltyShare {
+            let (own, shared): (String, String) = (ScoreAdjuster.timeInput, ScoreAdjuster.teamTimeInput)
+            if differs(ScoreAdjuster.policyInput) || differs(ScoreAdjuster.hoursInput) { return false }
+            if old.inputs[own] != new.inputs[own] { return false }
+            // A team's time follows its members, or else their adjustments.
+            if old.inputs[shared] != new.inputs[shared] { return !differs(ListedGrade.teamInput) }
+        }
         if old.earned != new.earned { return true }
-        // A team's rows follow its name, and its time follows its members.
+        // A team's rows follow its name.
         let names: [Substring?] = [old, new].map { $0.inputs[ListedGrade.teamInput]?.prefix { $0 != ":" } }
-        let time: String = ScoreAdjuster.teamTimeInput
-        return old.inputs[time] != new.inputs[time]
-            ? !differs(ListedGrade.teamInput)
-            : differs(ScoreAdjuster.adjustmentsInput) && names[0] ?? names[1] == names[1]
+        return differs(ScoreAdjuster.adjustmentsInput) && names[0] ?? names[1] == names[1]
     }
 
     /// - Parameter common: the submissions that were in the class folder both times.
@@ -143,7 +145,13 @@ struct GradeList: Codable {
         if old.value == new.value { return "the gradebook's maximum changed" }
         if old.earned == ScoreSheet.Status.incomplete.rawValue { return "its grading has finished" }
         var changed: [String] = new.inputs.filter { old.inputs[$0.key] ?? $0.value != $0.value }.keys.sorted()
-        let shared: String = ScoreAdjuster.teamTimeInput
+        let (own, shared): (String, String) = (ScoreAdjuster.timeInput, ScoreAdjuster.teamTimeInput)
+        // Earlier versions did not store a time that no deadline needed.
+        if old.inputs[own] == nil, new.inputs[own] != nil, new.penaltyShare > 0, new.inputs[shared] == nil,
+            old.inputs[ScoreAdjuster.policyInput] == new.inputs[ScoreAdjuster.policyInput]
+        {
+            changed.append(own)
+        }
         if changed.isEmpty, old.inputs[shared] == nil, new.inputs[shared] != nil { return "\(shared) now applies" }
         if (old.inputs[shared] == nil) != (new.inputs[shared] == nil) { changed.append(shared) }
         if changed.isEmpty, new.submissions.isEmpty { return "the points changed" }

@@ -18,6 +18,8 @@ struct ListedGrade: Codable, Equatable {
     let isPending: Bool
     /// The value of each input, keyed by the name that reports use for it.
     let inputs: [String: String]
+    /// The points that lateness costs; nil if there are none, and in grades that an earlier version stored.
+    private let penalty: Double?
 
     static let teamInput: String = "the team"
 
@@ -33,6 +35,8 @@ struct ListedGrade: Codable, Equatable {
         account = own.first.map { $0.author.identity ?? $0.name }
         isPending = own.contains { $0.record == nil }
         value = outcome.map { $0.isExcused ? "excused" : "\($0.resultText) of \(sheet?.maximum ?? maximum)" }
+        // The instructor's own steps have a reason.
+        penalty = outcome?.steps.first { $0.reason == nil && $0.points != nil }?.points.map(abs)
         let earned = sheet?.score ?? (own.isEmpty ? "no submission" : "no grade")
         text = earned + (outcome.flatMap { [value] in value == earned ? nil : ", adjusted to \($0.resultText)" } ?? "")
     }
@@ -56,6 +60,9 @@ struct ListedGrade: Codable, Equatable {
 
     /// The result as a fraction of the maximum.
     var share: Double? { maximum.map { numbers[0] / $0 } }
+
+    /// The late penalty as a fraction of the maximum.
+    var penaltyShare: Double { maximum.map { (penalty ?? 0) / $0 } ?? 0 }
 
     /// Whether a later grade is missing, or is a smaller share of its maximum.
     func isAbove(_ later: ListedGrade?) -> Bool {

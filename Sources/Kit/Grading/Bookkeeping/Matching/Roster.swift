@@ -234,6 +234,9 @@ package struct Roster {
         column == timeColumn || [.team, .repository].contains(Self.kindsOfTitles[titles[column]])
     }
 
+    /// Whether a column has an identifier, a name or a team.
+    func describesStudents(_ column: Int) -> Bool { Self.kindsOfTitles[titles[column]] != nil }
+
     /// The indices of the students who have this identifier, as one of these kinds.
     func find(_ text: String, as kinds: [Kind]) -> [Int] {
         Set(kinds.filter(self.kinds.contains).flatMap { indices[Self.key($0, text)] ?? [] }).sorted()

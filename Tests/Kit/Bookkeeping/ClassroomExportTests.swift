@@ -44,11 +44,14 @@ final class ClassroomExportTests: ClassTestCase {
         assertSaid("no earlier grade of Lab2A changed", "Lab2A keeps its teams")
     }
 
-    func testTheRightExportReplacesAnotherAssignments() throws {
+    func testAnotherAssignmentsExportCanBeReplaced() throws {
         for export in [web.replacing("ds-raft", with: "ds-kv"), web] {
             try useRoster(export)
             try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"])
         }
+        assertNeedsAttention("with --teams, --assignment and --reset-times")
+        (options.sharesWithTeams, options.resetsTimes) = (true, true)
+        try merge([], to: grades, assignment: "Lab2A")
         assertDidNotSay("no submission is a repository", "by words")
     }
 

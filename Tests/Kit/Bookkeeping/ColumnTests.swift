@@ -63,6 +63,15 @@ final class ColumnTests: ClassTestCase {
         }
     }
 
+    func testAClassListLeavesTheColumnKnown() throws {
+        try use("Lab 2A (5)")
+        try grade(["jo_12_1_a.zip": "30"])
+        try useRoster("Name,Canvas ID\nJo,12\n")
+        try grade()
+        try use("Election (5)")
+        try assertGoes(into: "Election (5)", isDoubted: false)
+    }
+
     func testAColumnThatHoldsAnotherAssignmentIsRefused() throws {
         try use("Lab 2A (5)", "Lab 2B (6)")
         try assertGoes(into: "Lab 2A (5)", isDoubted: false)

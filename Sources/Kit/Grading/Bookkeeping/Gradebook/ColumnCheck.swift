@@ -43,30 +43,29 @@ struct ColumnCheck {
 
     /// What to remember. A move that the instructor did not ask for stays open until it has been imported.
     var record: GradeColumn.Record {
-        guard let last, last.exists, hasMoved, !isNewRequest, !isNamed else { return column.record }
+        guard let last, last.exists, !isNewRequest, isClassList || hasMoved && !isNamed else { return column.record }
         return last
     }
 
     private var hasMoved: Bool {
-        guard let last, column.differs(from: last, in: roster), column.index.map(holdsExportedGrades) != true else {
-            return false
-        }
-        // A class list without any column of grades cannot have a renamed one.
-        if roster.system == .plain, column.index == nil, column.name == last.name,
-            !roster.header.indices.contains(where: mayHoldGrades)
-        {
-            return false
-        }
+        guard let last, column.differs(from: last, in: roster), !isClassList,
+            column.index.map(holdsExportedGrades) != true
+        else { return false }
         // To name a column is the remedy when the old one has gone.
         return !isNewRequest || last.isIn(roster)
+    }
+
+    /// Whether the roster has no column that could be this one, so that it says nothing about the gradebook.
+    private var isClassList: Bool {
+        roster.system == .plain && column.index == nil && column.name == last?.name
+            && !roster.header.indices.contains(where: mayHoldGrades)
     }
 
     private func mayHoldGrades(_ index: Int) -> Bool {
         guard !taken.contains(index), !roster.describesStudents(index),
             let other = try? GradeColumn(in: roster, at: index)
         else { return false }
-        let cells: [GradeColumn.Cell] = roster.students.map(other.cell)
-        return cells.contains(where: \.isNumber) || cells.allSatisfy { $0.text == nil }
+        return roster.students.map(other.cell).contains { $0.isNumber || $0.text == nil }
     }
 
     private func isRival(_ index: Int) -> Bool {

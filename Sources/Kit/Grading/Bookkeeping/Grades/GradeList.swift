@@ -116,10 +116,10 @@ struct GradeList: Codable {
         func differs(_ input: String) -> Bool { old.inputs[input] ?? new.inputs[input] != new.inputs[input] }
         if differs(GradeRecord.Basis.submissionInput) { return true }
         // An appeal or a new run must not hide a penalty that comes from elsewhere.
-        if new.penaltyShare > old.penaltyShare {
-            let (own, shared): (String, String) = (ScoreAdjuster.timeInput, ScoreAdjuster.teamTimeInput)
-            if differs(ScoreAdjuster.policyInput) || differs(ScoreAdjuster.hoursInput) { return false }
-            if old.inputs[own] != new.inputs[own] { return false }
+        if new.hasHigherPenalty(than: old) {
+            let lateness: [String] = [ScoreAdjuster.policyInput, ScoreAdjuster.timeInput, ScoreAdjuster.hoursInput]
+            if lateness.contains(where: differs) || new.hasFirstTime(since: old) { return false }
+            let shared: String = ScoreAdjuster.teamTimeInput
             // A team's time follows its members, or else their adjustments.
             if old.inputs[shared] != new.inputs[shared] { return !differs(ListedGrade.teamInput) }
         }
@@ -145,13 +145,8 @@ struct GradeList: Codable {
         if old.value == new.value { return "the gradebook's maximum changed" }
         if old.earned == ScoreSheet.Status.incomplete.rawValue { return "its grading has finished" }
         var changed: [String] = new.inputs.filter { old.inputs[$0.key] ?? $0.value != $0.value }.keys.sorted()
-        let (own, shared): (String, String) = (ScoreAdjuster.timeInput, ScoreAdjuster.teamTimeInput)
-        // Earlier versions did not store a time that no deadline needed.
-        if old.inputs[own] == nil, new.inputs[own] != nil, new.penaltyShare > 0, new.inputs[shared] == nil,
-            old.inputs[ScoreAdjuster.policyInput] == new.inputs[ScoreAdjuster.policyInput]
-        {
-            changed.append(own)
-        }
+        if new.hasFirstTime(since: old) { changed.append(ScoreAdjuster.timeInput) }
+        let shared: String = ScoreAdjuster.teamTimeInput
         if changed.isEmpty, old.inputs[shared] == nil, new.inputs[shared] != nil { return "\(shared) now applies" }
         if (old.inputs[shared] == nil) != (new.inputs[shared] == nil) { changed.append(shared) }
         if changed.isEmpty, new.submissions.isEmpty { return "the points changed" }

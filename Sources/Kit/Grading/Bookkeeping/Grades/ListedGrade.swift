@@ -18,7 +18,7 @@ struct ListedGrade: Codable, Equatable {
     let isPending: Bool
     /// The value of each input, keyed by the name that reports use for it.
     let inputs: [String: String]
-    /// The points that lateness costs; nil if there are none, and in grades that an earlier version stored.
+    /// The points that lateness costs; nil in grades that an earlier version stored.
     private let penalty: Double?
 
     static let teamInput: String = "the team"
@@ -36,7 +36,7 @@ struct ListedGrade: Codable, Equatable {
         isPending = own.contains { $0.record == nil }
         value = outcome.map { $0.isExcused ? "excused" : "\($0.resultText) of \(sheet?.maximum ?? maximum)" }
         // The instructor's own steps have a reason.
-        penalty = outcome?.steps.first { $0.reason == nil && $0.points != nil }?.points.map(abs)
+        penalty = outcome?.steps.first { $0.reason == nil && $0.points != nil }?.points.map(abs) ?? 0
         let earned = sheet?.score ?? (own.isEmpty ? "no submission" : "no grade")
         text = earned + (outcome.flatMap { [value] in value == earned ? nil : ", adjusted to \($0.resultText)" } ?? "")
     }
@@ -61,8 +61,16 @@ struct ListedGrade: Codable, Equatable {
     /// The result as a fraction of the maximum.
     var share: Double? { maximum.map { numbers[0] / $0 } }
 
-    /// The late penalty as a fraction of the maximum.
-    var penaltyShare: Double { maximum.map { (penalty ?? 0) / $0 } ?? 0 }
+    /// Whether lateness costs a larger share of the maximum than it did.
+    func hasHigherPenalty(than old: ListedGrade) -> Bool { penaltyShare > old.penaltyShare + 1e-9 }
+
+    private var penaltyShare: Double { maximum.map { (penalty ?? 0) / $0 } ?? 0 }
+
+    /// Whether a submission time that was unknown now brings a penalty. Earlier versions did not store every time.
+    func hasFirstTime(since old: ListedGrade) -> Bool {
+        let time: String = ScoreAdjuster.timeInput
+        return old.penalty != nil && old.inputs[time] == nil && inputs[time] != nil && hasHigherPenalty(than: old)
+    }
 
     /// Whether a later grade is missing, or is a smaller share of its maximum.
     func isAbove(_ later: ListedGrade?) -> Bool {

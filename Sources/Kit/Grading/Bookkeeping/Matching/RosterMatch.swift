@@ -82,7 +82,13 @@ struct RosterMatch {
         if roster.kinds.contains(.repository), lines[.byWords] != nil,
             all.allSatisfy({ roster.find($0.name, as: [.repository]).isEmpty })
         {
-            report.append("check: no submission is a repository of \(roster.path). Is it another assignment's export?")
+            // An assignment keeps its teams' repositories, so they need not be this roster's.
+            report.append(
+                roster.kinds.contains(.team)
+                    ? "check: no submission is a repository of the teams of \(title). If they came from another "
+                        + "assignment's export, pass the right one to labs merge with --teams, --assignment and "
+                        + "--reset-times."
+                    : "check: no submission is a repository of \(roster.path). Is it another assignment's export?")
         }
         choose(among: found)
         report.sort()

@@ -41,10 +41,9 @@ struct Teams: Codable, Equatable {
         }
         let taken: Set<String?> = Set(pairs.flatMap { $1 == nil ? [] : [$0.team, $1?.team] })
         result.set(.team, to: pairs.map { ($1 ?? (taken.contains($0.team) ? nil : $0))?.value(.team) })
-        // If the teams differ, to move a student to another repository would join two of them.
-        let agrees: Bool = pairs.allSatisfy { $1 == nil || $0.team == $1?.team }
+        // To move a student to another repository would join two of these teams.
         let repositories: [String?] = pairs.map { new, known in
-            (agrees && known != nil ? new.value(.repository) : nil) ?? known?.value(.repository)
+            known?.value(.repository)
                 ?? new.value(.repository).flatMap { old.find($0, as: [.repository]).isEmpty ? $0 : nil }
         }
         result.set(.repository, to: repositories)

@@ -47,12 +47,21 @@ ifneq ($(filter-out $(LABS),$(LAB))$(word 2,$(LAB)),)
 	$(error there is no lab '$(LAB)': write LAB= with one of $(LABS))
 endif
 
+# The manifest checks this too, but SwiftPM wraps its message in one about an invalid path.
+EMPTY :=
+SOLUTION_PATTERN = $(subst $(EMPTY) ,\ ,$(SOLUTION))
+SOLVED_LABS = $(foreach lab,$(notdir $(wildcard Labs/Lab* Labs/MIT*)),$(wildcard ./$(SOLUTION_PATTERN)/$(lab)))
+SOLVED_LABS += $(wildcard $(if $(filter reference,$(SOLUTION)),Sources/*/Reference) $(if $(filter isolated,$(SOLUTION)),Sources/*/StandIn))
+NO_SOLUTION = there is no solution '$(SOLUTION)': write $(if $(wildcard Sources/*/Reference),SOLUTION=reference or )SOLUTION=DIR, \
+    where DIR is a folder in this package that is laid out like Labs. Leave it out to grade Labs
+
 # Builds only the lab, but all of its parts, as the hand-out's LAB_ONLY does, so that the two share a build.
 ONLY_LAB = $(if $(LAB),LAB_ONLY=$(shell echo $(LAB) | sed 's/[A-Z]$$//') )
 GRADE_VARIABLES = $(if $(SEEDS),LAB_SEEDS='$(SEEDS)' )$(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)' )$(ONLY_LAB)
 
 .PHONY: grade
 grade: check-lab
+	$(if $(SOLUTION),$(if $(strip $(SOLVED_LABS)),,$(error $(NO_SOLUTION))))
 	$(GRADE_VARIABLES)$(RUN_GRADERS)
 
 DOCS_SCRATCH = .build

@@ -33,11 +33,14 @@ for run in on_terminal in_pipe; do
     touch "$work/before"
     expect 0 "$passes" "$run" "$make reference LAB=Lab2A"
     holds "it prints a short summary" test "$(wc -l <"$work/output")" -le 22
+    holds "the score is the reference's" grep -q "^Score, .*, of the reference" "$work/output"
+    holds "it leads to the student's code" grep -q "^LAB_ONLY=Lab2 swift test .*--filter Lab2A" <(tail -n 1 "$work/output")
     holds "its log has the rest" grep -qF 'testReElection ' .build/reference.log
     holds "it starts no compiler for the kit" test -z "$(compiled '*.priors')"
     holds "the student's program is the only one" cmp "$work/own" <(cat "$scratch"/debug/*.xctest)
 done
 expect 1 "$fails" in_pipe "$swift_test --skip-build"
+expect 2 "there is no solution 'refrence'" in_pipe "$make grade SOLUTION=refrence"
 expect 2 "$fails" in_pipe "LAB_SOLUTION= $make grade LAB=Lab2A SOLUTION=$LAB_SOLUTION"
 holds "its commands keep the scratch path" grep -q "^ *LAB_SOLUTION=$LAB_SOLUTION .*--scratch-path $scratch " "$work/output"
 

@@ -67,6 +67,10 @@ for lab; do
         else
             expect 0 "Score, " run "$step"
             holds "it says so" says "Steps? ([0-9]+ (to|and) )?$step pass"
+            if [ "$lab" = Lab2Raft ] && ((step < 5)); then
+                LAB_SEEDS=10 expect 0 "Score, " run "$step"
+                holds "it does not warn of later steps" lacks "Warnings, "
+            fi
             if is_marked "$step" "points need"; then holds "its points wait" says "but the points need the work of step"; fi
         fi
         if ((step < last)); then holds "it leads to step $next" says "$page#step-$next-"; fi

@@ -25,6 +25,20 @@ final class GuardTests: XCTestCase {
                 + "'try await node.clock.sleep(for:)'.")
     }
 
+    func testASleepUntilAPastDeadlineIsBlamedOnlyAtTheInstantOfTheLivelock() throws {
+        var limits = Limits()
+        limits.stepsAtOneInstant = 500
+        for sleeps in [true, false] {
+            let failure = try failure(limits: limits) { _, machine in
+                for _ in 0..<50 { try await machine.sleep(until: .zero) }
+                try await machine.sleep(for: .seconds(1))
+                while true { if sleeps { try await machine.sleep(until: .zero) } else { await Task.yield() } }
+            }
+            XCTAssertEqual(failure.kind, .livelock)
+            XCTAssertEqual(failure.message.contains("a deadline that had already passed"), sleeps, failure.message)
+        }
+    }
+
     /// A cancelled task's sleep throws at once, so a loop that ignores the error is a livelock, not a blocked thread.
     func testALoopThatIgnoresItsCancellationIsALivelock() throws {
         let failure = try failure { simulator, machine in

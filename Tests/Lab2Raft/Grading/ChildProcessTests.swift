@@ -39,10 +39,11 @@ final class ChildProcessTests: XCTestCase {
     func testOutputEndsWithScore() throws {
         let child = try Child("testPasses,GradingRaftTests.ChildFixtures/testFails", ["LAB_SEEDS": "2"])
         XCTAssertEqual(child.status, 1)
+        let owner = ProcessInfo.processInfo.environment["LAB_SOLUTION"] == nil ? "" : ", of the reference"
         let replay = SuggestedCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
         let score = """
 
-            Score, with 2 seeds for each test (profile standard 7)
+            Score, with 2 seeds for each test (profile standard 7)\(owner)
               GradingRaftTests: 4 of 8 points, 1 of 2 tests
               GradingRaftTests loses 4 points in 1 test: 2A.1 (noLeader).
             Next, fix it and replay testFails:

@@ -15,6 +15,8 @@ actor SwitchedRaft: RaftPeer {
         case echoesTheTerm = "(Figures 2 and 13, results)"
         case staysACandidate = "remained a candidate in term"
         case needsTermAndLength = "is newer than its own 1 (Figure 2, RequestVote, rule 2)"
+        case hidesItsRole = "inspect() had only ever reported a follower"
+        case keepsItsVote = "without clearing the votedFor of term"
         case forgetsItsVote = "without setting votedFor"
         case ignoresPrevLogTerm = "(Figure 2, AppendEntries, rule 2)"
         case overwritesInPlace = "replaced its conflicting entry at index 2, but kept later ones"
@@ -111,7 +113,8 @@ actor SwitchedRaft: RaftPeer {
     func logTerm(at index: Int) -> Int? { (saved.base...last).contains(index) ? entry(index).term : nil }
     func inspect() -> RaftState {
         RaftState(
-            role: role, term: saved.term, votedFor: saved.vote, lastIndex: last, lastTerm: entry(last).term,
+            role: has(.hidesItsRole) ? .follower : role, term: saved.term, votedFor: saved.vote, lastIndex: last,
+            lastTerm: entry(last).term,
             commitIndex: commit, snapshotIndex: saved.base)
     }
 
@@ -155,7 +158,7 @@ actor SwitchedRaft: RaftPeer {
     private func observe(_ term: Int) {
         guard term > saved.term else { return }
         if role == .leader { resetTimer() }
-        (saved.term, saved.vote, role) = (term, nil, .follower)
+        (saved.term, saved.vote, role) = (term, has(.keepsItsVote) ? saved.vote : nil, .follower)
         node.disk.save(saved)
     }
 

@@ -28,8 +28,13 @@ public final class Machine: @unchecked Sendable {
     /// The number of jobs run at `busyInstant`, to identify a machine that loops without sleeping.
     var stepsAtInstant = 0
     var busyInstant = VirtualTime.zero
+    /// The number of sleeps at `busyInstant` whose deadline had already passed.
+    var overdueSleeps: Int = 0
     /// Where the machine's latest task was suspended shortly before a livelock, in a recorded run.
-    package internal(set) var spinningTaskAddresses: [UInt] = []
+    var latestTaskAddresses: [UInt] = []
+    /// The same for the latest task that went on to an overdue sleep. That task may have started all the others.
+    fileprivate var overdueTaskAddresses: [UInt]?
+    package var spinningTaskAddresses: [UInt] { overdueTaskAddresses ?? latestTaskAddresses }
     /// Jobs run after the crash.
     var stepsAfterCrash = 0
     /// Steps that reached the limit on executor hops after the run had ended.
@@ -311,6 +316,10 @@ private final class Sleeper: BoundToMachine, Event, @unchecked Sendable {
             return false
         }
         self.continuation = continuation
+        if deadline <= sleeping.localTime {
+            sleeping.overdueSleeps += 1
+            if !sleeping.latestTaskAddresses.isEmpty { sleeping.overdueTaskAddresses = sleeping.latestTaskAddresses }
+        }
         return true
     }
 

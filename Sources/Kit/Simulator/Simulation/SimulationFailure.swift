@@ -33,8 +33,15 @@ public struct SimulationFailure: Error, Equatable, Sendable {
 extension SimulationFailure.Kind {
     /// The sentence that explains a failure of this kind.
     @_optimize(none)
-    func message(machine: String, time: VirtualTime, limits: Limits) -> String {
+    func message(machine: String, overdueSleeps: Int, time: VirtualTime, limits: Limits) -> String {
         switch self {
+        // Each pass of such a loop can start many tasks, which take most of the steps.
+        case .livelock where overdueSleeps > limits.stepsAtOneInstant / 100:
+            """
+            \(machine) slept \(overdueSleeps) times at \(time) until a deadline that had already passed. Such a sleep \
+            returns at once, so time cannot advance. Does every pass of the loop set a later deadline, or sleep for \
+            more than zero, whatever the server's role?
+            """
         case .livelock:
             """
             \(machine) ran \(limits.stepsAtOneInstant) steps at \(time) without sleeping once. Check for a loop that \

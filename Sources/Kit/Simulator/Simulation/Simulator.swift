@@ -241,7 +241,9 @@ public final class Simulator: @unchecked Sendable {
     private func failure(_ kind: SimulationFailure.Kind, machine: Machine?) -> SimulationFailure {
         SimulationFailure(
             kind: kind, machine: machine?.number, time: now,
-            message: kind.message(machine: machine?.name ?? "the test", time: now, limits: limits))
+            message: kind.message(
+                machine: machine?.name ?? "the test", overdueSleeps: machine?.overdueSleeps ?? 0, time: now,
+                limits: limits))
     }
 
     /// The machine that runs a job for the global executor: the one whose code enqueued the job, or the first machine
@@ -386,6 +388,7 @@ public final class Simulator: @unchecked Sendable {
         if machine.busyInstant != now {
             machine.busyInstant = now
             machine.stepsAtInstant = 0
+            machine.overdueSleeps = 0
         }
         machine.stepsAtInstant += 1
         if stepsAtInstant > limits.stepsAtOneInstant {
@@ -398,7 +401,7 @@ public final class Simulator: @unchecked Sendable {
     @inline(never)
     private func noteSpinning(_ next: ReadyJob) {
         guard trace.hasListener, ending == nil, case .here(let job) = next.work, job.isTask else { return }
-        next.machine.spinningTaskAddresses = SuspendedTask.addresses(of: unsafeBitCast(job, to: UnsafeRawPointer.self))
+        next.machine.latestTaskAddresses = SuspendedTask.addresses(of: unsafeBitCast(job, to: UnsafeRawPointer.self))
     }
 
     /// The machine that took most of the steps at this instant.

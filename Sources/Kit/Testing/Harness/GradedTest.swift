@@ -184,7 +184,7 @@ struct GradedTest {
     private func warnings(of verdicts: [RunVerdict], _ explainer: Explainer) -> [FailureReport] {
         var shown: Set<Citation> = []
         return verdicts.flatMap { verdict in
-            verdict.warnings.map(\.citation).filter { shown.insert($0).inserted }
+            verdict.withoutLaterWarnings(in: name).warnings.map(\.citation).filter { shown.insert($0).inserted }
                 .compactMap { explainer.explain(warning: $0, seed: verdict.seed) }
                 .map { FailureReport(of: $0, test: name, isWarning: true, explanation: $1, style: Reporter.style) }
         }

@@ -238,6 +238,10 @@ extension RaftCluster {
         question: String = "Are heartbeats sent often enough, and does each one reset the election timer?"
     ) throws {
         guard later != term else { return }
+        let timer: String =
+            wasEndedByItsLeader(term)
+            ? "Does a leader start an election when its own election timer fires?"
+            : "After its sleep, does the timer check whether its deadline has moved?"
         try world.report(
             LabFailure(
                 .unstableTerm, nodes: connectedServers, term: later, since: end(ofTerm: term), section: "5.2",
@@ -245,7 +249,7 @@ extension RaftCluster {
                     the term changed from \(term) to \(later) though nothing \
                     failed\(fault.isEmpty ? "" : " " + fault). \(prelude(toTermAfter: term))
                     """,
-                question: question))
+                question: "\(question) \(timer)"))
     }
 
     /// Checks that a leader still leads its term, despite late messages from a candidate of the same term.

@@ -152,6 +152,7 @@ extension RaftCluster {
         guard world.now - last < .seconds(3) else {
             return "Does a candidate that neither wins nor loses start another election after a new timeout?"
         }
+        guard rules.monitor?.keeperOfVote == nil else { return "Is votedFor cleared whenever the term changes?" }
         guard repeatedSplitVotes(among: servers) == nil else {
             return """
                 Is each election timeout drawn anew, from a range that is many times wider than the time that a \
@@ -194,12 +195,19 @@ extension RaftCluster {
         rules.monitor?.cluster.beginnings.filter { $0.key > term }.min { $0.key < $1.key }?.value
     }
 
+    func wasEndedByItsLeader(_ term: Int) -> Bool {
+        successor(ofTerm: term).map { $0.server == rules.monitor?.cluster.leaders[term] } ?? false
+    }
+
     /// The newest term of any running server.
     var newestTerm: Int { (0..<size).compactMap { status(of: $0)?.term }.max() ?? 0 }
 
     /// Describes the server that started the next term and the last request that it received; empty if unknown.
     func prelude(toTermAfter term: Int) -> String {
         guard let (server, time) = successor(ofTerm: term) else { return "" }
+        guard !wasEndedByItsLeader(term) else {
+            return "S\(server), the leader of term \(term), itself started the next term at \(time)."
+        }
         let number = group.numbers[server]
         let heard = world.simulator.trace.events.last {
             $0.time <= time && $0.kind.code == TraceKind.requestArrived.code && $0.subject == number

@@ -83,6 +83,8 @@ extension RaftCluster {
 
     /// A sentence for a report, if repeated split votes explain why these servers have no leader.
     func repeatedSplitVotes(among servers: [Int]) -> String? {
+        // A server that keeps its own old vote looks like a rival in each new term.
+        guard rules.monitor?.keeperOfVote == nil else { return nil }
         let start: VirtualTime = .zero + max(.zero, world.now - .zero - .seconds(5))
         let count: Int = splitVotes(among: servers, since: start)
         guard count > 1, let delay = longestRequestTime(among: servers) else { return nil }

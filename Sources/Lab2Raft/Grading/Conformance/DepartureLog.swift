@@ -27,7 +27,7 @@ final class DepartureLog {
     func firstDeparture<Step>(of step: Step, from rules: [PaperRule<Step>]) -> (rule: RuleWording, fact: String)? {
         for rule in rules {
             do {
-                if let fact = try rule.departure(step) { return (rule.wording, fact) }
+                if let fact = try rule.departure(step) { return (rule.wording(step), fact) }
             } catch {
                 if let name = error as? PaperName { missing.insert(name) }
             }
@@ -39,7 +39,7 @@ final class DepartureLog {
     @discardableResult
     func check<Step>(_ step: Step, against rules: [PaperRule<Step>], at place: Place) -> Bool {
         guard let (rule, fact) = firstDeparture(of: step, from: rules) else { return true }
-        if !found.contains(where: { $0.place.server == place.server && $0.rule.text == rule.text }) {
+        if !found.contains(where: { $0.place.server == place.server && $0.rule == rule }) {
             found.append((rule, fact, place))
         }
         return false
@@ -55,7 +55,7 @@ final class DepartureLog {
                 details: place.details(),
                 isInvolved: [place.server, place.peer ?? place.server].contains {
                     failure?.nodes.contains(numbers[$0]) == true
-                }, lesson: rule.lesson)
+                }, lesson: rule.lesson, risksOnlyProgress: rule.purpose == .progress)
         }
     }
 

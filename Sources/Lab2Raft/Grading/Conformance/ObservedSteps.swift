@@ -8,6 +8,8 @@ struct Sending {
     let state: ServerState
     /// Whether it has been a candidate, or the leader, in the request's term. A request can leave late.
     let hasCampaigned, hasLed: Bool
+    /// Whether it has been a follower in every term.
+    let hasOnlyFollowed: Bool
     /// A leader's commit index some heartbeats earlier.
     let earlierCommitIndex: Int
     /// Its term when it last saved anything.
@@ -37,6 +39,9 @@ struct Handling {
         request.kind == kind && request.term >= before.term
             && (kind == .installSnapshot ? request.fields.flag != false : after.snapshotIndex == before.snapshotIndex)
     }
+
+    /// Whether the server had already voted for the sender in the request's term.
+    var isRepeatedVote: Bool { before.term == request.term && before.votedFor == sender }
 
     var isDisregarded: Bool {
         request.kind == .requestVote && mayDisregardCandidates && after.term == before.term && reply?.flag != true
@@ -92,6 +97,13 @@ struct Bookkeeping {
     /// The only such reply, if it rejects an AppendEntries.
     let rejection: (request: PaperRequest, reply: [UInt8])?
     let hasFixedMembers: Bool
+
+    /// Whether the leader may have acted on a rejection that newer replies had overtaken.
+    var mayFollowStaleRejection: Bool {
+        guard let rejection else { return answeredTerms.count > 1 }
+        guard let previous = try? rejection.request[.prevLogIndex] else { return true }
+        return previous + 1 != old?.next || previous <= old?.match ?? 0
+    }
 }
 
 /// The leader of a fixed membership has raised its commit index.

@@ -3,26 +3,30 @@ import Harness
 
 /// A rule of the paper, as a predicate on one kind of observed step.
 final class PaperRule<Step>: Sendable {
-    let wording: RuleWording
+    let wording: @Sendable (Step) -> RuleWording
     /// What the server did instead, as a sentence without its subject; nil if the step follows the rule.
     let departure: @Sendable (Step) throws -> String?
 
     /// - Parameters:
     ///   - source: its place in the paper.
     ///   - step: the step on the lab's page that teaches it.
+    ///   - earlierStep: the step that already teaches this case of the rule, if there is one.
     ///   - invariants: the failures that say the same if they occur in the same step.
     init(
-        _ source: String, lab: Int = 2, step: Int, for purpose: RuleWording.Purpose, invariants: [LabFailure.Kind] = [],
+        _ source: String, lab: Int = 2, step: Int, earlierStep: @escaping @Sendable (Step) -> Int? = { _ in nil },
+        for purpose: RuleWording.Purpose, invariants: [LabFailure.Kind] = [],
         _ text: String, departure: @escaping @Sendable (Step) throws -> String?
     ) {
-        wording = RuleWording(
-            source: source, text: text, lesson: Lesson(lab: "Lab\(lab)", step: step), purpose: purpose,
-            invariants: invariants)
+        wording = {
+            RuleWording(
+                source: source, text: text, lesson: Lesson(lab: "Lab\(lab)", step: earlierStep($0) ?? step),
+                purpose: purpose, invariants: invariants)
+        }
         self.departure = departure
     }
 }
 
-struct RuleWording {
+struct RuleWording: Equatable {
     /// What a departure puts at risk. A report leaves out those that cannot have caused its failure.
     enum Purpose { case safety, progress, durability }
 

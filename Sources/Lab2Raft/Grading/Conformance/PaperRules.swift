@@ -21,7 +21,15 @@ enum PaperRules {
 
     static let sending: [PaperRule<Sending>] = [
         PaperRule(
-            "Figure 2, arguments", step: 3, for: .safety, invariants: [.falseLeader],
+            "Figure 2, candidates", step: 1, for: .safety,
+            "To start an election, a server becomes a candidate. inspect() must report that role."
+        ) { step in
+            guard step.request.kind == .requestVote, step.hasOnlyFollowed else { return nil }
+            return "sent RequestVote with term \(step.request.term), but inspect() had only ever reported a follower"
+        },
+        PaperRule(
+            "Figure 2, arguments", step: 3, earlierStep: { $0.request.kind == .requestVote ? 2 : nil }, for: .safety,
+            invariants: [.falseLeader],
             "A request carries the term in which its sender became a candidate or the leader."
         ) { step in
             let isVote: Bool = step.request.kind == .requestVote
@@ -106,7 +114,8 @@ enum PaperRules {
                 """
         },
         PaperRule(
-            "Figures 2 and 13, receivers, rule 1", step: 3, for: .safety, invariants: [.termWentBack],
+            "Figures 2 and 13, receivers, rule 1", step: 3, earlierStep: { $0.request.kind == .requestVote ? 2 : nil },
+            for: .safety, invariants: [.termWentBack],
             "If term < currentTerm, reject the request and change nothing."
         ) { step in
             guard step.request.term < step.before.term else { return nil }
@@ -119,7 +128,7 @@ enum PaperRules {
                 """
         },
         PaperRule(
-            "Figures 2 and 13, results", step: 5, for: .safety,
+            "Figures 2 and 13, results", step: 2, for: .safety,
             "A reply carries currentTerm, for the sender to update itself."
         ) { step in
             guard let term = try step.reply?[.term], term != step.after.term, term != step.before.term else {
@@ -145,7 +154,20 @@ enum PaperRules {
 
     private static let requestVote: [PaperRule<Handling>] = [
         PaperRule(
-            "Figure 2, RequestVote, rule 2", step: 9, for: .progress,
+            "Figure 2, state", step: 2, for: .progress,
+            "votedFor is a vote of the current term, so it is cleared when the term changes."
+        ) { step in
+            guard step.isCurrent(.requestVote), step.after.term > step.before.term, step.reply?.flag == false,
+                step.before.votedFor != nil, step.after.votedFor == step.before.votedFor
+            else { return nil }
+            return """
+                entered term \(step.after.term) without clearing the votedFor of term \(step.before.term), and \
+                refused its vote to \(step.request.from)
+                """
+        },
+        PaperRule(
+            "Figure 2, RequestVote, rule 2", step: 9,
+            earlierStep: { $0.isRepeatedVote ? 6 : $0.before.lastIndex == 0 ? 2 : nil }, for: .progress,
             """
             If votedFor is null or the candidate, and the candidate's log is at least as up-to-date, grant the vote. \
             Lengths count only if the last terms are equal.
@@ -492,7 +514,8 @@ enum PaperRules {
                 """
         },
         PaperRule(
-            "Figure 2, state on leaders", step: 10, for: .progress,
+            "Figure 2, state on leaders", step: 10,
+            earlierStep: { $0.mayFollowStaleRejection ? nil : $0.rejection == nil ? 8 : 9 }, for: .progress,
             "nextIndex is the next entry to send, so it lies above matchIndex, and at most one past the leader's log."
         ) { step in
             guard let next = step.new.next, next != step.old?.next else { return nil }

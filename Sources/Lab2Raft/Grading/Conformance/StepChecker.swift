@@ -260,8 +260,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
         let state: ServerState = server.state
         let step: Sending = Sending(
             request: request, state: state, hasCampaigned: group.campaignTerms[id].contains(request.term),
-            hasLed: group.ledTerms[id].contains(request.term), earlierCommitIndex: server.term.earlier.commitIndex,
-            savedTerm: server.saved?.term ?? 0)
+            hasLed: group.ledTerms[id].contains(request.term), hasOnlyFollowed: group.campaignTerms[id].isEmpty,
+            earlierCommitIndex: server.term.earlier.commitIndex, savedTerm: server.saved?.term ?? 0)
         let place: DepartureLog.Place = .init(server: id, peer: peer, time: world.now) { [names = group.names] in
             ["State: \(state.words(names: names))", "To \(request.to): \(request.words)"]
         }

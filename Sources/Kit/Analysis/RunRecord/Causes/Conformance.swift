@@ -13,11 +13,14 @@ package struct Departure: Encodable, Sendable {
     package let details: [String]
     /// Whether it involves a server that the failure names. Records do not keep this.
     let isInvolved: Bool
+    /// Whether it can cause a stall, but no harm. Records do not keep this.
+    package let risksOnlyProgress: Bool
 
     package init(
         time: UInt64, machine: String, fact: String, rule: String, details: [String], isInvolved: Bool,
-        lesson: Lesson? = nil
+        lesson: Lesson? = nil, risksOnlyProgress: Bool = false
     ) {
+        self.risksOnlyProgress = risksOnlyProgress
         self.lesson = lesson
         self.time = time
         self.machine = machine
@@ -33,7 +36,7 @@ package struct Departure: Encodable, Sendable {
 }
 
 /// A step on a lab's page.
-package struct Lesson: Codable, Sendable {
+package struct Lesson: Codable, Equatable, Sendable {
     package let lab: String
     package let step: Int
 
@@ -68,7 +71,9 @@ package struct Conformance: Sendable {
     package static let mostShown: Int = 3
 
     /// The first from each rule. Those of the failure's servers come first.
-    package let departures: [Departure]
+    package private(set) var departures: [Departure]
+    /// The departures from rules that the student has not reached yet.
+    package private(set) var postponed: [Departure] = []
     /// Sentences about what could not be compared.
     package let gaps: [String]
     package let stall: Stall?
@@ -76,7 +81,7 @@ package struct Conformance: Sendable {
     package init(departures: [Departure], gaps: [String], stall: Stall? = nil) {
         var seen: Set<String> = []
         self.departures = departures.sorted { ($0.isInvolved ? 0 : 1, $0.time) < ($1.isInvolved ? 0 : 1, $1.time) }
-            .filter { seen.insert($0.rule).inserted }
+            .filter { seen.insert("\($0.lesson?.step ?? 0) \($0.rule)").inserted }
         self.gaps = gaps.filter { seen.insert($0).inserted }
         self.stall = stall
     }
@@ -102,9 +107,14 @@ package struct Conformance: Sendable {
         stall = nil
     }
 
+    package mutating func postpone(where isLater: (Departure) -> Bool) {
+        postponed += departures.filter(isLater)
+        departures.removeAll(where: isLater)
+    }
+
     /// - Parameter reference: the sentence that leads the student to a lesson.
     package func recordValue(reference: (Lesson) -> String? = { _ in nil }) -> RecordValue {
-        let steps: [RecordValue] = departures.map {
+        let steps: [RecordValue] = (departures + postponed).map {
             .fields([
                 ("t", .number(Int($0.time))), ("on", .text($0.machine)), ("fact", .text($0.fact)),
                 ("rule", .text($0.rule + ($0.lesson.flatMap(reference).map { " " + $0 } ?? ""))),

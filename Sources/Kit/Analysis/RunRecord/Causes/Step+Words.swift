@@ -97,6 +97,7 @@ extension Step {
 
     private func wordsOfMessages(isDetailed: Bool) -> [String] {
         var requests: [(words: String, receivers: [String])] = []
+        var positions: [String: Int] = [:]
         var replies: [String] = []
         for sent in sent {
             if sent.isReply {
@@ -105,10 +106,9 @@ extension Step {
                 continue
             }
             let words = isDetailed ? sent.words(isShort: true) : sent.rpc
-            if !requests.contains(where: { $0.words == words }) { requests.append((words, [])) }
-            if let index = requests.firstIndex(where: { $0.words == words }) {
-                requests[index].receivers.append(sent.to)
-            }
+            let index: Int = positions[words] ?? requests.count
+            if positions.updateValue(index, forKey: words) == nil { requests.append((words, [])) }
+            requests[index].receivers.append(sent.to)
         }
         let all = replies + requests.map { "sends \($0.words) to \($0.receivers.prefix(9).joined(separator: ", "))" }
         return all.count > 5 ? all.prefix(4) + ["sends \(all.count - 4) more"] : all

@@ -17,10 +17,12 @@ package struct FailureReport: Codable, Sendable {
             self.text = text.plain
         }
 
-        /// Keeps at most two questions.
-        package init(firstQuestionsOf text: String) {
-            let ends: [Substring] = text.split(whereSeparator: \.isWhitespace).filter { $0.last == "?" }
-            self.init(.check, ends.count > 2 ? String(text[..<ends[1].endIndex]) : text)
+        /// Its words before the sentence of its first question, and from there on. A check counts as one question.
+        package var parts: (statement: [Substring], questions: [Substring]) {
+            let words: [Substring] = text.split(whereSeparator: \.isWhitespace)
+            guard let end = words.firstIndex(where: { $0.last == "?" }) else { return (words, []) }
+            let start: Int = kind == .check ? 0 : words[..<end].lastIndex { $0.last == "." }.map { $0 + 1 } ?? 0
+            return (Array(words[..<start]), Array(words[start...]))
         }
 
         private var label: String {
@@ -59,6 +61,8 @@ package struct FailureReport: Codable, Sendable {
     package var excerpt: Fact?
     /// The question that belongs to its first hint.
     package var hintQuestion: String?
+    /// The warning that may explain the failure, for the last screen.
+    package var mainWarning: Fact?
     /// Where the rule of its first departure is taught.
     package var lesson: Lesson?
     /// Whether the test has printed all of it, as a test that runs alone does for editors.
@@ -80,11 +84,12 @@ package struct FailureReport: Codable, Sendable {
         let kinds: [Fact.Kind] =
             [.problem, .note, .departure] + (first(.stuck) == nil ? [.rule] : [.stuck, .exchange])
         let findings: [Fact] = (kinds + [.hint]).compactMap(first)
-        let asks: Bool = findings.contains { $0.text.hasSuffix("?") || $0.text.contains("? ") }
+        let asks: Bool = findings.contains { !$0.parts.questions.isEmpty }
         let question: String? = asks ? nil : hintQuestion ?? (first(.departure) == nil ? first(.check)?.text : nil)
-        return findings
-            + [excerpt, question.map(Fact.init(firstQuestionsOf:)), timeline.map { Fact(.timeline, $0) }].compactMap(
-                \.self)
+        let rest: [Fact?] = [
+            mainWarning, excerpt, question.map { Fact(.check, $0) }, timeline.map { Fact(.timeline, $0) },
+        ]
+        return findings + rest.compactMap(\.self)
     }
 
     package var lines: [String] {

@@ -70,9 +70,7 @@ struct Explainer {
         let output: Data? = ForkedCopy.output { descriptor in
             alarm(10 + UInt32(4 * failed.wallMilliseconds / 1000))
             quorum_limit_memory(4 << 30)
-            let replay: RunResult = Inspector.validatingSteps {
-                series.scenario(seed).run(seed: seed, isRecorded: true, choices: .replayed(seed))
-            }
+            let replay: RunResult = validatedRun(seed: seed)
             guard replay.digest == failed.digest, let first = replay.recording?.conformance?.departures.first else {
                 return
             }
@@ -81,12 +79,17 @@ struct Explainer {
         return output.flatMap { $0.isEmpty ? nil : String(decoding: $0, as: UTF8.self) }
     }
 
-    private func validatedReplay(seed: UInt64) -> RunResult {
-        RunOutput.discarding {
-            Inspector.validatingSteps {
-                series.scenario(seed).run(seed: seed, isRecorded: true, choices: .replayed(seed))
-            }
+    private func validatedReplay(seed: UInt64) -> RunResult { RunOutput.discarding { validatedRun(seed: seed) } }
+
+    private func validatedRun(seed: UInt64) -> RunResult {
+        let scenario: any Runnable = series.scenario(seed)
+        var run: RunResult = Inspector.validatingSteps {
+            scenario.run(seed: seed, isRecorded: true, choices: .replayed(seed))
         }
+        if let step = CurrentStep(of: scenario.judge.name) {
+            run.recording?.conformance?.postpone(where: step.postpones)
+        }
+        return run
     }
 
     /// - Returns: the run as if the warning were its failure; nil if the warning does not repeat.
@@ -97,9 +100,11 @@ struct Explainer {
         guard let warning = replay.warnings.first(where: { $0.citation == citation }) else { return nil }
         replay.verdict.finding = warning
         replay.verdict.warnings = []
-        return (
-            replay, Explanation(causes: replay.causes(), conformance: replay.recording?.conformanceByWarning[citation])
-        )
+        var conformance: Conformance? = replay.recording?.conformanceByWarning[citation]
+        if let step = CurrentStep(of: series.scenario(seed).judge.name), step.isChosen {
+            conformance?.postpone(where: step.postpones)
+        }
+        return (replay, Explanation(causes: replay.causes(), conformance: conformance))
     }
 
     /// Runs a seed with all that a record file or a timeline shows.

@@ -73,6 +73,20 @@ package struct Judge: Sendable {
         return isAboutIt && !isAdvice || profile.name == .mit && requirement.isMITs && isMITs ? .charged : .warning
     }
 
+    /// `ruling(on:in:)` for one run. A loop can repeat a slip at every step, and finding its requirement is slow.
+    func rememberingRulings() -> (LabFailure, Circumstances) -> Ruling {
+        var known: [(finding: LabFailure, circumstances: Circumstances, ruling: Ruling)] = []
+        return { new, circumstances in
+            for (old, oldCircumstances, ruling) in known
+            where (old.kind, old.severity, old.requirement, old.isOfRule, oldCircumstances)
+                == (new.kind, new.severity, new.requirement, new.isOfRule, circumstances)
+            { return ruling }
+            let ruling: Ruling = ruling(on: new, in: circumstances)
+            known.append((new, circumstances, ruling))
+            return ruling
+        }
+    }
+
     /// The penalty for a precursor, such as a forgotten vote, if the rest of the test passes.
     /// - Returns: nil if the test does not continue after this finding.
     func cost(ofPrecursor finding: LabFailure) -> PrecursorCost? {

@@ -20,7 +20,7 @@ struct Scorekeeper {
     /// Adds a run to the test's entry.
     /// - Throws: if it cannot also be written to `LAB_RESULTS`.
     mutating func note(_ verdict: RunVerdict) throws {
-        entry.add(verdict)
+        entry.add(verdict.withoutLaterWarnings(in: test))
         entry.isUnspecific = entry.worst.map { judge.isUnspecific($0.citation) } ?? false
         guard let path = LabEnvironment.current.results else { return }
         try ResultsFile.append(verdict, test: test, points: entry.points, to: path)

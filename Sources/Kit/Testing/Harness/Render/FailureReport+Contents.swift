@@ -45,7 +45,7 @@ extension FailureReport {
             commands = [""] + commands.filter { !$0.isEmpty }
         }
         if let style { prepare(for: style, run, explanation) }
-        evidence = lines(of: explanation.conformance)
+        evidence = linesOnLaterSteps(in: run, explanation.conformance) + lines(of: explanation.conformance)
         if isStory { addStory(explanation) } else { addEvents(before: finding.failure, in: run, explanation, style) }
     }
 
@@ -86,11 +86,27 @@ extension FailureReport {
             add(section.hasPrefix("step") ? .see : .paper, "\(part) of \(run.evidence.paper)")
         }
         add(.afterwards, run.restOfTest?.sentence)
-        // An earlier warning often reveals the cause.
-        for warning in run.warnings.prefix(isStory ? 1 : explanation.isBrief ? 2 : 3) {
-            add(.warning, "\(warning.summary) \(hasDeparture ? "" : warning.failure.question ?? "")")
-        }
+        addWarnings(of: run, limit: isStory ? 1 : explanation.isBrief ? 2 : 3, hasDeparture: hasDeparture)
         for hint in run.evidence.hints + (explanation.causes?.hints ?? []) { add(.hint, hint) }
+    }
+
+    /// An earlier warning often reveals the cause of a stall or a slip.
+    private mutating func addWarnings(of run: RunResult, limit: Int, hasDeparture: Bool) {
+        func fact(_ warning: Finding) -> Fact {
+            Fact(.warning, "\(warning.summary) \(hasDeparture ? "" : warning.failure.question ?? "")")
+        }
+        let step: CurrentStep? = CurrentStep(of: test)
+        let warnings: [Finding] = run.warnings.filter { step?.postpones($0.citation) != true }
+        facts += warnings.prefix(limit).map(fact)
+        guard run.beginning == nil, let finding = run.finding, finding.citation.canBeExpected else { return }
+        // The run continues after a slip, and the test's other bounds then show only its consequences.
+        let causes: [Finding] = warnings.filter {
+            finding.citation.severity == .liveness
+                || $0.failure.isOfRule && $0.failure.virtualTime <= finding.failure.virtualTime
+        }
+        guard let latest = step?.latestTaught(of: causes), !hasDeparture || latest.step == step?.number else { return }
+        mainWarning = fact(latest.warning)
+        if let mainWarning, !facts.contains(mainWarning) { facts.append(mainWarning) }
     }
 
     private mutating func addPlace(of failure: LabFailure, in run: RunResult, isBrief: Bool) {

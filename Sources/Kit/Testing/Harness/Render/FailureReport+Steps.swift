@@ -28,6 +28,16 @@ extension FailureReport {
         return lines
     }
 
+    /// What later steps teach stays in the report, far from the last screen, in case those steps have code already.
+    func linesOnLaterSteps(in run: RunResult, _ conformance: Conformance?) -> [String] {
+        guard run.beginning == nil, let step = CurrentStep(of: test) else { return [] }
+        let warnings: [Finding] = run.warnings.filter { !step.isChosen && step.postpones($0.citation) }
+        let all: [String] = (conformance?.postponed ?? []).map(\.fact) + warnings.map(\.summary)
+        guard !all.isEmpty else { return [] }
+        return ["", "  Ignore this unless you have gone past step \(step.number):"]
+            + all.prefix(Conformance.mostShown).flatMap { wrapped($0, indent: 4) }
+    }
+
     /// Adds the most telling events and variables, until the report has this many lines.
     /// - Parameter hasLabs: whether `labs` can show what is left out.
     mutating func fill(

@@ -1,13 +1,17 @@
 import BuildLayout
 import Foundation
 import RunRecord
+import Simulation
 
 /// A few lines about the first failed run, which let a student stop without waiting for the other tests.
 enum FirstFailure {
-    /// Whether a run is the first reason to stop. A test that runs alone gets its report soon enough.
+    /// Whether a run is the first reason to stop. A test that runs alone gets its report soon enough, except
+    /// after a livelock, whose replay is slow.
     /// - Parameter entry: the test's runs, including this one.
     static func isDue(_ verdict: RunVerdict, of entry: Gradebook.Entry) -> Bool {
-        guard verdict.failure != nil, Report.isDeferred, !SelectedTests.isAlone else { return false }
+        guard let failure = verdict.failure, Report.isDeferred,
+            !SelectedTests.isAlone || failure.kind.rawValue == SimulationFailure.Kind.livelock.rawValue
+        else { return false }
         // Another process may have run the earlier tests.
         return isReasonToStop(entry) && !Gradebook.current.withLock({ $0.entries }).contains(where: isReasonToStop)
     }
@@ -16,7 +20,7 @@ enum FirstFailure {
     static func ending(about verdict: RunVerdict, departure: String?) -> [String] {
         let question: String? = verdict.beginning == nil ? verdict.failure?.question : nil
         let fact: FailureReport.Fact? =
-            departure.map { .init(.departure, $0) } ?? question.map { .init(firstQuestionsOf: $0) }
+            departure.map { .init(.departure, $0) } ?? question.map { .init(.check, $0) }
         return fact?.lines(width: LineWidth.ofText) ?? []
     }
 

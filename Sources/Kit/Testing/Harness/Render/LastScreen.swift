@@ -17,7 +17,9 @@ struct LastScreen {
     /// In 24 rows, this leaves one for the cursor, and one for the last line of `labs watch` or of make.
     static let height: Int = 22
     /// The rows that a fact keeps on a crowded screen, as long as other facts can be shortened.
-    private static let reservedRows: [FailureReport.Fact.Kind: Int] = [.departure: .max, .exchange: .max, .problem: 2]
+    private static let reservedRows: [FailureReport.Fact.Kind: Int] = [
+        .departure: .max, .exchange: .max, .warning: 4, .problem: 2,
+    ]
 
     private var height: Int { max(Self.height, (style?.rows ?? 0) - 2) }
 
@@ -62,10 +64,12 @@ struct LastScreen {
 
     private func rows(of lines: [String]) -> Int { lines.reduce(0) { $0 + max(1, ($1.columns + width - 1) / width) } }
 
-    /// Shortens the longest paragraphs until all fit, at first without touching the rows that they reserve.
+    /// Shortens the longest paragraphs until all fit, at first without touching the rows that they reserve. No question
+    /// is shortened, because any of them may name the mistake.
     private func fitting(_ facts: [FailureReport.Fact], into room: Int) -> [FailureReport.Fact] {
         var heights: [Int] = facts.map { min(rows(of: $0.lines(width: width)), height) }
-        for least in [facts.map { Self.reservedRows[$0.kind] ?? 1 }, facts.map { _ in 1 }] {
+        let fewest: [Int] = facts.map { rows(of: shortened($0, to: 1).lines(width: width)) }
+        for least in [zip(facts, fewest).map { max(Self.reservedRows[$0.kind] ?? 1, $1) }, fewest] {
             while heights.reduce(0, +) > room {
                 let spare: [Int] = heights.indices.reversed().filter { heights[$0] > least[$0] }
                 guard let index = spare.max(by: { heights[$0] < heights[$1] }) else { break }
@@ -76,10 +80,15 @@ struct LastScreen {
     }
 
     private func shortened(_ fact: FailureReport.Fact, to height: Int) -> FailureReport.Fact {
-        var words: [Substring] = fact.text.prefix(height * width).split(whereSeparator: \.isWhitespace)
+        var (words, questions): ([Substring], [Substring]) = fact.parts
+        // Questions that would fill the screen are all left above it. They may be a long value with a question mark.
+        if questions.joined(separator: " ").count > width * self.height / 2 { questions = [] }
+        words = words.joined(separator: " ").prefix(height * width).split(separator: " ")
         var short: FailureReport.Fact = fact
-        while rows(of: short.lines(width: width)) > height, words.popLast() != nil {
-            short = FailureReport.Fact(fact.kind, words.joined(separator: " ") + " ... (more above)")
+        if words.isEmpty, !questions.isEmpty { return fact }
+        for count in (0..<max(1, words.count)).reversed() where rows(of: short.lines(width: width)) > height {
+            let kept: [Substring] = words.prefix(count) + ["... (more above)"] + questions
+            short = FailureReport.Fact(fact.kind, kept.joined(separator: " "))
         }
         return short
     }

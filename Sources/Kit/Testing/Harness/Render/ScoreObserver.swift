@@ -30,10 +30,12 @@ final class ScoreObserver: NSObject, XCTestObservation {
         }
         let isPicked =
             isOver && !environment.isGradingSubmission && entries.first.map { SelectedTests.isPicked($0.test) } == true
+        let solution: String = ProcessInfo.processInfo.environment["LAB_SOLUTION", default: ""]
+        let isOwn: Bool = solution.isEmpty || solution.split(separator: "/").filter { $0 != "." } == ["Labs"]
         var summary = Summary(
             entries: entries, seeds: environment.seeds.count, profile: environment.profile,
             safetyCap: environment.safetyCap, course: course, isPicked: isPicked, isOver: isOver,
-            isHandedIn: ProcessInfo.processInfo.environment["LAB_SOLUTION", default: ""].isEmpty,
+            isHandedIn: isOwn, otherSolution: isOwn ? nil : solution,
             stopsEarly: environment.failures != nil && !environment.isGradingSubmission)
         summary.ownEntries = all.filter { !$0.isScored }
         if !environment.isGradingSubmission, !entries.isEmpty {

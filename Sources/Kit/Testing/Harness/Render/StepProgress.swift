@@ -168,10 +168,8 @@ struct StepProgress {
         guard let own = page(entry.test), entry.beginning == nil, let citation = entry.worst?.citation else {
             return nil
         }
-        // A departure from a later step's rule is only to be expected.
-        if let found = entry.report?.lesson.flatMap(own.place),
-            (found.page.lab, found.step.number) <= (own.lab, step.number)
-        {
+        // The report names this step too.
+        if let found = entry.report?.lesson.flatMap(own.place) {
             return (found.page.lab, found.step.number) == (own.lab, step.number) ? nil : found
         }
         guard let found = own.step(teaching: citation, violatedIn: entry.test), found.number != step.number else {
@@ -286,8 +284,8 @@ struct StepProgress {
             countsTests ? " (\(results.count { !isOpen($0) }) of \(counted(results.count, "test")) done)" : ""
         guard chosen == nil else { return advice("Next, finish \(name)\(share):", read: step, run: step) }
         let group: [LabPage.Step] = own.group(endingWith: step)
-        // A crash or a safety violation shows that the earlier steps of the group have code.
-        guard group.count > 1, focus.failures.allSatisfy(\.citation.canBeExpected) else {
+        // A crash, a safety violation or a departure shows that the earlier steps of the group have code.
+        guard group.count > 1, focus.report?.lesson == nil, focus.failures.allSatisfy(\.citation.canBeExpected) else {
             return advice("Next is \(name)\(share):", read: step, run: step)
         }
         let titles: String = group.map(\.title).joined(separator: "; ")

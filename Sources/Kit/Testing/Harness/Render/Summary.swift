@@ -20,6 +20,8 @@ struct Summary {
     var isOver: Bool = true
     /// Whether the solution is the one that `labs pack` hands in.
     var isHandedIn: Bool = false
+    /// The value of `LAB_SOLUTION`, unless the code is the student's own.
+    var otherSolution: String?
     /// Whether the user has asked to skip seeds after a failure.
     var stopsEarly: Bool = false
     /// The results of the student's own tests, which stay out of the score.
@@ -58,8 +60,10 @@ struct Summary {
             : focus?.report == nil ? [""] + section(ofWarnings: warnings) : []
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
+            + (otherSolution.map { $0 == "reference" ? ", of the reference" : ", of the solution in \($0.plain)" } ?? "")
         let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
-        let next: [String] = otherAccident + buildAdvice + (isOver ? extraAdvice + staticCheck + nextStep : [])
+        let next: [String] =
+            otherAccident + buildAdvice + (isOver ? turnToOwnCode ?? extraAdvice + staticCheck + nextStep : [])
         guard let report = focus?.report else {
             return TestSummary(
                 lines: overview + (style?.lines(ofHeading: heading) ?? [heading]) + score.map(\.line) + next)
@@ -246,6 +250,21 @@ struct Summary {
     }
 
     // MARK: - The next step
+
+    /// The steps that the reference passes say nothing about the student's progress. Nil for another solution.
+    private var turnToOwnCode: [String]? {
+        guard otherSolution == "reference", progress.focus == nil,
+            let first = ordered.first(where: { page($0.test) != nil })
+        else { return nil }
+        var setup: CommandSetup = .ofTests
+        setup.apply(["LAB_SOLUTION": "", "LAB_ONLY": LabName.lab(of: first.part) ?? ""])
+        setup.layout = setup.layout.map { BuildLayout($0.system, scratch: ".build") }
+        let variables: [String] = step.map { ["\(StepSelection.variable)=\($0)"] } ?? []
+        return [
+            "The reference passes. Next, test your own code in Labs, without LAB_SOLUTION:",
+            SuggestedCommand(variables: variables, filter: first.part, in: setup).line,
+        ]
+    }
 
     private var nextStep: [String] {
         // A step is not done until it has passed with the usual seeds.

@@ -91,7 +91,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
     /// Runs the scenario in a world.
     /// - Returns: the cluster, the finding that fails the test, and all other findings.
     func simulate(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
-        world.findings.ruling = judge.ruling
+        world.findings.ruling = judge.rememberingRulings()
         world.findings.keepsExpectations = keepsExpectations
         world.simulator.didFail = RunHooks.didFail
         CurrentRun.world = world

@@ -50,6 +50,8 @@ struct LabPage {
     /// The name of the lab's folder.
     let lab: String
     private(set) var steps: [Step] = []
+    /// The first cells of the tables outside its steps, among them the numbers of its own requirements.
+    private var rowNames: Set<Substring> = []
 
     init(lab: String, text: String) {
         self.lab = lab
@@ -62,6 +64,7 @@ struct LabPage {
             } else if line.hasPrefix("## ") {
                 isInStep = false
             }
+            if !isInStep, line.hasPrefix("| ") { rowNames.insert(line.dropFirst(2).prefix { $0 != " " }) }
             guard isInStep, let last = steps.indices.last else { continue }
             isInList = line.hasPrefix("**Tests:**") || isInList && !line.isEmpty && !line.hasPrefix("#")
             if isInList {
@@ -148,6 +151,12 @@ struct LabPage {
         let found: Step? = all.last { $0.number <= firstStep(running: test)?.number ?? 0 } ?? all.first
         // A stall is also what an unwritten step looks like, so it is no reason to go back.
         return citation.severity == .liveness && found?.number ?? 0 < own.number ? nil : found
+    }
+
+    /// Nil if no step cites the requirement, or if an earlier lab has already taught it.
+    func firstStep(teaching citation: Citation) -> Step? {
+        guard let requirement = citation.requirement, rowNames.contains(requirement[...]) else { return nil }
+        return steps.first { $0.teaches(requirement) }
     }
 
     /// Finds a lesson on this page's track. The pages of another track link to the steps that they borrow.

@@ -27,7 +27,7 @@ stages=(
     "quick tests requirements | darwin"
     # From `docs` on, the left lane builds other things in .build/reference. Where it also adds folders to Tests/Hidden,
     # the right one works on snapshots.
-    "variables determinism manifest package docs bench isolated portable play puzzles | pack course editor toy"
+    "variables determinism manifest package docs bench isolated portable play puzzles | pack course editor toy rebuilds"
     # The right lane grades in GRADE_HOME.
     "profiles marks calibration fast zoo search poor | installed faulty scores swiftbuild serve"
     # These steps mostly use one core. `cheats` would blame a submission for the processes and mounts of any other step
@@ -43,7 +43,7 @@ declare -A suites=(
     [test-all]=${all[*]/quick/}
 )
 suites[test-builds]="${suites[ci]} variables manifest determinism docs bench isolated portable play
-    puzzles pack course editor toy marks fast zoo search poor installed faulty scores swiftbuild serve"
+    puzzles pack course editor toy rebuilds marks fast zoo search poor installed faulty scores swiftbuild serve"
 
 is_full=false
 declare -A chosen=()

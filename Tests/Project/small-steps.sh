@@ -77,6 +77,16 @@ step_scores() { sampled grade.sh --sample; }
 step_serve() { widened serve.sh; }
 step_swiftbuild() { widened swiftbuild.sh; }
 
+step_rebuilds() {
+    if "$is_full"; then
+        Tests/Project/rebuilds.sh 100
+        Tests/Project/rebuilds.sh 20 2 --build-system swiftbuild
+        Tests/Project/rebuilds.sh 10 3 -c release
+    else
+        Tests/Project/rebuilds.sh
+    fi
+}
+
 step_determinism() {
     expect 0 "20 (test, seed) pairs of 20 tests ran again" "$LABS" determinism --graders "$graders" --pairs 20
 }

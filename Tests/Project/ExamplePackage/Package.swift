@@ -1,7 +1,10 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-let settings: [SwiftSetting] = [.enableUpcomingFeature("NonisolatedNonsendingByDefault")]
+let settings: [SwiftSetting] = [
+    .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
+    .unsafeFlags(["-driver-batch-count", "1"]),
+]
 let package: Package = Package(
     name: "Register",
     dependencies: [.package(url: "https://example.com/quorum.git", branch: "main")],

@@ -5,6 +5,7 @@ set -euo pipefail
 kit=$(cd "${1:?usage: own-tests.sh KIT}" && pwd)
 # shellcheck source=Tests/Project/expect.sh
 . "$(dirname "$0")/expect.sh"
+runner=$(realpath "$(dirname "$0")/runner.sh")
 cd "$kit"
 own=Tests/Lab2RaftTests log=Labs/Lab2Raft/Log.swift
 holds "the kit has no own tests yet" test ! -e "$own" -a ! -e Tests/MyTests
@@ -54,6 +55,7 @@ expect 0 "Executed 2 tests, with 0 failures" "${swift_test[@]}" --filter Lab2Raf
 holds "Swift Testing runs too" grep -q 'Test emptyLog() passed' "$work/output"
 holds "there is no other warning" test -z "$(grep warning: "$work/output" | grep -v 'among the graders')"
 holds "there is no score" lacks Score
+expect 0 "Test emptyLog() passed" "$runner" .build/debug
 expect 1 "A write was lost." "${swift_test[@]}" --skip-build --filter 'Lab2A|Lab2RaftTests'
 holds "they neither raise nor cap the score" test "$(score)" = "$without"
 

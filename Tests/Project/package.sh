@@ -8,6 +8,7 @@ work=$PWD/.build/package
 example=$PWD/Tests/Project/ExamplePackage
 bugs=$PWD/Tests/Project/ExampleBugs
 docs=$PWD/Sources/Docs
+runner=$PWD/Tests/Project/runner.sh
 unset "${!LAB_@}"
 rm -rf "$work"
 mkdir -p "$work/quorum" "$work/register"
@@ -53,6 +54,7 @@ done
 depend "url: \"file://$work/quorum\", branch: \"main\""
 expect 0 "4 of 4 scenarios passed" swift test --cache-path "$work/cache"
 holds "it builds without a warning" lacks warning:
+expect 69 "Test run with 0 tests" "$runner" .build/debug
 if [ "${1:-}" != --sample ]; then expect 0 "4 of 4 scenarios passed" env LAB_SEEDS=2000 swift test; fi
 
 plant backup-is-not-awaited

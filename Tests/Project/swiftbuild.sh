@@ -89,6 +89,9 @@ tests=$("$native" --list-tests | grep ^Lab2ATests | paste -s -d ,)
 LAB_RESULTS=$work/native.jsonl expect 0 "Lab2A: " "$native" "$tests"
 holds "both build systems make the same runs" \
     cmp <(without_times "$work/native.jsonl") <(without_times "$work/swiftbuild.jsonl")
+expect 69 "Test run with 0 tests" env LD_DEBUG=bindings .build/out/Products/Debug*/Lab2ATests-test-runner \
+    --testing-library swift-testing
+holds "a runner starts Swift Testing through AsyncMain" grep -q 'runner .* to .*/Lab2ATests.so .*_runAsyncMain' "$work/output"
 
 export IDLE=1
 expect 1 "failed: noLeader" patiently swift test --skip-build

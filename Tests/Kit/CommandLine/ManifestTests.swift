@@ -94,6 +94,15 @@ final class ManifestTests: ProcessTestCase {
         }
     }
 
+    /// No code imports that module, so no build would fail without it.
+    func testUsersTestsLinkAsyncMain() throws {
+        try write("import Testing\n", to: "kit/Tests/Lab2RaftTests/Tests.swift")
+        try write("import LabHarness\n", to: "kit/Tests/Hidden/Exam/Tests.swift")
+        let linking = try manifest().targets.filter { $0.dependencies.contains { $0["byName"]?.first == "AsyncMain" } }
+        let wanted: Set<String> = ["OwnLab2RaftTests", "Exam", "HiddenTests", "Harness", "ProtocolTesting"]
+        XCTAssertEqual(wanted.subtracting(linking.map(\.name)), [])
+    }
+
     /// The graders need an explicit dependency on `SimulatedWorld`. They import it through a re-export, which SwiftPM
     /// ignores when it decides what to recompile.
     func testAnUpdateOfTheKitCompilesTheGradersAgain() throws {

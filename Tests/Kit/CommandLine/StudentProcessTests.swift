@@ -256,6 +256,35 @@ final class StudentProcessTests: ProcessTestCase {
             ["seed= seeds=1", "seed= seeds=7", "seed=2 seeds=", "seed=2 seeds=", "seed= seeds=1", "seed= seeds=7"])
     }
 
+    func testWatchShowsAFailureBeforeItsReport() throws {
+        // No report ever comes. The first replay does not even give a result.
+        let script: String = #"""
+            #!/bin/sh
+            if [ "$1" = --list-tests ]; then echo Lab2ATests.T/testA; exit; fi
+            if [ -n "$LAB_SEED" ] && [ ! -e Labs/Another.swift ]; then exec sleep 600; fi
+            echo '{"test":"'$1'","seed":1,"passed":false,"points":1,"virtualSeconds":1,"servers":1,"rpcs":1,' \
+                '"bytes":1,"commits":1,"digest":"","wallMilliseconds":1,"failure":{"kind":"tooSlow","nodes":[],' \
+                '"virtualTime":1,"message":"'"step=$LAB_STEP seed=$LAB_SEED."'"}}' >>"$LAB_RESULTS"
+            exec sleep 600
+            """#
+        try write(script, to: "mock.xctest")
+        XCTAssertEqual(chmod("\(folder)/mock.xctest", 0o755), 0)
+        try write("", to: "Labs/Saved.swift")
+        let watch = try start(
+            [tools, "watch", "Lab2A", "--graders", "\(folder)/mock.xctest"],
+            environment: ["QUORUM_KIT": folder, "LAB_STEP": "3"])
+        defer { watch.interrupt() }
+        func wait(for problem: String) throws {
+            let text: String = "testA fails with seed 0x1: tooSlow\n  \(problem)"
+            let deadline: Date = Date() + 120
+            while try !contents(of: "output").contains(text), watch.isRunning, Date() < deadline { usleep(100_000) }
+            try expect(file: "output", contains: text)
+        }
+        try wait(for: "step=3 seed=.")
+        try write("", to: "Labs/Another.swift")
+        try wait(for: "step=3 seed=1.")
+    }
+
     #if os(Linux)
         func testGradersEndHoweverWatchEnds() throws {
             // These graders would outlast the test.

@@ -25,6 +25,7 @@ struct WatchRound {
         return try run(tests, ["LAB_SEEDS": "\(seeds)"], isShown: seeds == screen.seeds) { results, progress in
             screen.add(results, progress: progress)
             if !screen.showsReport, let failed = results.first(where: { !$0.passed }) {
+                screen.announce(failed)
                 try replay(failed, on: &screen)
             }
         }
@@ -33,7 +34,8 @@ struct WatchRound {
     /// Repeats one run, and shows its report if it fails.
     private func replay(_ failed: ResultLine, on screen: inout WatchScreen) throws {
         screen.willReplay(failed)
-        let ending: Ending = try run([failed.test], ["LAB_SEED": "\(failed.seed)"], isShown: true) { _, progress in
+        let ending: Ending = try run([failed.test], ["LAB_SEED": "\(failed.seed)"], isShown: true) { runs, progress in
+            if let again = runs.first(where: { !$0.passed }) { screen.announce(again) }
             screen.showDelay(progress)
         }
         // The score of that one run would mislead.

@@ -2,7 +2,7 @@ import Foundation
 import GradePolicy
 import RunRecord
 
-/// The display of `labs watch`: the first failure's report, and later the summary of `swift test`.
+/// The display of `labs watch`: the first failure, then its report, and later the summary of `swift test`.
 /// A terminal also shows a line of progress.
 struct WatchScreen {
     let lab: String
@@ -18,6 +18,11 @@ struct WatchScreen {
     /// The tests that have failed since the last save.
     private var failed: Set<String> = []
     private var start: Date = Date()
+    /// The lines about a failure whose report has yet to come.
+    private var notice: [String]?
+
+    /// Leaves room for the notice's heading and for progress, however long a failure's message is.
+    private static let mostProblemRows: Int = 12
 
     init(lab: String, seeds: Int) {
         self.lab = lab
@@ -27,11 +32,24 @@ struct WatchScreen {
     /// Called when a file is saved.
     mutating func begin() {
         showsReport = false
+        notice = nil
         failed = []
         haveAllPassed = false
         start = Date()
         if Terminal.isOutput { show([lab]) }
         showProgress("building ...")
+    }
+
+    /// Shows a failure at once, because its report takes several more runs.
+    mutating func announce(_ run: ResultLine) {
+        guard notice == nil, let failure = run.failure else { return }
+        let heading: String =
+            "\(lab): \(TestName(run.test).method) fails with seed 0x\(String(run.seed, radix: 16)): \(failure.kind)"
+        var problem: [String] = Terminal.paragraph(failure.message.plain)
+        if problem.count > Self.mostProblemRows { problem = problem.prefix(Self.mostProblemRows - 1) + ["  ..."] }
+        let lines: [String] = [Terminal.folded(heading)] + problem + ["Its report follows.", ""]
+        notice = lines
+        show(lines)
     }
 
     mutating func willReplay(_ failed: ResultLine) {
@@ -41,6 +59,7 @@ struct WatchScreen {
 
     /// - Parameter report: nil if the run has passed.
     mutating func didReplay(report: [String]?) {
+        notice = nil
         if let report {
             showsReport = true
             if let lastFailure { failed.insert(lastFailure.test) }
@@ -66,7 +85,7 @@ struct WatchScreen {
     /// Passes on what the graders say about a slow test, unless that would push a report out of view.
     func showDelay(_ progress: [String]) {
         guard Terminal.isOutput, !showsReport, !progress.isEmpty else { return }
-        showProgress("")
+        if let notice { show(notice) } else { showProgress("") }
         for line in progress { print(Terminal.folded(line)) }
     }
 

@@ -94,6 +94,15 @@ final class CompareTests: XCTestCase {
         XCTAssert(try links("4B.5", in: "Lab4ShardKV").contains("ShardStore.awaits"))
     }
 
+    func testThePlaceThatResetsTheStateIsIncluded() throws {
+        for (number, function) in [
+            ("2A.3", "RaftCore.startElection"), ("2A.4", "RaftCore.startElection"),
+            ("2A.8", "Raft.restartElectionTimer"), ("2B.10", "PeerProgress.init"), ("2B.22", "RaftCore.followLeader"),
+        ] {
+            XCTAssert(try links(number, in: "Lab2Raft").contains(function), number)
+        }
+    }
+
     func testAnEnumCaseIsNotACall() {
         for (body, callees) in [("send(.snapshot(1))", []), ("raft.snapshot(1)", ["B.snapshot"])] {
             let source: String =

@@ -24,11 +24,12 @@ for name; do
     for file in .build/poor/Lab2Raft/*; do
         cmp -s "$file" "$solution/Lab2Raft/${file##*/}" || cp "$file" "$solution/Lab2Raft/"
     done
-    LAB_ONLY=Lab2 LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path "$zoo_scratch" >.build/poor/build.log 2>&1 || {
+    # The whole lab's costs are compared, but 2A's tests are enough, and a poor Raft makes the others slow.
+    LAB_ONLY=Lab2A LAB_SOLUTION=$solution swift build --build-system native --build-tests --scratch-path "$zoo_scratch" >.build/poor/build.log 2>&1 || {
         tail -n 20 .build/poor/build.log
         exit 1
     }
-    "$project_labs" compare Lab2A --seeds 3 --graders "$zoo_scratch"/debug/QuorumPackageTests.xctest \
+    "$project_labs" compare Lab2 --seeds 3 --graders "$zoo_scratch"/debug/QuorumPackageTests.xctest \
         --with "$project_graders" >.build/poor/compare.log
     missing=$(sed -nE 's/^(Reason|Link): //p' "$patch" | while read -r text; do
         grep -qF -- "$text" .build/poor/compare.log || echo "$text"

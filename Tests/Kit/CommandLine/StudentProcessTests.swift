@@ -149,7 +149,7 @@ final class StudentProcessTests: ProcessTestCase {
             [
                 (
                     ["Lab2A", "--seeds", "1", "--html", "a.html", "--json", "a.json"] + same, 0,
-                    "a command is committed"
+                    "the first leader is elected"
                 ),
                 (["testReElection", "--seed", "2", "--html", "both.html"] + same, 0, "both.html"),
                 (["testReElection", "--seed", "2"] + same, 0, "do not diverge"),
@@ -165,6 +165,19 @@ final class StudentProcessTests: ProcessTestCase {
         try expect(file: "a.html", contains: "None from the rules that were checked.")
         try expect(file: "a.json", contains: #""isWorse" : false"#)
         try expect(file: "both.html", contains: "</html>")
+    }
+
+    func testCompareLeavesOutTheCostsOfLaterParts() throws {
+        for (part, kept, omitted) in [
+            ("Lab2A", "requests in an idle second", "a command is committed"),
+            ("Lab2B", "a command is committed", "saves in an idle second"), ("Lab6A", "readIndex", "followerLease"),
+        ] {
+            let files: [String] = ["--html", "a.html", "--json", "a.json", "--graders", graders, "--with", graders]
+            let output: String = try expect([labs, "compare", part, "--seeds", "1"] + files, 0)
+            for text in try [output, contents(of: "a.html"), contents(of: "a.json")] {
+                XCTAssert(text.contains(kept) && !text.contains(omitted), text)
+            }
+        }
     }
 
     func testLinksAreCheckedAndNeedTheReference() throws {

@@ -16,6 +16,8 @@ public struct Experiment: Codable, Hashable, Sendable {
     public var events = 0
     /// Whether to measure the solution instead of running the test.
     public var isMeasured = false
+    /// The part to measure, such as `Lab2A`; nil for the whole lab.
+    package var measuredPart: String?
     /// Whether to perform the seed's whole series of runs, as grading does, and return the failing run.
     public var isSeries: Bool = false
 

@@ -68,6 +68,11 @@ public struct Yardstick: Codable, Sendable, Equatable {
         self.figures = figures
         self.reasons = reasons
     }
+
+    /// The same yardstick with only some of its metrics. A cause whose signs are left out never applies.
+    package func keeping(where isKept: (_ figure: String) -> Bool) -> Yardstick {
+        Yardstick(subject: subject, figures: figures.filter { isKept($0.name) }, reasons: reasons)
+    }
 }
 
 /// The measurements of one solution.
@@ -90,4 +95,9 @@ public struct Measured: Codable, Sendable {
 
     /// Adds the samples from another run of the same solution.
     public mutating func merge(_ other: Measured) { samples.merge(other.samples, uniquingKeysWith: +) }
+
+    /// These measurements, without the metrics that another yardstick lacks.
+    package func limited(to other: Yardstick) -> Measured {
+        Measured(by: yardstick.keeping(where: Set(other.figures.map(\.name)).contains), samples: samples)
+    }
 }

@@ -15,11 +15,13 @@ extension RaftCluster: MeasuredCluster {
         world.setLatency(.milliseconds(5) ... .milliseconds(5))
         for server in 0..<size { setServicePause(.zero, of: server) }
         var leader = try await electLeader(among: Array(0..<size)) { meter.note($0, as: Raft5.elect) }
-        try await measureSingleCommands(meter, leader)
-        try await measureTraffic(meter, leader)
-        try await measureCrowd(meter, leader)
+        if meter.wants(Raft5.commit) {
+            try await measureSingleCommands(meter, leader)
+            try await measureTraffic(meter, leader)
+            try await measureCrowd(meter, leader)
+        }
         try await measureIdling(meter)
-        try await measureCatchUp(meter, leader)
+        if meter.wants(Raft5.catchUp) { try await measureCatchUp(meter, leader) }
         for _ in 0..<3 {
             let old = leader
             disconnect(old)
@@ -30,8 +32,8 @@ extension RaftCluster: MeasuredCluster {
             // Let the old leader learn of the new term, and the cluster settle.
             try await sleep(for: .seconds(1))
         }
-        try await measureRepair(meter)
-        try await measureRecovery(meter)
+        if meter.wants(Raft5.repair) { try await measureRepair(meter) }
+        if meter.wants(Raft5.recovery) { try await measureRecovery(meter) }
     }
 
     /// Waits for a leader, and passes the elapsed time to `tell`.

@@ -16,6 +16,10 @@ enum Raft5 {
     static let idleRequests: String = "requests in an idle second"
     static let repair: String = "round trips to repair \(conflictLength) conflicting entries"
 
+    static let ofReplication: [String] = [commit, requests, bytes, crowd, crowdRequests, repair]
+    /// The server that catches up has restarted, so it needs its disk.
+    static let ofPersistence: [String] = [saved, idleSaves, catchUp, recovery]
+
     static let conflictLength: Int = 50
 
     private static let core = "Sources/Lab2Raft/Reference/RaftCore.swift"
@@ -111,4 +115,12 @@ enum Raft5 {
 
 extension RaftCluster {
     package static var yardstick: Yardstick { Raft5.yardstick }
+
+    package static func figures(after part: String) -> [String] {
+        switch Stage(reachedIn: part) {
+        case .election: Raft5.ofReplication + Raft5.ofPersistence
+        case .replication: Raft5.ofPersistence
+        case .persistence: []
+        }
+    }
 }

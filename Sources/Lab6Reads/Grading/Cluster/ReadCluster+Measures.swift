@@ -24,9 +24,17 @@ extension ReadCluster: MeasuredCluster {
         return Yardstick(subject: "What a get costs", figures: figures, reasons: rows.flatMap(reasons))
     }
 
+    package static func figures(after part: String) -> [String] {
+        guard part == "Lab6A" else { return [] }
+        let modes: [ReadMode] = [.lease, .followerLease]
+        return measuredSetups.flatMap { setup in modes.flatMap { figures(of: name($0, 1, setup.servers)) } }
+    }
+
+    private static func figures(of row: String) -> [String] { columns.map { "\(row): \($0)" } }
+
     /// Explains only the first of a mode's metrics that is worse than the reference's.
     private static func reasons(of row: String) -> [Yardstick.Reason] {
-        let all = columns.map { "\(row): \($0)" }
+        let all: [String] = figures(of: row)
         let sentences = [
             "a server is asked twice, or asked when it is not needed.",
             "the get waits unnecessarily, for example for the next heartbeat.",
@@ -43,13 +51,13 @@ extension ReadCluster: MeasuredCluster {
     package func measure(with meter: Meter) async throws {
         try await makeClient().put("x", "1")
         for (mode, count) in Self.gets {
+            let figures: [String] = Self.figures(of: Self.name(mode, count, size))
+            guard figures.contains(where: meter.wants) else { continue }
             // An unimplemented mode never answers, but the others can still be measured.
             _ = try? await world.ends(within: .seconds(10)) {
                 let cost = try await self.measure(mode, reads: count)
                 let values = [cost.messages, cost.roundTrips, Double(cost.entries), Double(cost.saves)]
-                for (column, value) in zip(Self.columns, values) {
-                    meter.note(value, as: "\(Self.name(mode, count, self.size)): \(column)")
-                }
+                for (figure, value) in zip(figures, values) { meter.note(value, as: figure) }
             }
         }
     }

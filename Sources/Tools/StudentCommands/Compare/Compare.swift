@@ -30,7 +30,7 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     var violations: [ViolatedRequirement] = search.violations
     note.print(CompareReport.overview(of: violations))
     note.say("comparing some runs with the paper")
-    let departures: DepartureSearch? = try DepartureSearch(grader, after: search.results)
+    let departures: DepartureSearch? = try DepartureSearch(grader, part: options.part, after: search.results)
     note.print(departures?.lines ?? [])
     try addLayers(to: &violations, of: grader, options, note)
 
@@ -158,6 +158,9 @@ struct CompareOptions {
                 "\(name) is not a lab. Name a lab such as Lab2, or add --seed S to compare runs of a test.", status: 2)
         }
     }
+
+    /// The part that is compared, such as `Lab2A`; nil for a whole lab.
+    var part: String? { LabName(name)?.isPart == true ? name : nil }
 
     /// The display name of the other solution.
     var otherName: String {

@@ -19,7 +19,8 @@ struct DepartureSearch: Encodable {
     private(set) var gaps: [String] = []
 
     /// Runs the busiest of each part's short tests again. Nil if the lab compares no steps with a paper.
-    init?(_ grader: Grader, after results: [ResultLine]) throws {
+    /// - Parameter part: the last part whose rules apply; nil for all.
+    init?(_ grader: Grader, part: String?, after results: [ResultLine]) throws {
         let short: [ResultLine] = results.filter { $0.passed && $0.seed == 1 && $0.rpcs <= Self.mostRPCs }
             .sorted { ($1.rpcs, $0.test) < ($0.rpcs, $1.test) }
         let chosen: [String] = Dictionary(grouping: short.map(\.test)) { TestName($0).coursePart }.values
@@ -27,7 +28,9 @@ struct DepartureSearch: Encodable {
         guard !chosen.isEmpty else { return nil }
         let folder: TemporaryFolder = try TemporaryFolder()
         defer { folder.remove() }
-        let environment: [String: String] = ["LAB_TRACE": folder.path, "LAB_SEED": "1", Conformance.variable: "1"]
+        let environment: [String: String] = [
+            "LAB_TRACE": folder.path, "LAB_SEED": "1", Conformance.variable: "1", Conformance.partVariable: part ?? "",
+        ]
         _ = try grader.start(chosen, environment: environment).finish()
         for test in chosen {
             let file: URL = folder.url(of: test.replacing("/", with: ".") + "-0x1.jsonl")

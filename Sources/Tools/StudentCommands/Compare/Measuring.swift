@@ -87,7 +87,9 @@ struct Measuring {
         try kept.value("costs", make: measureOther).compactMap { baseline in
             note.say("measuring your solution")
             guard let mine = try measure(baseline.test, bundles.0, seeds: seeds) else { return nil }
-            let other: Measured = baseline.measured
+            var other: Measured = baseline.measured
+            // An older kit's graders measure later parts too, and a value that only they have would count as worse.
+            if options.part != nil, let own = mine.measured { other = other.limited(to: own.yardstick) }
             let comparison: Comparison = Comparison(
                 of: mine.measured ?? Measured(by: other.yardstick, samples: [:]), with: other, problem: mine.problem)
             show(comparison)
@@ -139,6 +141,7 @@ struct Measuring {
             (1...seeds).map {
                 var experiment = Experiment(seed: UInt64($0))
                 experiment.isMeasured = true
+                experiment.measuredPart = options.part
                 return experiment
             }, until: { _, _ in Interruption.isAsked })
         try Interruption.check()

@@ -67,6 +67,8 @@ package struct Stall: Sendable {
 package struct Conformance: Sendable {
     /// If this environment variable is 1, the records of runs that pass have the result too.
     package static let variable: String = "QUORUM_CHECK_STEPS"
+    /// If this environment variable names a part, such as `Lab2A`, the rules of later parts are not applied.
+    package static let partVariable: String = "QUORUM_CHECKED_PART"
     /// How many departures are shown for a failure.
     package static let mostShown: Int = 3
 

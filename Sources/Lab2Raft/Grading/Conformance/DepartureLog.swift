@@ -1,3 +1,4 @@
+import Foundation
 import Harness
 import RunRecord
 
@@ -13,6 +14,8 @@ final class DepartureLog {
 
     private let names: [String]
     private let numbers: [Int]
+    /// The last stage whose rules apply. Only `labs compare` leaves any out.
+    private let lastStage: Stage = Stage(reachedIn: ProcessInfo.processInfo.environment[Conformance.partVariable])
     private var found: [(rule: RuleWording, fact: String, place: Place)] = []
     /// The names for want of which a rule was skipped.
     var missing: Set<PaperName> = []
@@ -25,7 +28,7 @@ final class DepartureLog {
 
     /// The first rule that a step departs from. The later ones would mostly describe the same mistake.
     func firstDeparture<Step>(of step: Step, from rules: [PaperRule<Step>]) -> (rule: RuleWording, fact: String)? {
-        for rule in rules {
+        for rule in rules where lastStage.includes(rule.wording(step).lesson) {
             do {
                 if let fact = try rule.departure(step) { return (rule.wording(step), fact) }
             } catch {
@@ -74,7 +77,8 @@ final class DepartureLog {
 
     /// A sentence about the rules that were skipped, if any.
     var gap: String? {
-        let list: [String] = PaperName.allCases.filter(missing.contains).map(\.rawValue)
+        let needed: Set<PaperName> = missing.subtracting(lastStage == .election ? PaperName.variables : [])
+        let list: [String] = PaperName.allCases.filter(needed.contains).map(\.rawValue)
         return list.isEmpty
             ? nil
             : "The rules that need these missing or unreadable names of the paper: \(list.joined(separator: ", "))."

@@ -10,6 +10,9 @@ enum PaperName: String, CaseIterable, Error {
 
     static let requests: [PaperName] = [.requestVote, .appendEntries, .installSnapshot]
 
+    /// The leader's variables, which only replication needs.
+    static let variables: [PaperName] = [.nextIndex, .matchIndex]
+
     /// All that a solution may call it. Sources/Docs/debugging.md has the same list.
     var spellings: [String] {
         fullSpellings + fullSpellings.filter { $0.hasSuffix("Index") }.map { $0.replacing("Index", with: "Idx") }

@@ -51,8 +51,8 @@ extension Rubric {
         Requirement(
             "2A.9",
             """
-            A server draws a new timeout for each election. Its timeouts vary by at least 5 ms, and never exceed \
-            2.5 s. They do not grow: after a lost election, they stay below 1.75 times a follower's timeout.
+            A server draws a new timeout for each election; its timeouts vary by at least 5 ms and never exceed 2.5 \
+            s; and after it loses an election, they stay below 1.75 times the timeout of a follower.
             """,
             kinds: [.unsuitableTimeout], isGeneral: true, tests: ["testTimeOutsAreDrawnAnew"]),
         Requirement(
@@ -80,9 +80,9 @@ extension Rubric {
         Requirement(
             "2A.14",
             """
-            An idle leader sends each follower at most ten heartbeats a second, and nothing else. The tests leave a \
-            margin: a leader with four followers may send 60 RPCs in one second, 100 RPCs in two seconds, 750 RPCs \
-            in fifteen seconds, and 40 RPCs right after it has been paused. A follower may send 25 RPCs in two seconds.
+            An idle leader sends each follower at most ten heartbeats a second and nothing else; the tests leave a \
+            margin, and allow a leader of four followers 60 RPCs in one second, 100 RPCs in two seconds, 750 RPCs in \
+            fifteen seconds and 40 RPCs when it resumes after a pause; they allow a follower 25 RPCs in two seconds.
             """,
             kinds: [.tooManyRPCs], tests: ["testWhoLeadsAsksForNoMoreVotes", "testALeaderThatComesBackSendsNoMore"],
             alsoIn: ["testAMuteFollowerStaysQuiet"]),

@@ -60,7 +60,7 @@ struct Summary {
             : focus?.report == nil ? [""] + section(ofWarnings: warnings) : []
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
-            + (otherSolution.map { $0 == "reference" ? ", of the reference" : ", of the solution in \($0.plain)" } ?? "")
+            + (otherSolution.map { ", of the " + ($0 == "reference" ? $0 : "solution in \($0.plain)") } ?? "")
         let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
         let next: [String] =
             otherAccident + buildAdvice + (isOver ? turnToOwnCode ?? extraAdvice + staticCheck + nextStep : [])

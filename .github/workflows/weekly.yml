@@ -1,4 +1,4 @@
-# Runs all checks of `make test-builds`, which take too long for every change.
+# Runs all checks of `make test-builds`, every known bug and every correct alternative. They take too long for every change.
 name: weekly
 on:
   schedule:
@@ -36,5 +36,42 @@ jobs:
         if: failure()
         with:
           name: logs
+          path: .build/project-logs/*.log
+          include-hidden-files: true
+
+  labs:
+    if: ${{ !(github.event.repository.private || github.event.repository.fork) || github.event_name == 'workflow_dispatch' }}
+    runs-on: ubuntu-latest
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+      - id: list
+        run: echo "names=[$(printf '%s\n' Tests/*/Bugs | sed -E 's,Tests/(...[0-9]+).*,"\1",' | uniq | paste -s -d ,)]" >>"$GITHUB_OUTPUT"
+
+  variants:
+    needs: labs
+    strategy:
+      fail-fast: false
+      matrix:
+        lab: ${{ fromJSON(needs.labs.outputs.names) }}
+    runs-on: ubuntu-latest
+    container:
+      image: swift:6.3.1-bookworm
+      options: --init
+    # GitHub ends a job after six hours.
+    timeout-minutes: 350
+    steps:
+      - run: apt-get update && apt-get install --yes make procps
+      - uses: actions/checkout@v5
+      - name: Let git read the checkout, which another user owns
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: Tests/Project/run.sh bugs alternatives
+        env:
+          LAB: ${{ matrix.lab }}
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: logs-${{ matrix.lab }}
           path: .build/project-logs/*.log
           include-hidden-files: true

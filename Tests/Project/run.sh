@@ -1,91 +1,41 @@
 #!/usr/bin/env bash
-# run.sh [SUITE | STEP]...: runs the project's tests. The last line is a summary.
-#   check         the quicker unit tests, and the graders with one seed
-#   test          one build, lint, all unit tests, and the graders with one seed (the default)
-#   ci            the part of test-builds that guards grades and compatibility, which .ci/run adds to test
-#   test-builds   the tests that need further builds, some as samples
-#   test-all      everything, with the full sets
-# A step is a function step_NAME in small-steps.sh, or else the script NAME.sh. Most need the step `build` to have run.
-# With NO_SKIPS=1, a step fails if it skips anything but what needs ../shared or git's history, which a checkout can lack.
+# run.sh [TIER | CHECK | LAB | MODULE]...: runs checks from the table in README.md, with those that they need. The
+# default is the tier `test`. The last line is a summary.
+# With NO_SKIPS=1, a check fails if it skips anything but what needs ../shared or git's history, which a checkout can lack.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 2
-. Tests/Project/expect.sh
-. Tests/Project/small-steps.sh
-. Tests/Project/summary.sh
-. Tests/Project/xctest.sh
+. Tests/Project/Runner/summary.sh
+. Tests/Project/Runner/table.sh
 unset "${!LAB_@}"
 logs=$PWD/.build/project-logs
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none
-make=(make --no-print-directory)
 progress_seconds=15
 if [ -n "${CI:-}" ]; then progress_seconds=120; fi
-
-# The stages run one after another. Each has two lanes, which run side by side. Steps that share a scratch path are in
-# one lane, so that the kit is compiled once for all of them.
-stages=(
-    "build | lint drift"
-    "quick tests requirements | darwin"
-    # From `docs` on, the left lane builds other things in .build/reference. Where it also adds folders to Tests/Hidden,
-    # the right one works on snapshots.
-    "variables determinism manifest package docs bench isolated portable play puzzles | pack course editor toy rebuilds"
-    # The right lane grades in GRADE_HOME.
-    "profiles marks calibration fast zoo search poor | installed faulty scores swiftbuild serve"
-    # These steps mostly use one core. `cheats` would blame a submission for the processes and mounts of any other step
-    # that grades or serves.
-    "steps reports hidden compatibility terminal reference | class cheats"
-    "shards determinism-all bugs |"
-)
-read -rd '' -a all <<<"${stages[*]//|/}"
-declare -A suites=(
-    [check]="build drift quick"
-    [test]="build lint drift tests requirements"
-    [ci]="build package profiles calibration steps reports terminal reference darwin class cheats hidden compatibility"
-    [test-all]=${all[*]/quick/}
-)
-suites[test-builds]="${suites[ci]} variables manifest determinism docs bench isolated portable play
-    puzzles pack course editor toy rebuilds marks fast zoo search poor installed faulty scores swiftbuild serve"
-
-is_full=false
-declare -A chosen=()
-for name in "${@:-test}"; do
-    if [ "$name" = test-all ]; then is_full=true && export FULL_SIZE=1; fi
-    for step in ${suites[$name]:-$name}; do
-        if [[ " ${all[*]} " != *" $step "* ]]; then
-            echo "error: there is no suite or step '$name'. Name some of: ${!suites[*]} ${all[*]}" >&2
-            exit 2
-        fi
-        chosen[$step]=1
-    done
-done
-
-# The steps of `make test` only run what they have built, so they can share the kit that `swift test` has compiled, and
-# work on copies. Other steps build one solution after another and expect to find it in place, so they need a scratch
-# path that no other command uses. Once the project is built there, all steps continue that build.
-is_aside=true
-for step in "${!chosen[@]}"; do
-    if [[ " ${suites[test]} ${suites[check]} " != *" $step "* ]]; then is_aside=false; fi
-done
-# .build/out is swiftbuild's, which shares nothing with the native build system.
-if [ -z "${chosen[build]:-}" ] || [ -z "${chosen[tests]:-}${chosen[quick]:-}" ] ||
-    [ -e .build/reference/debug/labs-all ] || [ -e .build/out ]; then is_aside=false; fi
-products=$PWD/.build/reference/debug
-if "$is_aside"; then products=$PWD/.build/project/programs; fi
-graders=$products/QuorumPackageTests.xctest
 
 # Outside the checkout, which the sandbox's user may be unable to enter.
 temporary=$(mktemp -d) || exit 2
 trap 'rm -rf "$temporary"' EXIT
 chmod 755 "$temporary"
-export GRADE_HOME=${GRADE_HOME:-$temporary/grade}
-# Steps that borrow the project's build link its programs again, so the others use copies.
-copies=$temporary/programs
-export LABS=$copies/labs QUORUM_TOOLS=$copies/labs-all GRADERS=$copies/${graders##*/}
-export SWIFT_EXEC_MANIFEST=$PWD/Tests/Project/manifest-compiler.sh MANIFEST_CACHE=$temporary/manifests
-mkdir "$copies" "$MANIFEST_CACHE"
-# A line for each step, for each XCTest case, and for each test that was skipped.
-touch "$temporary"/{steps,cases,skips}
+# A line for each check that has started or ended, for each XCTest case, and for each test that was skipped.
+touch "$temporary"/{started,checks,cases,skips}
 
-# show_progress STEP: says what the step is doing, until its input ends.
+IFS=', ' read -ra words <<<"${*:-test}"
+for word in "${words[@]}"; do choose_named "${word:-,}"; done
+if [ -n "${chosen[units]:-}" ] && ((${#subjects[@]} == 0)); then choose_tiers check; fi
+if ((${#chosen[@]} == 0)); then refuse "no check guards ${words[*]}. Run make test."; fi
+if ((${#subjects[@]})); then echo "Testing ${subjects[*]}." | fmt; fi
+export SUBJECTS=${subjects[*]} COMPANIONS=${companions[*]} SNAPSHOT=$temporary/snapshot
+if [ "${words[*]}" = check ]; then export CHANGED=$temporary/changed; fi
+
+export GRADE_HOME=${GRADE_HOME:-$temporary/grade}
+copies=$temporary/programs
+if [ -n "${chosen[build]:-}" ]; then
+    export LABS=$copies/labs QUORUM_TOOLS=$copies/labs-all GRADERS=$copies/QuorumPackageTests.xctest
+fi
+export SWIFT_EXEC_MANIFEST=$PWD/Tests/Project/Runner/manifest-compiler.sh MANIFEST_CACHE=$PWD/.build/project/manifests
+mkdir -p "$copies" "$MANIFEST_CACHE"
+
+# show_progress CHECK: says what the check is doing, until its input ends.
 show_progress() {
     local doing
     # A timeout has a status above 128.
@@ -99,28 +49,28 @@ show_progress() {
     done
 }
 
-# run STEP: counts the step as one test, and each XCTest case that it ran as another.
+# run CHECK: counts the check as one test, and each XCTest case that it ran as another.
 run() {
     local work=$logs/$1 log=$logs/$1.log start=$SECONDS status report
     rm -rf "$work"
     mkdir -p "$work"
     {
-        (
-            set -e
-            if declare -F "step_$1" >/dev/null; then "step_$1"; else "Tests/Project/$1.sh"; fi
-        ) >"$log" 2>&1 </dev/null
+        local command=(bash -c "$(command_of "$1")")
+        if [[ ${locks[$1]} == *spare* ]]; then command=(Tests/Project/Runner/build.sh borrow "${command[@]}"); fi
+        WORK=$work "${command[@]}" >"$log" 2>&1 </dev/null
         # Keeps the pipe open until now. The status bypasses it, because a read that times out can lose its input.
         exit "$?"
     } | show_progress "$1"
     status=${PIPESTATUS[0]}
-    if [[ $1 =~ ^(tests|quick|manifest)$ ]]; then cases "$log" >>"$temporary/cases"; fi
+    if [[ $1 =~ ^(tests|units|manifest)$ ]]; then cases "$log" >>"$temporary/cases"; fi
     skips "$log" >>"$temporary/skips"
     if [ -n "${NO_SKIPS:-}" ] && skips "$log" | grep -vE "/shared\b|needs git's history" >/dev/null; then
-        echo "error: this step skipped something, and NO_SKIPS is set" >>"$log"
+        echo "error: this check skipped something, and NO_SKIPS is set" >>"$log"
         status=1
     fi
-    if [ "$status" -eq 0 ]; then echo passed; else echo "failed $1"; fi >>"$temporary/steps"
-    # Printed in one piece, so that the lanes' lines do not mix.
+    if [ "$1:$status" = build:0 ]; then cp .build/project/programs/{labs,labs-all,*.xctest} "$copies"; fi
+    if [ "$status" -eq 0 ]; then echo "passed $1"; else echo "failed $1"; fi >>"$temporary/checks"
+    # Printed in one piece, so that two checks' lines do not mix.
     report=$(
         if [ "$status" -eq 0 ]; then
             echo "ok: $1 ($((SECONDS - start)) s)"
@@ -132,26 +82,42 @@ run() {
     echo "$report"
 }
 
-# lane STEPS: runs those that were chosen.
-lane() {
-    local step
-    for step in $1; do
-        if [ -n "${chosen[$step]:-}" ]; then run "$step"; fi
+# claim: prints the first check whose needs have passed and whose locks are free. It fails if no check can start any more.
+claim() {
+    local name word held='' status=1 started ended
+    flock 9
+    started=" $(xargs <"$temporary/started") " ended=" $(xargs <"$temporary/checks") "
+    for name in $started; do
+        if [[ $ended != *" $name "* ]]; then held+=" ${locks[$name]} " && status=0; fi
     done
+    for name in "${names[@]}"; do
+        if [[ -z ${chosen[$name]:-} || $started == *" $name "* ]] || is_subject "$name"; then continue; fi
+        for word in ${needs[$name]}; do [[ $ended == *" passed $word "* ]] || continue 2; done
+        for word in ${locks[$name]}; do [[ $held != *" $word "* ]] || continue 2; done
+        echo "$name" | tee -a "$temporary/started"
+        return
+    done
+    return "$status"
+} 9>"$temporary/lock"
+
+work() {
+    local name
+    while name=$(claim); do if [ -n "$name" ]; then run "$name"; else sleep 1; fi; done
 }
 
-for stage in "${stages[@]}"; do
-    # A pipeline, because Ctrl-C would not reach jobs in the background.
-    { lane "${stage%|*}" >&3 | lane "${stage#*|}"; } 3>&1
-    if [ "$stage" != "${stages[0]}" ]; then continue; fi
-    if [ -n "${chosen[build]:-}" ] && [ ! -e "$logs/build/built" ]; then break; fi
-    if [ -e "$products/labs-all" ]; then cp "$products"/{labs,labs-all} "$graders" "$copies"; fi
+# Two checks run side by side. This is a pipeline, because Ctrl-C would not reach jobs in the background.
+{ work >&3 | work; } 3>&1
+for name in "${names[@]}"; do
+    if [ -z "${chosen[$name]:-}" ] || is_subject "$name" || grep -q " $name\$" "$temporary/checks"; then continue; fi
+    echo "Not run: $name, which needs${needs[$name]% }"
+    echo failed >>"$temporary/checks"
 done
-count() { cat "$temporary"/{steps,cases} | grep -c "^$1"; }
+count() { cat "$temporary"/{checks,cases} | grep -c "^$1"; }
 slowest <"$temporary/cases"
 count_skips <"$temporary/skips"
+if [ -n "${chosen[units]:-}" ]; then say_what_was_left_out; fi
 sed -n 's/^failed [0-9.]* /Failed test: /p' "$temporary/cases" | head -n 20
-sed -n 's|^failed \(.*\)|Failed step: \1, whose log is .build/project-logs/\1.log|p' "$temporary/steps"
+sed -n 's|^failed \(.*\)|Failed check: \1, whose log is .build/project-logs/\1.log|p' "$temporary/checks"
 echo "It took $SECONDS s, and skipped $(wc -l <"$temporary/skips")."
 echo "$(count passed) passed, $(count failed) failed"
 [ "$(count failed)" -eq 0 ]

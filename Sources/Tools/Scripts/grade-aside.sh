@@ -4,21 +4,15 @@
 # If descriptor 3 is a terminal, the build writes to it.
 set -euo pipefail
 scratch=$1 filter=$2 copy=
-linked=$scratch/debug/QuorumAsidePackageTests.xctest
-trap 'rm -rf "$linked" "$copy"' EXIT
+trap 'rm -rf "$copy"' EXIT
 
 # SwiftPM passes other flags to the compiler on a terminal, so a build into a pipe would start every compiler again.
 if [ ! -t 3 ]; then exec 3>&2; fi
-QUORUM_ASIDE=1 swift build --build-tests --build-system native --manifest-cache none --scratch-path "$scratch" >&3 2>&3
-exec 3>&-
-
 # `labs` keeps its copies in the same way, and removes any that are left behind.
-copy=$(dirname "$(realpath "$scratch/debug")")/copy-$$
-mkdir -p "$copy"
+"$(dirname "$0")/build-aside.sh" "$scratch" "$scratch/debug/../copy-$$/QuorumPackageTests.xctest" >&3 2>&3
+exec 3>&-
+copy=$(realpath "$scratch/debug/../copy-$$")
 program=$copy/QuorumPackageTests.xctest
-mv "$linked" "$program"
-# From now on, a file of that name is another command's.
-linked=
 
 all=$(QUORUM_CHECKS_SOLUTION=1 "$program" --list-tests) || {
     status=$?

@@ -12,8 +12,8 @@ REFERENCE = LAB_ONLY= LAB_SOLUTION=reference
 TRACKS = Lab,MIT
 bench instructions poor: TRACKS = Lab
 BUILD = LAB_ONLY=$(TRACKS) LAB_SOLUTION=reference swift build --build-system native
-BUILD_GRADERS = $(BUILD) --build-tests --scratch-path .build/reference
-BUILD_LABS = $(REFERENCE) swift build --build-system native --product labs --scratch-path .build/reference
+BUILD_GRADERS = LAB_ONLY=$(TRACKS) LAB_SOLUTION=reference Tests/Project/Runner/build.sh spare
+BUILD_LABS = $(REFERENCE) Tests/Project/Runner/build.sh spare --product labs
 # Release builds of tests need this to see what @testable imports.
 RELEASE = -c release -Xswiftc -enable-testing
 # make docs compiles nothing if the reference's build is up to date.
@@ -23,9 +23,10 @@ DOCS_SCRATCH = .build/reference
 help::
 	@echo
 	@echo "For maintainers:"
-	@echo "make check              Run the quicker unit tests, and the graders with one seed"
-	@echo "make test               Also lint, and run all unit tests"
-	@echo "make test-builds        Run the tests that need further builds, some as samples"
+	@echo "make check [ONLY=Wire | ONLY=Lab4]"
+	@echo "                        Test the core and what you changed, or one module or lab"
+	@echo "make test               Lint, and test all modules and labs"
+	@echo "make test-builds        Run the checks that need further builds, some as samples"
 	@echo "make test-all           Run both, with the full sets and all known bugs"
 	@echo "make lint               Run swift format, shellcheck and eslint"
 	@echo "make reference [LAB=Lab2A] [SEEDS=N] [VERBOSE=1]"
@@ -67,7 +68,7 @@ help::
 
 .PHONY: check
 check:
-	@Tests/Project/run.sh check
+	@Tests/Project/run.sh '$(or $(ONLY),check)'
 
 .PHONY: test
 test:
@@ -84,7 +85,7 @@ test-all:
 .PHONY: lint
 lint:
 	swift format lint --strict --recursive Package.swift Sources Labs Tests
-	@Tests/Project/lint.sh
+	@Tests/Project/Suite/lint.sh
 
 .PHONY: reference
 reference: override SOLUTION = reference
@@ -136,7 +137,7 @@ determinism:
 .PHONY: toolchains
 toolchains: check-lab
 	$(BUILD_GRADERS)
-	Tests/Project/toolchains.sh $(LAB)
+	Tests/Project/Builds/toolchains.sh $(LAB)
 
 # The labs' bugs, or a folder of your own.
 ZOO ?= $(wildcard $(FOLDERS:%=Tests/%/Bugs) $(FOLDERS:%=Sources/%/BugZoo))
@@ -152,9 +153,11 @@ RIGHT ?= $(wildcard $(FOLDERS:%=Tests/%/Alternatives) $(FOLDERS:%=Sources/%/Righ
 
 # With fewer than ten seeds, optimising an alternative takes longer than it saves.
 .PHONY: right
-right:
+right: check-lab
 	$(BUILD_LABS)
-ifdef MINUTES
+ifeq ($(strip $(RIGHT)),)
+	@echo "$(LAB) has no correct alternatives of its own."
+else ifdef MINUTES
 	.build/reference/debug/labs zoo $(RIGHT) --minutes '$(MINUTES)' $(SEED:%=--seed '%')
 else
 	LAB_SEEDS='$(or $(SEEDS),500)' .build/reference/debug/labs zoo $(RIGHT) $(SEED:%=--seed '%') \
@@ -185,21 +188,21 @@ requirements:
 profiles:
 	$(BUILD_GRADERS)
 	$(BUILD_LABS)
-	Tests/Project/profiles.sh
+	Tests/Project/Graders/profiles.sh
 
 .PHONY: calibration
 calibration:
-	Tests/Project/calibration.sh --all $(or $(SEEDS),10)
+	Tests/Project/Graders/calibration.sh --all $(or $(SEEDS),10)
 
 .PHONY: scores
 scores:
 	$(BUILD_LABS)
-	Tests/Project/grade.sh
+	Tests/Project/Instructors/grade.sh
 
 .PHONY: shards
 shards:
 	$(BUILD_LABS)
-	Tests/Project/shards.sh
+	Tests/Project/Instructors/shards.sh
 
 # Hostile submissions, and honest ones.
 CHEATS ?= Tests/Project/Cheats
@@ -208,7 +211,7 @@ CHEATS ?= Tests/Project/Cheats
 cheats:
 	$(BUILD_LABS)
 	.build/reference/debug/labs cheats $(CHEATS)
-	$(if $(filter Tests/Project/Cheats,$(CHEATS)),Tests/Project/cheats.sh --without-namespaces)
+	$(if $(filter Tests/Project/Cheats,$(CHEATS)),Tests/Project/Instructors/cheats.sh --without-namespaces)
 
 .PHONY: reports
 reports:
@@ -218,8 +221,8 @@ reports:
 .PHONY: poor
 poor:
 	$(BUILD_GRADERS)
-	Tests/Project/poor.sh
+	Tests/Project/Students/poor.sh
 
 .PHONY: pictures
 pictures:
-	Tests/Project/pictures.sh
+	Tests/Project/Students/pictures.sh

@@ -3,7 +3,7 @@ import GradePolicy
 import XCTest
 
 /// Package.swift builds what the maintainers' page says, and agrees with the kit on the rules that both implement.
-/// SwiftPM compiles the manifest for every query, so `make test` leaves this class to `make test-builds`.
+/// Each query starts SwiftPM, so `make test` leaves this class to the check `manifest`, which CI runs.
 final class ManifestTests: ProcessTestCase {
     private struct Manifest: Decodable {
         struct Target: Decodable {

@@ -6,8 +6,7 @@ let repository = (0..<4).reduce(URL(fileURLWithPath: #filePath)) { url, _ in url
 
 func read(_ path: String) throws -> String { try String(contentsOfFile: path, encoding: .utf8) }
 
-/// Runs the programs of the project's build, in a temporary folder. `make check` leaves out the classes whose names
-/// end in `ProcessTests`.
+/// Runs the programs of the project's build, in a temporary folder.
 class ProcessTestCase: XCTestCase {
     /// A command's arguments, its exit status, and a piece of its output.
     typealias Row = (arguments: [String], status: Int32, text: String)

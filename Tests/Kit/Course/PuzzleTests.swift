@@ -7,7 +7,7 @@ import XCTest
 @testable import CourseCommands
 @testable import Grading
 
-/// Tests/Project/puzzles.sh plays and grades the puzzles.
+/// Tests/Project/Students/puzzles.sh plays and grades the puzzles.
 final class PuzzleTests: XCTestCase {
     private func course(_ lines: String...) throws -> Course {
         let text = (["format = 2", "labs = Lab2, Lab3", "[puzzles]"] + lines).joined(separator: "\n")

@@ -4,7 +4,7 @@ import XCTest
 
 @testable import CourseCommands
 
-/// Tests/Project/course.sh builds and merges real releases.
+/// Tests/Project/Instructors/course.sh builds and merges real releases.
 final class ReleaseTests: XCTestCase {
     private func scope(_ labs: [String]?, through last: String?) throws -> ReleaseScope {
         var course = Course()

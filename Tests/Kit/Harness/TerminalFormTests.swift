@@ -6,7 +6,7 @@ import XCTest
 @testable import Harness
 @testable import SimulatedWorld
 
-/// The terminal's form. Tests/Project/terminal.sh tries it on a real terminal.
+/// The terminal's form. Tests/Project/Students/terminal.sh tries it on a real terminal.
 final class TerminalFormTests: XCTestCase {
     private let test = "Lab2ATests.A/testSomething"
 

@@ -2,7 +2,7 @@ import Foundation
 import XCTest
 
 /// The tables of Sources/Docs/scenarios.md are generated from the declarations that the comment above each one names.
-/// With `WRITE=1`, this test updates them. Tests/Project/hidden.sh runs the page's examples.
+/// With `WRITE=1`, this test updates them. Tests/Project/Instructors/hidden.sh runs the page's examples.
 final class ScenarioPageTests: XCTestCase {
     private let sources = URL(fileURLWithPath: #filePath).pathComponents.dropLast(4).joined(separator: "/") + "/Sources"
 

@@ -1,7 +1,7 @@
 /// A version of the simulator's and the graders' behaviour. Each profile version is pinned to one revision.
 ///
 /// A change that alters runs or tightens a check goes only into the open revision, behind a named
-/// property of `world.revision`. A fix for a false alarm applies to all revisions.
+/// property of `world.revision`. A fix for a false alarm applies to all revisions only if it changes no run.
 package enum Revision: Int, Comparable, Sendable {
     case first = 1
     /// An `await` that stays on one actor does not suspend, and the adversary and the invariants are stronger.

@@ -23,7 +23,7 @@ struct AllowList {
             ".swift-format", ".devcontainer/Dockerfile", ".devcontainer/devcontainer.json",
             ".sourcekit-lsp/config.json",
             ".github/workflows/labs.yml", "Tests/Hidden/NewFolders.swift", "Sources/Tools/Scripts/install.sh",
-            "Sources/Tools/Scripts/grade-aside.sh",
+            "Sources/Tools/Scripts/build-aside.sh", "Sources/Tools/Scripts/grade-aside.sh",
             "Sources/Tools/Scripts/docs.sh", "Sources/Docs/*.svg", "Sources/Kit/Analysis/RunRecord/Pictures/*.png",
             "Sources/Kit/Analysis/RunRecord/README.md", "Sources/Kit/Testing/Experiments/README.md",
             "Sources/Kit/Interface/LabKit/*.docc/*.md", "Sources/Docs/README.md", pageOfLabs,

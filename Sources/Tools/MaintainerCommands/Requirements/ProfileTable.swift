@@ -2,7 +2,7 @@ import Foundation
 import GradePolicy
 
 /// The baseline for one version of the profiles. Each test has a row with its points in each profile, and the
-/// digest, calls and bytes of its run with seed 1. Tests/Project/profiles.sh checks the runs against it.
+/// digest, calls and bytes of its run with seed 1. Tests/Project/Graders/profiles.sh checks the runs against it.
 struct ProfileTable {
     private static let columns: [String] =
         ["test"] + Profile.Name.allCases.map(\.rawValue) + ["digest", "calls", "bytes"]

@@ -1,0 +1,81 @@
+#!/usr/bin/env bash
+# package.sh [--sample]: another package depends on Quorum by URL, tests its own protocol, and finds each bug in
+# ExampleBugs. The sample only plans the builds by version and by path, and runs the correct code with fewer seeds.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Runner/expect.sh
+work=$PWD/.build/package
+example=$PWD/Tests/Project/ExamplePackage
+bugs=$PWD/Tests/Project/ExampleBugs
+docs=$PWD/Sources/Docs
+runner=$PWD/Tests/Project/Builds/imitated-runner.sh
+unset "${!LAB_@}"
+rm -rf "$work"
+mkdir -p "$work/quorum" "$work/register"
+
+git archive "$(snapshot)" | tar --extract --directory "$work/quorum"
+holds "a source archive is whole" \
+    diff <(git ls-files | LC_ALL=C sort) <(find "$work/quorum" -type f -printf '%P\n' | LC_ALL=C sort)
+git -C "$work/quorum" init --quiet --initial-branch=main
+git -C "$work/quorum" add --all --force
+git -C "$work/quorum" -c user.name=test -c user.email=test@localhost commit --quiet --message Quorum
+git -C "$work/quorum" tag 1.0.0
+cp -R "$example/." "$work/register"
+cd "$work/register"
+
+# blocks LANGUAGE PAGE...: prints each such block of code on one line, without its indentation.
+blocks() {
+    awk -v start="\`\`\`$1" '$0 == start { inside = 1; next } /^```$/ && inside { inside = 0; print "" }
+        inside { sub(/^ +/, ""); printf "%s ", $0 }' "${@:2}"
+}
+flat() { sed 's/^ *//' "$@" | tr '\n' ' '; }
+code=$(flat "$example/Package.swift" "$example"/*/*/*.swift)
+while read -r block; do
+    holds "the example has the code that begins with: ${block:0:50}" grep -qF -- "$block" <<<"$code"
+done < <(blocks swift "$docs"/{package,files}.md)
+
+# shows PAGE: the last output has each line of the page's report.
+# shellcheck disable=SC2016 # The backticks are those of Markdown.
+shows() { ! sed -n '/^```text/,/^```$/{/^```/!p;}' "$1" | grep -vxFf "$work/output"; }
+depend() { sed "s|url: \"[^\"]*\", branch: \"main\"|$1|" "$example/Package.swift" >Package.swift; }
+plant() { cp "$example"/Sources/Register/* Sources/Register && patch --silent --strip 1 <"$bugs/$1.patch"; }
+# suggested START: the first command in the last output that begins with START.
+suggested() { grep -m 1 "^$1.* swift test " "$work/output"; }
+
+for dependency in 'path: "../quorum"' "url: \"file://$work/quorum\", from: \"1.0.0\""; do
+    depend "$dependency"
+    if [ "${1:-}" = --sample ]; then
+        expect 0 complete swift build --cache-path "$work/cache" --target CPlatform
+    else
+        expect 0 "4 of 4 scenarios passed" swift test --cache-path "$work/cache"
+    fi
+    holds "SwiftPM accepts the package without a warning" lacks warning:
+done
+depend "url: \"file://$work/quorum\", branch: \"main\""
+expect 0 "4 of 4 scenarios passed" swift test --cache-path "$work/cache"
+holds "it builds without a warning" lacks warning:
+expect 69 "Test run with 0 tests" "$runner" .build/debug
+if [ "${1:-}" != --sample ]; then expect 0 "4 of 4 scenarios passed" env LAB_SEEDS=2000 swift test; fi
+
+plant backup-is-not-awaited
+expect 1 "failed: notLinearizable (safety)" swift test --filter 'testSearch$'
+holds "the report says nothing of a course" test -z "$(grep -iE '(^| )(labs|points|commits) |raft|handout' "$work/output")"
+replay=$(suggested LAB_SEED=) draw=$(suggested LAB_PICTURES=) shrink=$(suggested LAB_SHRINK=)
+expect 1 "failed: notLinearizable (safety)" bash -c "$replay"
+expect 1 .html bash -c "$draw"
+holds "the run is drawn" compgen -G '.labs/*.html'
+expect 1 "The shrunk run is saved" bash -c "$shrink"
+holds "the guide shows that report" shows "$docs/package.md"
+replay=$(suggested LAB_REPLAY=)
+expect 1 "failed: notLinearizable (safety)" bash -c "$replay"
+
+for patch in "$bugs"/*.patch; do
+    bug=$(basename "$patch" .patch)
+    if [ "$bug" = backup-is-not-awaited ]; then continue; fi
+    echo "$bug"
+    plant "$bug"
+    # A kill suffices for a checkpoint that is rewritten in place.
+    if [ "$bug" = checkpoint-in-place ]; then cause="is killed"; else cause="loses power, and with it"; fi
+    expect 1 "$cause" swift test --disable-swift-testing --filter LoggingTests
+    if [ "$bug" = new-log-is-not-named ]; then holds "the page on files shows that report" shows "$docs/files.md"; fi
+done

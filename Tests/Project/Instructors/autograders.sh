@@ -1,0 +1,103 @@
+#!/usr/bin/env bash
+# autograders.sh LABS: runs each autograder of Sources/Kit/Grading/Examples with the real labs, inside a stub of its
+# system: the same folders, variables and working directory, and the same checks of the result. Only the paths, the
+# home and the lab's name are changed in the examples.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Runner/expect.sh
+if ! command -v python3 >/dev/null; then
+    echo "skipped: python3 is not installed"
+    exit 0
+fi
+kit=$PWD
+labs=$(realpath "$1")
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+read -r points _ < <(worth Lab2A)
+
+cp -R Sources/Kit/Grading/Examples "$work/examples"
+find "$work/examples" -type f -exec sed -i -E "s#\bLab2\b#Lab2A#; s#\"--solution\"#\"--seeds\", \"1\", \"--home\", \"@HOME@\", &#; s# --solution # --home @HOME@&#
+    s#(/opt/quorum|/autograder/quorum|\{KIT\})/\.build/debug/labs#@LABS@#; s#/autograder/quorum/exam#@WORK@/exam#
+    s#/opt/quorum|/autograder/quorum#@KIT@#; s#/(autograder|grade)/#@WORK@/\1/#g; s#/tmp/quorum-grade#@HOME@#
+    s#@LABS@#$labs#; s#@KIT@#$kit#; s#@WORK@#$work#g; s#@HOME@#${GRADE_HOME:-$kit/.build/grade}#" {} +
+echo 42 >"$work/exam.seeds"
+mkdir -p "$work"/{correct,refused,broken}/Labs/Lab2Raft
+cp Sources/Lab2Raft/Reference/*.swift "$work/correct/Labs/Lab2Raft"
+echo 'let a = 1' >"$work/refused/Labs/Lab2Raft/main.swift"
+echo 'func broken( {' >"$work/broken/Labs/Lab2Raft/Raft.swift"
+
+# json FILE CONDITION: a Python expression about r, the file's contents.
+json() { python3 -c 'import json, os, sys; r = json.load(open(sys.argv[1])); sys.exit(not eval(f"({sys.argv[2]})"))' "$@"; }
+
+gradescope() {
+    rm -rf "$work/autograder"
+    mkdir -p "$work/autograder/results" "$work/autograder/submission"
+    cp -R "$work/$1" "$work/autograder/submission/quorum-main"
+    env -C "$work/autograder" "$work/examples/gradescope/run_autograder"
+    json "$work/autograder/results/results.json" "r['score'] == $2 and sum(t['max_score'] for t in r['tests']) == $points
+        and all(t['status'] in ('passed', 'failed') for t in r['tests']) and '$3' in r['output']"
+}
+
+classroom50() {
+    rm -rf "$work/checkout"
+    cp -R "$work/$1" "$work/checkout"
+    # The student's checkout is a kit too, but its manifest must never run.
+    mkdir -p "$work/checkout/Sources/Tools/Launcher"
+    echo 'not a manifest' >"$work/checkout/Package.swift"
+    env -C "$work/checkout" CLASSROOM=ds ASSIGNMENT=raft SUBMISSION_TAG=submit/1 OWNER=jo ASSIGNMENT_TYPE=individual \
+        COMMIT_URL=c RELEASE_URL=l REVIEW_URL=v python3 "$work/examples/classroom50/autograder.py"
+    json "$work/checkout/result.json" "[r[k] for k in ('schema', 'classroom', 'assignment', 'submission', 'owner', 'commit',
+        'release', 'review')] == ['classroom50/result/v1', 'ds', 'raft', 'submit/1', 'jo', 'c', 'l', 'v']
+        and (r['score'], r['max-score']) == ($2, $points) and any('$3' in t['test-name'] for t in r['tests'])"
+    grep -q "^    .*$3" "$work/checkout/release-body.md"
+}
+
+autolab() {
+    rm -rf "$work/autolab"
+    mkdir "$work/autolab"
+    tar -czf "$work/autolab/handin.zip" -C "$work" "$1"
+    tar -cf "$work/autolab/autograde.tar" -C "$work" exam.seeds
+    cp "$work/examples/autolab/autograde-Makefile" "$work/autolab/Makefile"
+    env -C "$work/autolab" -u MAKELEVEL -u MAKEFLAGS make >"$work/feedback" 2>&1
+    tail -n 1 "$work/feedback" >"$work/autoresult"
+    grep -qF "$3" "$work/feedback"
+    json "$work/autoresult" "r['scores'] == {'Lab2A': $2}"
+}
+
+prairielearn() {
+    rm -rf "$work/grade"
+    mkdir -p "$work/grade/student"
+    cp -R "$work/examples/prairielearn/tests" "$work/grade"
+    cp "$work/exam.seeds" "$work/grade/tests"
+    "$labs" pack Lab2 --solution "$work/$1" --to "$work/grade/student/submission.zip"
+    "$(python3 -c 'import json, sys; print(json.load(sys.stdin)["externalGradingOptions"]["entrypoint"])' \
+        <"$work/examples/prairielearn/info.json")"
+    json "$work/grade/results/results.json" "(r['score'] == 1 if $2 else r['gradable'] is False) and '$3' in r['message']"
+}
+
+# try SYSTEM SUBMISSION POINTS TEXT
+try() {
+    "$@"
+    echo "ok: $1 gives $3 points to the $2 submission"
+}
+for system in gradescope classroom50 autolab prairielearn; do try "$system" correct "$points" "standard 6"; done
+for system in gradescope classroom50 autolab; do try "$system" refused 0 "main.swift"; done
+for system in autolab prairielearn; do try "$system" broken 0 "Raft.swift:1"; done
+
+# When the script's own time runs out, Gradescope must find results and the status 0. Here the compiler hangs.
+mkdir "$work/slow"
+cat >"$work/slow/swift" <<END
+#!/bin/sh
+[ "\$LAB_SOLUTION" != Submission ] || exec sleep 100
+exec $(command -v swift) "\$@"
+END
+chmod +x "$work/slow/swift"
+sed -i 's/ 560 / 20 /' "$work/examples/gradescope/run_autograder"
+PATH=$work/slow:$PATH try gradescope correct 0 "0 of $points points"
+
+# Slurm runs one task again: it must grade that shard only.
+mkdir -p "$work/cluster/Submissions"
+cp "$work/exam.seeds" "$work/cluster"
+for name in alice bob; do cp -R "$work/refused" "$work/cluster/Submissions/$name"; done
+PATH=$(dirname "$labs"):$PATH expect 0 "1 of 1: bob" env -C "$work/cluster" SLURM_ARRAY_TASK_ID=2 SLURM_ARRAY_TASK_COUNT=1 \
+    "$work/examples/slurm.sh"

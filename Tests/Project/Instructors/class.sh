@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# labs grade builds and grades a class that an earlier release has graded, with one more student.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Runner/expect.sh
+work=$PWD/.build/class-check
+stored=Tests/Project/Compatibility
+rm -rf "$work"
+mkdir -p "$work"
+cp -R "$stored"/{Class,Grades} "$work"
+mkdir "$work/Class/zoe"
+cp -R Sources/Lab2Raft/Reference "$work/Class/zoe/Lab2Raft"
+grade=("$project_labs" grade Lab2A --class "$work/Class" --to "$work/Grades" --home "${GRADE_HOME:-$PWD/.build/grade}")
+
+expect 0 "zoe has 94 of 94 points" "${grade[@]}"
+holds "the others keep their grades" \
+    cmp <(grep -v ^zoe, "$work/Grades/scores.csv" | cut -d , -f 1-5) <(cut -d , -f 1-5 "$stored/Grades/scores.csv")
+holds "their records are kept" cmp "$work/Grades/history/Lab2A/carol.1.json" "$stored/Grades/records/carol.json"
+expect 0 "0 graded" "${grade[@]}"
+
+# Of two shards, only the second runs.
+expect 0 "1 graded" "${grade[@]/%\/Grades//Shard}" --seeds-file "$work/Grades/seeds" --shard 2/2
+expect 0 "shard 1 of 2 of Lab2A is missing" "$project_labs" merge "$work/Shard" --to "$work/Merged"
+holds "the merge says who waits" grep -q "not graded yet: zoe" "$work/output"
+expect 0 "Needs attention:" "$project_labs" report "$work/Merged"
+
+# A shard that stopped before its first record is an error, but the merge still says who waits.
+mkdir "$work/Stopped"
+cp -R "$work/Shard/shards" "$work/Stopped"
+sed -i 's/"isFinished" : true/"isFinished" : false/' "$work"/Stopped/shards/*
+expect 2 "not graded yet: zoe" "$project_labs" merge "$work"/{Stopped,Shard} --to "$work/Merged"
+expect 2 "was interrupted" "$project_labs" merge "$work/Stopped" --to "$work/Merged"
+expect 2 "was interrupted" "$project_labs" report "$work/Stopped"
+
+LAB_COURSE=$work/new.ini expect 0 "Wrote $work/new.ini" "$project_labs" init Lab2
+LAB_COURSE=$work/nowhere/new.ini expect 2 "cannot be written" "$project_labs" init Lab2

@@ -1,0 +1,34 @@
+#!/usr/bin/env bash
+# What labs grade tells an instructor whose hidden tests are faulty.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Runner/expect.sh
+work=$PWD/.build/faulty-check
+rm -rf "$work"
+mkdir -p "$work"/{Exam,Class/ann}
+cp -R Sources/Lab2Raft/Reference "$work/Class/ann/Lab2Raft"
+cp Tests/Project/HiddenMistakes/FalseAssertions.swift "$work/Exam"
+echo 'final class Lab2APlain: XCTestCase { func testPlain() {} }' >>"$work/Exam/FalseAssertions.swift"
+export LAB_COURSE=$work/course.ini
+printf '%s\n' 'format = 2' 'profile = mit 4' 'seeds = 2' '[hidden points]' >"$LAB_COURSE"
+grade=("$project_labs" grade Lab2A --class "$work/Class" --to "$work/Grades" --hidden "$work/Exam"
+    --home "${GRADE_HOME:-$PWD/.build/grade}")
+
+expect 0 "ann has 25 of 30 points" "${grade[@]}"
+holds "a test that cannot be scored is named" grep -q 'testPlain cannot be scored' "$work/output"
+warning='testAfter fails the reference with seed 0x.*: failed - after'
+holds "the warning comes first" grep -q "$warning" <(sed '/ann has/q' "$work/output")
+holds "and last" grep -q "$warning" <(tail -n 10 "$work/output")
+grep -o 'Lab2A/testAfter = off' "$work/output" | uniq >>"$LAB_COURSE"
+
+expect 0 "testInside fails the reference" "${grade[@]}"
+holds "the reference runs only once" lacks "on the reference"
+holds "the line turns the test off" lacks "testAfter fails"
+expect 0 "" "$project_labs" merge "$work/Grades" --to "$work/Merged"
+expect 0 Wrote "$project_labs" report "$work/Merged"
+holds "the class page marks the test" grep -q 'testInside fails the reference' "$work/Merged/class.html"
+
+echo 'Lab2A/testBefore = off' >>"$LAB_COURSE"
+# Other seeds need another check. A refused submission needs no build.
+touch "$work/Class/ann/Lab2Raft/main.swift"
+expect 0 "running 3 hidden tests on the reference" "${grade[@]}" --seeds 3

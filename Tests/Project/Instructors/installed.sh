@@ -1,0 +1,99 @@
+#!/usr/bin/env bash
+# The tarball of `make dist`, unpacked outside the checkout: labs finds a kit, checks its arguments and the machine
+# before it builds, grades, and builds no more than it must.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Runner/expect.sh
+checkout=$PWD
+stored=$PWD/Tests/Project/Compatibility
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+chmod 755 "$work"
+unset QUORUM_TOOLS
+export XDG_CACHE_HOME=$work/cache
+copy_reference "$work/alice"
+
+expect 0 ".tar.gz is ready" make --no-print-directory dist
+# The linker warns about the toolchain's own static libraries.
+holds "the tools build without a warning" test -z "$(grep warning: "$work/output" | grep -v swift_static)"
+mkdir "$work/prefix"
+tar --extract --strip-components=1 --directory "$work/prefix" --file "$(tail -n 1 "$work/output" | cut -d ' ' -f 1)"
+holds "the installed kit has no solutions" \
+    test -z "$(find "$work/prefix" -name Reference -o -name '*.edit' -o -name '*.patch' -o -name MUTANTS.md \
+        -o -name Puzzles -o -name puzzles.json)"
+PATH=$work/prefix/bin:$PATH
+cd "$work"
+
+expect 0 "labs (Quorum) " labs --version
+echo '{"client":1,"op":"read","output":5,"call":1,"end":2}' >history.jsonl
+expect 1 "not linearizable" labs check history.jsonl
+
+# --- Completion
+
+holds "bash completion is installed" grep -q _labs "$work/prefix/share/bash-completion/completions/labs"
+if command -v zsh >/dev/null; then
+    expect 0 "--solution" zsh -c "compadd() { print -- \$@; }; _files() { :; }; fpath=($work/prefix/share/zsh/site-functions)
+        autoload _labs; words=(labs grade --); CURRENT=3; _labs"
+else
+    echo "skipped: zsh is not installed"
+fi
+
+# --- What is refused before anything is built
+
+expect 2 "is not a Quorum kit" labs grade Lab2A --solution alice --kit alice
+expect 2 "there is no lab 'Lab2Z'" labs grade Lab2Z --solution alice
+expect 5 "there is no submission" labs grade Lab2A --solution nowhere
+expect 2 "can't be written" labs grade Lab2A --solution alice --out nowhere/sheet
+expect 2 "holds no submission" labs grade Lab2A --class nowhere --to Nothing
+expect 2 "there is no test testThatNoFileMentions" labs replay testThatNoFileMentions
+mkdir newer few zips
+printf '#!/bin/sh\necho "Swift version 9.9 (swift-9.9-RELEASE)"; exit 1\n' >newer/swift
+chmod +x newer/swift
+PATH=$work/newer:$PATH expect 2 "not tested with Swift 9.9" labs grade Lab2A --solution alice
+PATH=$work/newer:$PATH expect 2 "the kit doesn't build" \
+    labs grade Lab2A --solution alice --allow-untested-compiler --home newer/home
+tar -czf zips/bob.tgz alice
+expect 2 "needs gzip" env PATH="$work/few" "$work/prefix/bin/labs" grade Lab2A --class zips --to Nothing
+expect 2 "prlimit (package util-linux)" env PATH="$work/few" "$work/prefix/bin/labs" grade Lab2A --solution alice
+holds "nothing was built" test -z "$(find cache -name '*.o')"
+
+# --- Grading
+
+home=${GRADE_HOME:-$work/home}
+grade=(labs grade Lab2A --seeds 1 --home "$home" --allow-untested-compiler)
+read -r points _ < <(worth Lab2A)
+expect 0 "Lab2A: 25 of 25 points, 3 of 3 tests" "${grade[@]}" --solution alice --profile mit
+objects=$home/package/.build/debug
+holds "only Lab 2A was built" test "$(cd "$objects" && echo Lab*Tests.build Lab*Grading.build)" = \
+    "Lab2ATests.build Lab2RaftGrading.build Lab2RaftMITGrading.build"
+
+touch before
+cp -R "$checkout/Tests/Project/HiddenExample" Exam
+expect 0 "Lab2A: $((points + 10)) of $((points + 10)) points" "${grade[@]}" --solution alice --hidden Exam
+mkdir -p Refused/ann/Lab2Raft
+echo "print(1)" >Refused/ann/Lab2Raft/main.swift
+expect 0 "No hidden test was checked against the reference" "${grade[@]}" --class Refused --to Unchecked --hidden Exam
+echo 'let mistake: Int = "one"' >>Exam/Lab2AHiddenLeaderTests.swift
+expect 2 "Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift" "${grade[@]}" --solution alice --hidden Exam
+
+# A class that an earlier release graded is graded again, with its seeds and its profile, and its records are kept. This also
+# removes the hidden test.
+cp -R "$stored/Grades" "$stored/Class" .
+expect 0 "0 of 94 then, 0 of 94 now" \
+    labs grade Lab2A --home "${home#"$work/"}" --allow-untested-compiler --class Class --to Grades
+holds "its table keeps its grades" cmp <(cut -d , -f 1-5 Grades/scores.csv) <(cut -d , -f 1-5 "$stored/Grades/scores.csv")
+holds "its records are kept" cmp Grades/history/Lab2A/carol.1.json "$stored/Grades/records/carol.json"
+holds "hidden tests did not rebuild the kit" test -z "$(
+    find "$objects"/{Wire,Simulation,LabKit,SimulatedWorld,Harness,Lab2RaftRules,Lab2RaftGrading}.build \
+        -name '*.o' -newer before
+)"
+
+# --- Which kit
+
+cp -R prefix/share/quorum course
+mv course/Tests/Lab2Raft/2C course/Tests/Lab2Raft/2X
+expect 0 Lab2X env -C course/Labs labs completion labs
+expect 0 Lab2X labs --kit course completion labs
+expect 2 "there is no lab 'Lab2C'" env -C course labs grade Lab2C --solution ../alice
+# A submission's own copy of the kit is never used to grade it.
+expect 2 "there is no lab 'Lab2X'" env -C course labs grade Lab2X --solution .

@@ -168,11 +168,15 @@ final class StudentProcessTests: ProcessTestCase {
     }
 
     func testCompareLeavesOutTheCostsOfLaterParts() throws {
+        // The costs need only one test of the part.
         for (part, kept, omitted) in [
             ("Lab2A", "requests in an idle second", "a command is committed"),
             ("Lab2B", "a command is committed", "saves in an idle second"), ("Lab6A", "readIndex", "followerLease"),
         ] {
-            let files: [String] = ["--html", "a.html", "--json", "a.json", "--graders", graders, "--with", graders]
+            let test = try selection(part).prefix { $0 != "," }
+            try write("#!/bin/sh\n[ $1 = --list-tests ] && echo \(test) && exit\nexec '\(graders)' $1\n", to: "one")
+            try expect(["install", "one", "one.xctest"], 0)
+            let files = ["--html", "a.html", "--json", "a.json", "--graders", "one.xctest", "--with", "one.xctest"]
             let output: String = try expect([labs, "compare", part, "--seeds", "1"] + files, 0)
             for text in try [output, contents(of: "a.html"), contents(of: "a.json")] {
                 XCTAssert(text.contains(kept) && !text.contains(omitted), text)

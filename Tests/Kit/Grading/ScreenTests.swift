@@ -22,14 +22,24 @@ final class ScreenTests: XCTestCase {
         return path.path
     }
 
-    func findings(_ text: String, allowing allowed: Set<String> = [], line: UInt = #line) throws
-        -> [ForbiddenUse]
-    {
-        let source = try write(text, to: "Raft.swift")
+    /// By the module that the graders import. Finding them starts the compiler.
+    nonisolated(unsafe) private static var knownNames: [String: Set<String>] = [:]
+
+    private func namesOfGraders() throws -> Set<String> {
+        if let names = Self.knownNames[tested] { return names }
         let grader = try write(
             "import \(tested); func grade() { for _ in 0..<3 { print(Duration.seconds(1), Raft.self) } }",
             to: "Grader.swift")
         let skeleton = try write("public struct Raft {}", to: "Skeleton.swift")
+        let names = try Screen.names(ofGraders: [grader], importing: ["Lab2Raft"], besides: [skeleton])
+        Self.knownNames[tested] = names
+        return names
+    }
+
+    func findings(_ text: String, allowing allowed: Set<String> = [], line: UInt = #line) throws
+        -> [ForbiddenUse]
+    {
+        let source = try write(text, to: "Raft.swift")
         let object = folder.appendingPathComponent("Raft.swift.o").path
         let compiled = try Tool.run([
             "swiftc", "-module-name", "Lab2Raft", "-swift-version", "6", "-Onone", "-parse-as-library", "-c", source,
@@ -39,7 +49,7 @@ final class ScreenTests: XCTestCase {
         XCTAssertEqual(compiled.ending, .status(0), compiled.output, line: line)
         let screen = Screen(
             policy: ScreenPolicy(labs: ["Lab2Raft"], allowed: allowed),
-            namesOfGraders: try Screen.names(ofGraders: [grader], importing: ["Lab2Raft"], besides: [skeleton]))
+            namesOfGraders: try namesOfGraders())
         return try screen.findings(sources: ["Lab2Raft/Raft.swift": source], objects: ["Lab2Raft": [object]])
     }
 

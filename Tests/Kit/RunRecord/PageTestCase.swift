@@ -5,6 +5,10 @@ import XCTest
 
 /// Runs a page's script in a browser, where Chromium is installed.
 class PageTestCase: XCTestCase {
+    nonisolated(unsafe) private static var browser: Browser?
+
+    override class func tearDown() { browser = nil }
+
     private static let runHelpers = """
         const vote = run.events.find((event) => event.kind === 'send' && event.answers);
         const press = (key, shiftKey = false) => dispatchKey(key, shiftKey);
@@ -34,9 +38,7 @@ class PageTestCase: XCTestCase {
         window: String = "1280,720",
         file: StaticString = #filePath, line: UInt = #line
     ) throws {
-        let browser = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"]
-            .first(where: FileManager.default.isExecutableFile)
-        guard let browser else { throw XCTSkip("Chromium is not installed, so the page's scripts are not tried.") }
+        if Self.browser?.window != window { Self.browser = try Browser(window: window) }
         let checks = conditions.map { "[\(literal($0.what)), () => (\($0.script))]" }.joined(separator: ",\n")
         let script = """
             \(helpers)
@@ -52,27 +54,9 @@ class PageTestCase: XCTestCase {
         defer { try? FileManager.default.removeItem(at: folder) }
         let page = folder.appendingPathComponent("page.html")
         try Data(text.utf8).write(to: page)
-        let dom = try contents(of: page, by: browser, window: window, in: folder)
-        let result = dom.components(separatedBy: "data-result=\"").dropFirst().first?.prefix { $0 != "\"" }
-        XCTAssertEqual(result.map(String.init), "all is well", file: file, line: line)
+        let result = try Self.browser?.text(of: "document.body.dataset.result", in: page)
+        XCTAssertEqual(result, "all is well", file: file, line: line)
     }
 
     private func literal(_ text: String) -> String { "'\(text.replacingOccurrences(of: "'", with: "\\'"))'" }
-
-    /// The page's DOM after a browser has run its scripts.
-    private func contents(of page: URL, by browser: String, window: String, in folder: URL) throws -> String {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: browser)
-        process.arguments = [
-            "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile",
-            "--window-size=\(window)", "--virtual-time-budget=5000", "--dump-dom", page.absoluteString,
-        ]
-        let output = Pipe()
-        process.standardOutput = output
-        process.standardError = FileHandle.nullDevice
-        try process.run()
-        let data = try output.fileHandleForReading.readToEnd() ?? Data()
-        process.waitUntilExit()
-        return String(decoding: data, as: UTF8.self)
-    }
 }

@@ -99,8 +99,9 @@ final class ErrorTests: XCTestCase {
                 "expected 2 different elements for Dictionary<String, Int> "
                     + "at the top level (byte 0), found 1")
         }
+        let pair: [UInt8] = [0x43] + "red".utf8 + [0x81]
         check(
-            [[Color: Int]].self, [0x07, 0x07, 0x43] + "red".utf8 + [0x81, 0x43] + "red".utf8 + [0x81, 0x00, 0x00],
+            [[Color: Int]].self, [0x07, 0x07] + pair + pair + [0x00, 0x00],
             "expected 2 different elements for Dictionary<Color, Int> at [0] (byte 1), found 1")
         check(
             Set<Int>.self, [0x07, 0x81, 0x81, 0x82, 0x00],

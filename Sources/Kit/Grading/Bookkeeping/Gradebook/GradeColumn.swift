@@ -147,9 +147,12 @@ struct GradeColumn {
     /// The letters of a title, without what a system appends: Canvas " (ID)", Blackboard " [Total Pts: 10 Score] |ID"
     /// and Brightspace " Points Grade <Numeric MaxPoints:10>".
     static func name(_ title: String) -> String {
-        title.precomposedStringWithCompatibilityMapping
-            .replacing(/\ \([0-9]+\)$|\ \[Total Pts.*|\ Points Grade(?: <.*)?$/.ignoresCase(), with: "").letters
+        title.precomposedStringWithCompatibilityMapping.replacing(additions, with: "").letters
     }
+
+    /// Stored, because a literal is parsed again at each use.
+    nonisolated(unsafe) private static let additions: Regex<Substring> =
+        /\ \([0-9]+\)$|\ \[Total Pts.*|\ Points Grade(?: <.*)?$/.ignoresCase()
 
     /// What follows a name with which a title begins, such as `: Election`; nil unless it begins with that name.
     static func rest(of title: String, after name: String) -> Substring? {

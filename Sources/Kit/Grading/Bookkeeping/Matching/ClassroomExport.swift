@@ -71,7 +71,9 @@ struct ClassroomExport {
     /// The name that the links give, which is also that of the repository's clone.
     private func repository(of row: CSV.Row) -> String? {
         let links: [String] = ["commit", "review", "release", "reviewurl"].compactMap { cell($0, of: row) }
-        return links.map { $0.split(separator: "/") }.first { $0.count > 3 && $0[0] == "https:" }.map { String($0[3]) }
+        // As one expression, this takes the compiler ten seconds.
+        let paths: [[Substring]] = links.map { $0.split(separator: "/") }
+        return paths.first { $0.count > 3 && $0[0] == "https:" }.map { String($0[3]) }
     }
 
     private func cell(_ title: String, of row: CSV.Row) -> String? {

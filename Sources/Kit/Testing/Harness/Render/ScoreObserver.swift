@@ -28,8 +28,10 @@ final class ScoreObserver: NSObject, XCTestObservation {
         course.partPoints = course.partPoints.filter { part, _ in
             isOver && entries.first { $0.part == part }.map { SelectedTests.isPicked($0.test) } == false
         }
-        let isPicked =
-            isOver && !environment.isGradingSubmission && entries.first.map { SelectedTests.isPicked($0.test) } == true
+        // The answer needs the list of all tests, and changes nothing for a single test outside the labs.
+        let first: Gradebook.Entry? = entries.count == 1 && LabName(entries[0].part) == nil ? nil : entries.first
+        let isPicked: Bool =
+            isOver && !environment.isGradingSubmission && first.map { SelectedTests.isPicked($0.test) } == true
         let solution: String = ProcessInfo.processInfo.environment["LAB_SOLUTION", default: ""]
         let isOwn: Bool = solution.isEmpty || solution.split(separator: "/").filter { $0 != "." } == ["Labs"]
         var summary = Summary(
@@ -39,7 +41,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
             stopsEarly: environment.failures != nil && !environment.isGradingSubmission)
         summary.ownEntries = all.filter { !$0.isScored }
         if !environment.isGradingSubmission, !entries.isEmpty {
-            summary.unselected = SelectedTests.unselected
+            summary.unselected = SelectedTests.unselected(in: Set(entries.compactMap { LabName.lab(of: $0.part) }))
             summary.step = StepSelection.number
             summary.linksAllParts =
                 CommandSetup.ofTests.layout?.system == .swiftbuild

@@ -57,7 +57,9 @@ struct LabPage {
         self.lab = lab
         var isInStep: Bool = false
         var isInList: Bool = false
-        for line in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline) {
+        // Every test process reads a page, and splitting it by characters takes longer than a short test.
+        for whole in text.replacingOccurrences(of: "\r\n", with: "\n").components(separatedBy: "\n") {
+            let line: Substring = whole[...]
             if line.hasPrefix("##"), let step = Self.step(headed: line) {
                 steps.append(step)
                 isInStep = true

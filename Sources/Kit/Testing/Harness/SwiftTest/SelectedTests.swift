@@ -15,8 +15,10 @@ enum SelectedTests {
     /// The tests that were asked for, including those that other runners have.
     static var asked: [String] { (select(all, by: original) + original.filter { $0.contains("/") }).uniqued() }
 
-    /// The tests of this program that were not asked for.
-    static var unselected: [String] { Set(all).subtracting(asked).sorted() }
+    /// The tests of these labs, such as `Lab2`, that were not asked for. Listing the tests starts another process.
+    static func unselected(in labs: Set<String>) -> [String] {
+        labs.isEmpty ? [] : Set(all.filter { labs.contains(where: $0.hasPrefix) }).subtracting(asked).sorted()
+    }
 
     /// The tests that run after a test, in order, including those that are not graders.
     /// - Parameter test: `Target.Class/method`.
@@ -43,7 +45,8 @@ enum SelectedTests {
 
     private static func select(_ tests: [String], by filter: [String]) -> [String] {
         let named = Set(filter)
-        return tests.filter { named.isEmpty || named.contains($0) || named.contains(String($0.prefix { $0 != "/" })) }
+        let classes: [String] = filter.filter { !$0.contains("/") }.map { $0 + "/" }
+        return tests.filter { named.isEmpty || named.contains($0) || classes.contains(where: $0.hasPrefix) }
     }
 
     /// `Target.Class/method`.

@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Runner/expect.sh
-rounds=${1:-20} seed=${2:-1} options=(--build-system native "${@:3}")
+rounds=${1:-20} seed=${2:-1} options=(--build-system native --disable-swift-testing "${@:3}")
 work=$PWD/.build/rebuilds
 unset "${!LAB_@}"
 export SWIFT_BACKTRACE=enable=no LC_ALL=C
@@ -48,13 +48,13 @@ think() { sleep 1; }
 # --- Builds
 
 # The swiftbuild of Swift 6.3 sometimes crashes in its own event loop.
-swiftpm() { swift "$@" "${options[@]}" || { [ $? -eq 139 ] && swiftpm "$@"; }; }
-fail_to_build() { expect 1 "cannot find" swiftpm build --build-tests | sed '/^ok/d'; }
+swift_test() { swift test "$@" "${options[@]}" || { [ $? -eq 139 ] && swift_test "$@"; }; }
+fail_to_build() { expect 1 "cannot find" swift_test | sed '/^ok/d'; }
 
 # interrupt COUNT: Ctrl-C, as soon as the build has written that many object files.
 interrupt() {
     touch "$work/start"
-    env --default-signal=INT swift build --build-tests "${options[@]}" >"$work/output" 2>&1 &
+    env --default-signal=INT swift test "${options[@]}" >"$work/output" 2>&1 &
     while kill -0 $! && [ "$(find .build -name '*.o' -newer "$work/start" | wc -l)" -lt "$1" ]; do sleep 0.02; done
     kill -INT $! || true
     wait $! || true
@@ -62,7 +62,7 @@ interrupt() {
 
 # values SCRATCH: builds there, and prints what the tests print.
 values() {
-    swiftpm test --disable-swift-testing --scratch-path "$1" >"$work/output" 2>&1 || tail -n 15 "$work/output"
+    swift_test --scratch-path "$1" >"$work/output" 2>&1 || tail -n 15 "$work/output"
     sed -n '/^value/p' "$work/output" | sort
 }
 compare() {
@@ -81,7 +81,7 @@ begin() {
 }
 
 mkdir "$work/fresh"
-expect 0 complete swiftpm build --build-tests
+expect 0 complete swift_test
 
 begin "A file is compiled against declarations that are then undone"
 act toggle Labs/Lab2Raft/Core.swift /extra/

@@ -186,6 +186,8 @@ enum TestBundle {
     {
         let build = SwiftBuild(
             subject: subject, package: Kit.root, scratch: scratch, isRelease: isRelease, environment: environment)
+        let start: Date = Date()
+        defer { LateSaves(layout: BuildLayout(continuing: scratch), isRelease: isRelease, start: start).check() }
         let outcome = try build.run(note)
         guard outcome.isBuilt else {
             throw CommandError("the code does not compile:\n\(outcome.diagnostics.joined(separator: "\n"))", status: 3)

@@ -115,7 +115,7 @@ done
 count() { cat "$temporary"/{checks,cases} | grep -c "^$1"; }
 slowest <"$temporary/cases"
 count_skips <"$temporary/skips"
-if [ -n "${chosen[units]:-}" ]; then say_what_was_left_out; fi
+if [ -n "${chosen[units]:-}${advised[*]}" ]; then say_what_was_left_out; fi
 sed -n 's/^failed [0-9.]* /Failed test: /p' "$temporary/cases" | head -n 20
 sed -n 's|^failed \(.*\)|Failed check: \1, whose log is .build/project-logs/\1.log|p' "$temporary/checks"
 echo "It took $SECONDS s, and skipped $(wc -l <"$temporary/skips")."

@@ -13,22 +13,22 @@ final class LastScreenTests: XCTestCase {
             Citation(kind: "tooSoon", severity: .convention, requirement: requirement, sentence: nil))
     }
 
-    func testALaterStepIsBlamedOnlyIfItMayHaveCodeThatDoesHarm() throws {
-        func postponed(chosen: Int?, risksOnlyProgress: Bool) throws -> [Int] {
+    func testALaterStepIsBlamedOnlyIfItHasWrongCode() throws {
+        func postponed(chosen: Int?, isOmission: Bool) throws -> [Int] {
             let step = try XCTUnwrap(CurrentStep(of: testOfStep2, chosen: chosen))
             return [1, 2, 3, 9].filter {
                 step.postpones(
                     Departure(
                         time: 0, machine: "S0", fact: "", rule: "", details: [], isInvolved: true,
-                        lesson: Lesson(lab: "Lab2", step: $0), risksOnlyProgress: risksOnlyProgress))
+                        lesson: Lesson(lab: "Lab2", step: $0), isOmission: isOmission))
             }
         }
-        XCTAssertEqual(try postponed(chosen: 2, risksOnlyProgress: false), [3, 9])
-        XCTAssertEqual(try postponed(chosen: 6, risksOnlyProgress: true), [9])
-        XCTAssertEqual(try postponed(chosen: nil, risksOnlyProgress: true), [3, 9])
-        XCTAssertEqual(try postponed(chosen: nil, risksOnlyProgress: false), [])
+        XCTAssertEqual(try postponed(chosen: 2, isOmission: false), [3, 9])
+        XCTAssertEqual(try postponed(chosen: 6, isOmission: true), [9])
+        XCTAssertEqual(try postponed(chosen: nil, isOmission: true), [3, 9])
+        XCTAssertEqual(try postponed(chosen: nil, isOmission: false), [])
         // Step 1 does not run this test, so the variable is left over.
-        XCTAssertEqual(try postponed(chosen: 1, risksOnlyProgress: false), [])
+        XCTAssertEqual(try postponed(chosen: 1, isOmission: false), [])
     }
 
     func testAStallShowsTheWarningOfItsStepAndNoneOfALaterStep() {

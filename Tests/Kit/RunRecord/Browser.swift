@@ -35,7 +35,7 @@ final class Browser {
         _ = try call("Page.navigate", ["url": page.absoluteString])
         let script = """
             new Promise((resolve) => document.readyState === 'complete' ? resolve() : addEventListener('load', resolve))
-              .then(() => location.href === '\(page.absoluteString)' ? \(expression) : 'another page is open')
+              .then(() => location.href.startsWith('\(page.absoluteString)') ? \(expression) : 'another page is open')
             """
         let result = try call("Runtime.evaluate", ["expression": script, "awaitPromise": true])["result"]
         return (result as? [String: Any])?["value"] as? String

@@ -51,9 +51,9 @@ final class ComparedPartTests: XCTestCase {
     }
 
     func testTheNamesOfLaterPartsAreNotMissed() {
-        for (part, names) in [("Lab2A", "term"), ("Lab2B", "term, entries, nextIndex")] {
+        for (part, names) in [("Lab2A", "term"), ("Lab2B", "term, entries")] {
             let log: DepartureLog = log(for: part)
-            log.missing = [.term, .nextIndex]
+            log.missing = [.term]
             let rule: PaperRule<Void> = PaperRule("", step: 8, for: .safety, "") { _ in throw PaperName.entries }
             XCTAssertNil(log.firstDeparture(of: (), from: [rule]))
             XCTAssertEqual(log.gap?.hasSuffix(": \(names)."), true, part)

@@ -17,9 +17,9 @@ done
 manifest=${overlay%/*}/manifest.swift
 if [ -z "$program" ] || [ ! -f "$manifest" ]; then exec swiftc "$@"; fi
 
-cached=${MANIFEST_CACHE:?}/$(echo "${options[*]}" | cat - "$manifest" | sha256sum | cut -d ' ' -f 1)
+cached=${MANIFEST_CACHE:?}/$(echo "${options[*]} $(stat -L -c %Y "$(command -v swiftc)")" | cat - "$manifest" | sha256sum | cut -d ' ' -f 1)
 if [ -e "$cached" ]; then exec cp "$cached" "$program"; fi
 swiftc "$@"
-# The other lane must not find half a copy.
+# Another check must not find half a copy.
 cp "$program" "$cached.$$"
 mv "$cached.$$" "$cached"

@@ -101,7 +101,7 @@ choose_named() {
     *)
         if [ -n "${tiers[$word]:-}" ] || is_lab "$word"; then choose "$word" && return; fi
         if [[ $word =~ ^(Lab|MIT)[0-9] && -f Sources/$word/lab.json ]]; then choose "${word:0:4}" && return; fi
-        for file in Sources/Kit/*/"$word" Sources/Tools/"$word"; do
+        for file in Sources/Kit/*/"$word" Sources/{Tools/,}"$word"; do
             if is_subject "$word" && [ -d "$file" ]; then choose_guards "$file" && return; fi
         done
         refuse "there is no check, lab or module '$word'. Name a lab such as Lab4, or one of: ${names[*]}"

@@ -86,6 +86,11 @@ holds "both forms have the same results" diff <(grep -o '"digest":"[^"]*' "$work
 touch "$work/.labs"
 expect 1 "Draw the run as a timeline" on_terminal "cd $work; $program Lab2ATests.ElectionTests/testInitialElection"
 
+has_shown() { grep -q "$1" "$work/output"; }
+: >"$work/output"
+{ eventually has_shown '\[3/' && printf '\003'; } | on_terminal "LAB_SEEDS=99 $swift_test --skip-build --filter Lab2A" >"$work/output" || true
+holds "Ctrl-C leaves the cause on the screen" grep -q "Departure: " <(sed -n '/Stopped at/,$p' "$work/output")
+
 # The next solution crashes in a few runs, none of which has one of the first ten seeds. With ACCIDENT, it crashes or spins
 # in many.
 cp Sources/Lab2Raft/Reference/Quorum.swift "$LAB_SOLUTION/Lab2Raft"
@@ -125,7 +130,6 @@ for word in unfinished '<error>'; do
 done
 holds "a row begins on a new line" grep -q '^  ✓ testInitialElection' "$work/output"
 
-has_shown() { grep -q "$1" "$work/output"; }
 : >"$work/output"
 { eventually has_shown ' s: running seed' && printf '\003'; } |
     on_terminal "ACCIDENT=none LAB_SEEDS=99999 $one" >"$work/output" || true

@@ -46,15 +46,19 @@ extension RaftCluster {
         let isTimed: Mark? = world.mark("one leader accepts all rounds of timed commands", from: .sixth)
         world.enforces(limit, .tooSlow)
         let start = world.now
+        var promptRounds: Int = 0
         for round in 0..<count {
+            let (began, calls): (VirtualTime, Int) = (world.now, callsMade(by: leader))
             let submissions = (0...round % 3).map { submit("round \(round), number \($0)", to: leader) }
             guard let last = submissions.last ?? nil, last.isLeader else { return }
             isTimed?.reach(if: round == count - 1)
             while inspect(leader)?.commitIndex ?? 0 < last.index {
                 guard world.now - start <= limit else {
-                    return try reportNotSentAtOnce(leader, round, of: count, within: limit, while: fault)
+                    return try reportNotSentAtOnce(
+                        leader, round, of: count, prompt: promptRounds, within: limit, while: fault)
                 }
                 try await sleep(for: .milliseconds(1))
+                if world.now - began == .milliseconds(1), callsMade(by: leader) > calls { promptRounds += 1 }
             }
         }
     }
@@ -96,14 +100,14 @@ extension RaftCluster {
     // Swift 6.3 crashes in a release build if the typed throw of `report` is inlined into the caller's loop.
     @inline(never)
     private func reportNotSentAtOnce(
-        _ leader: Int, _ round: Int, of count: Int, within limit: Duration, while fault: String?
+        _ leader: Int, _ round: Int, of count: Int, prompt: Int, within limit: Duration, while fault: String?
     ) throws {
         let question =
             if fault == nil {
                 """
-                Does the leader send new commands at once, including those submitted while a request is in flight? \
-                Does it update commitIndex as soon as a reply arrives? Does a re-elected leader still wait for a reply \
-                from its earlier term?
+                Does start() send a new command at once? When a reply arrives, does the leader note that no request is \
+                in flight any more? Does it then update commitIndex, and send the commands that have been waiting? \
+                Does a re-elected leader still wait for a reply from its earlier term?
                 """
             } else {
                 """
@@ -117,7 +121,8 @@ extension RaftCluster {
             message: """
                 S\(leader) was given rounds of one to three commands, each after the previous round was committed. It \
                 has committed \(round) of \(count) such rounds in \(limit.inSeconds) s, though a message takes only a \
-                few milliseconds. \(circumstance)\(situation)
+                few milliseconds. It sent a request within 1 ms of start() in \(counted(prompt, "round")). \
+                \(circumstance)\(situation)
                 """,
             question: question)
         try world.report(failure)

@@ -79,7 +79,8 @@ extension RaftCluster {
         } else {
             advice = """
                 Every connected server has committed its whole log. Does start() append the command? Does each rise \
-                of commitIndex wake the task that applies entries, on leaders and on followers?
+                of commitIndex wake the task that applies entries, on leaders and on followers? Does that task then \
+                apply all committed entries, and not only one?
                 """
         }
         let elected: Int = electedTerms(since: start).count

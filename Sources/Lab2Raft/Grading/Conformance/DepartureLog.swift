@@ -58,7 +58,7 @@ final class DepartureLog {
                 details: place.details(),
                 isInvolved: [place.server, place.peer ?? place.server].contains {
                     failure?.nodes.contains(numbers[$0]) == true
-                }, lesson: rule.lesson, risksOnlyProgress: rule.purpose == .progress)
+                }, lesson: rule.lesson, isOmission: rule.isOmission)
         }
     }
 
@@ -77,8 +77,7 @@ final class DepartureLog {
 
     /// A sentence about the rules that were skipped, if any.
     var gap: String? {
-        let needed: Set<PaperName> = missing.subtracting(lastStage == .election ? PaperName.variables : [])
-        let list: [String] = PaperName.allCases.filter(needed.contains).map(\.rawValue)
+        let list: [String] = PaperName.allCases.filter(missing.contains).map(\.rawValue)
         return list.isEmpty
             ? nil
             : "The rules that need these missing or unreadable names of the paper: \(list.joined(separator: ", "))."

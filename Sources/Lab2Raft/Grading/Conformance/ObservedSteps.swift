@@ -32,6 +32,7 @@ struct Handling {
     let highestCommitIndex: Int
     /// The names of all servers.
     let names: [String]
+    let stage: Stage
 
     /// Whether the request is of this kind, and not of an older term. An AppendEntries that brings a snapshot and an
     /// early chunk of a snapshot do not count.

@@ -10,8 +10,10 @@ enum PaperName: String, CaseIterable, Error {
 
     static let requests: [PaperName] = [.requestVote, .appendEntries, .installSnapshot]
 
-    /// The leader's variables, which only replication needs.
-    static let variables: [PaperName] = [.nextIndex, .matchIndex]
+    /// A test of elections does not miss these.
+    static let ofReplication: [PaperName] = [
+        .prevLogIndex, .prevLogTerm, .entries, .leaderCommit, .nextIndex, .matchIndex,
+    ]
 
     /// All that a solution may call it. Sources/Docs/debugging.md has the same list.
     var spellings: [String] {

@@ -11,16 +11,18 @@ final class PaperRule<Step>: Sendable {
     ///   - source: its place in the paper.
     ///   - step: the step on the lab's page that teaches it.
     ///   - earlierStep: the step that already teaches this case of the rule, if there is one.
+    ///   - brokenUntil: the step before which correct code breaks it, and still passes its tests.
     ///   - invariants: the failures that say the same if they occur in the same step.
     init(
         _ source: String, lab: Int = 2, step: Int, earlierStep: @escaping @Sendable (Step) -> Int? = { _ in nil },
-        for purpose: RuleWording.Purpose, invariants: [LabFailure.Kind] = [],
+        brokenUntil: Int? = nil, for purpose: RuleWording.Purpose, invariants: [LabFailure.Kind] = [],
         _ text: String, departure: @escaping @Sendable (Step) throws -> String?
     ) {
         wording = {
-            RuleWording(
-                source: source, text: text, lesson: Lesson(lab: "Lab\(lab)", step: earlierStep($0) ?? step),
-                purpose: purpose, invariants: invariants)
+            let lesson: Lesson = Lesson(lab: "Lab\(lab)", step: earlierStep($0) ?? step)
+            return RuleWording(
+                source: source, text: text, lesson: lesson, isOmission: lesson.step == brokenUntil, purpose: purpose,
+                invariants: invariants)
         }
         self.departure = departure
     }
@@ -32,6 +34,7 @@ struct RuleWording: Equatable {
 
     let source, text: String
     let lesson: Lesson
+    let isOmission: Bool
     let purpose: Purpose
     let invariants: [LabFailure.Kind]
 }

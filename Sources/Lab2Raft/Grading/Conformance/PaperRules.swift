@@ -140,7 +140,7 @@ enum PaperRules {
                 """
         },
         PaperRule(
-            "Figure 2, candidates", step: 4, for: .progress,
+            "Figure 2, candidates", step: 4, brokenUntil: 4, for: .progress,
             "If a request arrives from the new leader, convert to follower."
         ) { step in
             guard step.after.role == .candidate, step.request.kind != .requestVote, step.request.term == step.after.term
@@ -167,7 +167,7 @@ enum PaperRules {
         },
         PaperRule(
             "Figure 2, RequestVote, rule 2", step: 9,
-            earlierStep: { $0.isRepeatedVote ? 6 : $0.before.lastIndex == 0 ? 2 : nil }, for: .progress,
+            earlierStep: { $0.isRepeatedVote ? 6 : $0.stage == .election ? 2 : nil }, brokenUntil: 6, for: .progress,
             """
             If votedFor is null or the candidate, and the candidate's log is at least as up-to-date, grant the vote. \
             Lengths count only if the last terms are equal.
@@ -182,7 +182,7 @@ enum PaperRules {
                 refused its vote to \(name). It had \(vote == nil ? "not voted" : "voted for \(name)") in term \
                 \(step.request.term), and
                 """
-            guard own.lastIndex > 0 else { return "\(refusal) its own log was empty" }
+            guard own.lastIndex > 0 else { return "\(refusal) its own log was empty, so no log is older" }
             let (index, term): (Int, Int) = try (step.request[.lastLogIndex], step.request[.lastLogTerm])
             if term > own.lastTerm {
                 return "\(refusal) \(name)'s last term \(term) is newer than its own \(own.lastTerm)"
@@ -390,7 +390,7 @@ enum PaperRules {
 
     static let reaction: [PaperRule<Reaction>] = [
         PaperRule(
-            "Figure 2, all servers", step: 5, for: .progress,
+            "Figure 2, all servers", step: 5, brokenUntil: 5, for: .progress,
             "If a reply contains a term T > currentTerm, set currentTerm = T and convert to follower."
         ) { step in
             guard try step.reply[.term] > step.state.term, step.state.role != .follower else { return nil }
@@ -433,7 +433,7 @@ enum PaperRules {
                 """
         },
         PaperRule(
-            "Figure 2, leaders", step: 9, for: .progress,
+            "Figure 2, leaders", step: 9, brokenUntil: 9, for: .progress,
             "If AppendEntries fails because of log inconsistency, decrement nextIndex and retry."
         ) { step in
             guard step.peer.streak.count == 4, !step.peer.streak.isAccepted else { return nil }
@@ -530,7 +530,7 @@ enum PaperRules {
 
     static let silence: [PaperRule<Silence>] = [
         PaperRule(
-            "Figure 2, leaders", step: 3, for: .progress,
+            "Figure 2, leaders", step: 3, brokenUntil: 3, for: .progress,
             "Send heartbeats to each server upon election, and repeat them to prevent election timeouts."
         ) { step in
             guard let peer = step.peer, step.duration > .milliseconds(300) else { return nil }

@@ -9,8 +9,8 @@ extension RaftRules {
     ) {
         self.init(observing: group, stage: stage, trials: trials, probe: probe)
         if stage != nil { group.world.hasPaperRules = true }
-        guard stage != nil, let recorder = group.world.recorder, recorder.validators != nil else { return }
-        let checker: StepChecker = StepChecker(of: group, rules: self)
+        guard let stage, let recorder = group.world.recorder, recorder.validators != nil else { return }
+        let checker: StepChecker = StepChecker(of: group, rules: self, stage: stage)
         group.observeSteps(by: checker)
         group.observeLifecycle(by: checker)
         didRecord = { [weak checker] in checker?.didInspect($0, $1, log: $2) }
@@ -63,6 +63,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
     private static let mostMessages: Int = 10_000
 
     private let group: ObservedGroup
+    private let stage: Stage
     private let disks: [SimulatedDisk]
     private var servers: [Server?]
     /// The state that each server must restore.
@@ -81,7 +82,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
     private var world: World { group.world }
     private var log: DepartureLog { group.log }
 
-    init<Replica>(of replicas: ReplicaGroup<Replica>, rules: RaftRules) {
+    init<Replica>(of replicas: ReplicaGroup<Replica>, rules: RaftRules, stage: Stage) {
+        self.stage = stage
         group = ObservedGroup(names: replicas.names, numbers: replicas.numbers, rules: rules, world: replicas.world)
         disks = replicas.disks
         servers = Array(repeating: nil, count: replicas.size)
@@ -102,6 +104,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
             let unseen: [PaperName] = PaperName.requests.filter { !kinds.values.contains($0) }
             log.missing.formUnion(unseen.filter { $0 != .installSnapshot || hasInstalled })
         }
+        if stage == .election { log.missing.subtract(PaperName.ofReplication) }
         let overlaps: String? = hasOverlaps ? "Requests whose handling overlapped with other events." : nil
         let members: String? =
             group.hasFixedMembers
@@ -290,7 +293,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
             request: request, sender: open.sender, before: before, after: after, reply: reply,
             hasSaved: disk.raftState !== open.disk.raftState, hasSavedSnapshot: disk.snapshot !== open.disk.snapshot,
             mayDisregardCandidates: before.role == .leader || !group.hasFixedMembers || server.timers.mayHaveLeader,
-            highestCommitIndex: group.highestLeaderCommit, names: group.names)
+            highestCommitIndex: group.highestLeaderCommit, names: group.names, stage: stage)
         let place: DepartureLog.Place = .init(server: id, peer: open.sender, time: open.time) { [names = group.names] in
             [
                 "Before: \(before.words(names: names))", "From \(request.from): \(request.words)",

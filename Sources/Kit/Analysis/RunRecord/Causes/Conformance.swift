@@ -13,14 +13,14 @@ package struct Departure: Encodable, Sendable {
     package let details: [String]
     /// Whether it involves a server that the failure names. Records do not keep this.
     let isInvolved: Bool
-    /// Whether it can cause a stall, but no harm. Records do not keep this.
-    package let risksOnlyProgress: Bool
+    /// Whether correct code departs like this until its lesson. Records do not keep this.
+    package let isOmission: Bool
 
     package init(
         time: UInt64, machine: String, fact: String, rule: String, details: [String], isInvolved: Bool,
-        lesson: Lesson? = nil, risksOnlyProgress: Bool = false
+        lesson: Lesson? = nil, isOmission: Bool = false
     ) {
-        self.risksOnlyProgress = risksOnlyProgress
+        self.isOmission = isOmission
         self.lesson = lesson
         self.time = time
         self.machine = machine

@@ -148,7 +148,11 @@ extension FailureReport {
             return Fact(.evidence, failure.picture.suffix(2).joined(separator: "; "))
         }
         if !explanation.isStory, let found = explanation.conformance, found.stall != nil || !found.departures.isEmpty {
-            return nil
+            // A single line is only the server's state, and a stall has its exchange instead.
+            guard found.stall == nil, let details = found.departures.first?.details, details.count > 1 else {
+                return nil
+            }
+            return Fact(.evidence, details.joined(separator: ". ") + ".")
         }
         let text: String? = explanation.isStory ? explanation.diagnosis?.excerpt : explanation.causes?.excerpt
         return text.map { Fact(.evidence, $0) }

@@ -35,7 +35,7 @@ extension FailureReport {
         let all: [String] = (conformance?.postponed ?? []).map(\.fact) + warnings.map(\.summary)
         guard !all.isEmpty else { return [] }
         return ["", "  Ignore this unless you have gone past step \(step.number):"]
-            + all.prefix(Conformance.mostShown).flatMap { wrapped($0, indent: 4) }
+            + all.flatMap { wrapped($0, indent: 4) }
     }
 
     /// Adds the most telling events and variables, until the report has this many lines.

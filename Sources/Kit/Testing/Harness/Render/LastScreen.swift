@@ -13,6 +13,8 @@ struct LastScreen {
     var width: Int = min(LineWidth.ofText, 100)
     /// Nil unless this is the terminal's form.
     var style: TerminalStyle?
+    /// Stands for the words that do not fit.
+    var omission: Substring = "... (more above)"
 
     /// In 24 rows, this leaves one for the cursor, and one for the last line of `labs watch` or of make.
     static let height: Int = 22
@@ -87,7 +89,7 @@ struct LastScreen {
         var short: FailureReport.Fact = fact
         if words.isEmpty, !questions.isEmpty { return fact }
         for count in (0..<max(1, words.count)).reversed() where rows(of: short.lines(width: width)) > height {
-            let kept: [Substring] = words.prefix(count) + ["... (more above)"] + questions
+            let kept: [Substring] = words.prefix(count) + [omission] + questions
             short = FailureReport.Fact(fact.kind, kept.joined(separator: " "))
         }
         return short

@@ -261,7 +261,7 @@ struct Summary {
         setup.layout = setup.layout.map { BuildLayout($0.system, scratch: ".build") }
         let variables: [String] = step.map { ["\(StepSelection.variable)=\($0)"] } ?? []
         return [
-            "The reference passes. Next, test your own code in Labs, without LAB_SOLUTION:",
+            "Next, test your own code in Labs. If you have exported LAB_SOLUTION, unset it:",
             SuggestedCommand(variables: variables, filter: first.part, in: setup).line,
         ]
     }

@@ -21,25 +21,25 @@ struct CurrentStep {
         isChosen = named != nil
     }
 
-    /// A test passes without the work of later steps. Wrong work there can fail it, so a departure that risks safety
-    /// is postponed only if the student has named the step.
+    /// A test passes without the work of later steps. Wrong work there can fail it, so unless the student has named the
+    /// step, a departure is postponed only if it shows that a later step is unwritten.
     func postpones(_ departure: Departure) -> Bool {
-        guard isChosen || departure.risksOnlyProgress, let place = departure.lesson.flatMap(page.place) else {
+        guard isChosen || departure.isOmission, let place = departure.lesson.flatMap(page.place) else {
             return false
         }
         return place.page.lab == page.lab && place.step.number > number
     }
 
     func postpones(_ warning: Citation) -> Bool {
-        warning.severity != .safety && page.firstStep(teaching: warning)?.number ?? 0 > number
+        warning.severity != .safety && page.numbersOfSteps(teaching: warning).first ?? 0 > number
     }
 
     /// The warning about the student's most recent work, with the step that teaches its requirement.
     func latestTaught(of warnings: [Finding]) -> (warning: Finding, step: Int)? {
         let taught: [(warning: Finding, step: Int)] = warnings.compactMap { warning in
-            page.firstStep(teaching: warning.citation).map { (warning, $0.number) }
+            page.numbersOfSteps(teaching: warning.citation).last { $0 <= number }.map { (warning, $0) }
         }
-        return taught.filter { $0.step <= number }.min { $0.step > $1.step }
+        return taught.min { $0.step > $1.step }
     }
 }
 

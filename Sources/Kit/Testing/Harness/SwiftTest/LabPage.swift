@@ -155,10 +155,10 @@ struct LabPage {
         return citation.severity == .liveness && found?.number ?? 0 < own.number ? nil : found
     }
 
-    /// Nil if no step cites the requirement, or if an earlier lab has already taught it.
-    func firstStep(teaching citation: Citation) -> Step? {
-        guard let requirement = citation.requirement, rowNames.contains(requirement[...]) else { return nil }
-        return steps.first { $0.teaches(requirement) }
+    /// Empty if no step cites the requirement, or if an earlier lab has already taught it.
+    func numbersOfSteps(teaching citation: Citation) -> [Int] {
+        guard let requirement = citation.requirement, rowNames.contains(requirement[...]) else { return [] }
+        return steps.filter { $0.teaches(requirement) }.map(\.number)
     }
 
     /// Finds a lesson on this page's track. The pages of another track link to the steps that they borrow.

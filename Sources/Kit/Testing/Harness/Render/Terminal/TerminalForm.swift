@@ -55,6 +55,7 @@ final class TerminalForm: OutputForm {
         } else {
             write(TestRow(test: test, mark: mark, cells: mark == .skipped ? ["skipped"] : []))
         }
+        adviseOnStopping()
         if mark == .failed, failed == nil { otherFailures.append(test) }
         // The lab's page explains the labs' own tests. Of any other, the author needs every message.
         let isAdded: Bool = TestName(test).part == nil
@@ -65,6 +66,18 @@ final class TerminalForm: OutputForm {
             }
             write(scenario.eventLines.flatMap(style.foldedEvent) + scenario.warnings.flatMap { $0.lines(in: style) })
         }
+    }
+
+    /// A mistake can make the remaining tests slow, so Ctrl-C leaves the cause on the screen too.
+    private func adviseOnStopping() {
+        guard let test = current.scenarios.first(where: { $0.report != nil })?.entry.test else { return }
+        let progress: StepProgress = StepProgress(entries: Gradebook.current.withLock { $0.entries })
+        guard let report = progress.focus?.report, report.test == test, !progress.failsAsExpected else { return }
+        let next: [String] = ["For the whole report, run:", SuggestedCommand.replay(test, seed: report.seed).line]
+        // A wider screen could exceed the length that the status line accepts.
+        let screen: LastScreen = LastScreen(
+            report: report, scoreHeading: "", score: [], next: next, width: min(style.width, 80), omission: "...")
+        StatusLine.advise(screen.summary.advice.filter { !$0.isEmpty })
     }
 
     // MARK: - Graded tests

@@ -113,10 +113,13 @@ for name in "${names[@]}"; do
     echo failed >>"$temporary/checks"
 done
 count() { cat "$temporary"/{checks,cases} | grep -c "^$1"; }
-slowest <"$temporary/cases"
+if [ -n "${chosen[tests]:-}" ]; then slowest <"$temporary/cases"; fi
 count_skips <"$temporary/skips"
 if [ -n "${chosen[units]:-}${advised[*]}" ]; then say_what_was_left_out; fi
-sed -n 's/^failed [0-9.]* /Failed test: /p' "$temporary/cases" | head -n 20
+sed -n 's/^failed [0-9.]* //p' "$temporary/cases" | head -n 20 | while read -r name; do
+    # The test program accepts only the full name.
+    { grep -hs "\.${name/./\/}\$" "$logs"/{units,tests}/tests || echo "$name"; } | sed -n '1s/^/Failed test: /p'
+done
 sed -n 's|^failed \(.*\)|Failed check: \1, whose log is .build/project-logs/\1.log|p' "$temporary/checks"
 echo "It took $SECONDS s, and skipped $(wc -l <"$temporary/skips")."
 echo "$(count passed) passed, $(count failed) failed"

@@ -135,7 +135,7 @@ status=0
 for stored in "${tables[@]}"; do
     version=${stored//[!0-9]/}
     new=$work/version-$version.txt
-    holds "version $version has a frozen reference (add a commit to this script)" test -n "${frozen[$version]:-}"
+    holds "version $version has a frozen reference in this script's list" test -n "${frozen[$version]:-}"
     is_newest=$((version == ${#frozen[@]}))
     choose "$version" $((is_newest ? 1 : stride))
     sampled=$(wc -l <"$work/pending")
@@ -148,10 +148,11 @@ for stored in "${tables[@]}"; do
         continue
     fi
     tabulate "$version" >"$new"
-    if differences <(sed -nE "1p; /^($labs)/p" "$stored") "$new"; then
+    if differences <(sed -nE "1p; /^($labs)/p" "$stored") "$new" | tee "$work/differences"; then
         echo "ok: version $version has its published points in $(($(wc -l <"$new") - 1)) tests, and runs in $sampled"
     else
-        echo "error: version $version differs from $stored. Make such a change only from the open revision on." \
+        echo "error: version $version differs from $stored in $(sed 's/Tests\..*//' "$work/differences" | uniq | xargs)." \
+            "See Sources/Docs/maintaining.md#compatibility." \
             "If you are publishing this version, copy $new there."
         status=1
     fi

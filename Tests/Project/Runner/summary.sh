@@ -17,7 +17,7 @@ cases() { LC_ALL=C sed -nE "s/.*Test Case '(.*)' (passed|failed) \(([0-9.]+) .*/
 # excerpt LOG: prints a failed step's errors and its last lines, each once, without XCTest's progress.
 excerpt() {
     { grep -aiE '(^|[^a-z])error:|no space left' "$1" | head -n 30; tail -n 40 "$1"; } |
-        awk '!/^Test (Case|Suite) |^\t Executed / && !seen[$0]++'
+        awk '!/^\[[0-9]+\/[0-9]+\] |^Test (Case|Suite) |^\t Executed / && !seen[$0]++'
 }
 
 # slowest: reads the lines of `cases`, and prints the five slowest tests.

@@ -111,9 +111,10 @@ choose_named() {
 
 # say_what_was_left_out: for a run that is less than `make test`.
 say_what_was_left_out() {
-    local name others=() slower=()
+    local name others=() slower=() slowest=()
     for name in $(printf '%s\n' Tests/{Lab,MIT}*/[0-9]* | sed -E 's,Tests/(...).*/,\1,' | sort) "${names[@]}"; do
         if [ -n "${chosen[$name]:-}" ] || [[ " ${others[*]} " == *" $name "* ]]; then continue; fi
+        if [ -n "${advised[$name]:-}" ] && [ "${tiers[$name]}" = test-all ]; then slowest+=("$name") && continue; fi
         if [ -n "${advised[$name]:-}" ]; then slower+=("$name"); fi
         if ! is_subject "$name" || [ -n "${chosen[tests]:-}" ]; then continue; fi
         if is_lab "$name" && [ -n "${chosen[${name:0:4}]:-}" ]; then continue; fi
@@ -122,4 +123,5 @@ say_what_was_left_out() {
     done
     echo "Left out: ${others[*]:+the tests of ${others[*]}, which make test runs, and }all other checks in Tests/Project/README.md." | fmt
     if ((${#slower[@]})); then echo "Slower checks also guard these files. Run: Tests/Project/run.sh ${slower[*]}"; fi
+    if ((${#slowest[@]})); then echo "These guard them too, but can take hours without LAB: Tests/Project/run.sh ${slowest[*]}"; fi
 }

@@ -59,7 +59,8 @@ holds "nothing was built" test -z "$(find cache -name '*.o')"
 
 # --- Grading
 
-home=${GRADE_HOME:-$work/home}
+# A home of its own, because other checks may already have built other labs in theirs.
+home=$work/home
 grade=(labs grade Lab2A --seeds 1 --home "$home" --allow-untested-compiler)
 read -r points _ < <(worth Lab2A)
 expect 0 "Lab2A: 25 of 25 points, 3 of 3 tests" "${grade[@]}" --solution alice --profile mit

@@ -262,7 +262,7 @@ const checks = {
       fs.cpSync(path.join(__dirname, '../../..', part), `${prefix}/share/quorum/${part}`, { recursive: true });
     }
     fs.writeFileSync(`${prefix}/share/quorum/.checksum`, 'kit');
-    const env = { ...process.env, XDG_CACHE_HOME: `${prefix}/cache`, QUORUM_TOOLS: `${labs}-all`, LAB_SOLUTION: '' };
+    const env = { ...process.env, XDG_CACHE_HOME: `${prefix}/cache`, LAB_SOLUTION: '' };
     const installed = await startPlay(`${prefix}/bin/labs`, ['Lab2', ...graders], { cwd: prefix, env });
     await browser.open(installed.address);
     await makeMove('1', 'o');

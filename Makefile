@@ -52,7 +52,7 @@ EMPTY :=
 SOLUTION_PATTERN = $(subst $(EMPTY) ,\ ,$(SOLUTION))
 SOLVED_LABS = $(foreach lab,$(notdir $(wildcard Labs/Lab* Labs/MIT*)),$(wildcard ./$(SOLUTION_PATTERN)/$(lab)))
 SOLVED_LABS += $(wildcard $(if $(filter reference,$(SOLUTION)),Sources/*/Reference) $(if $(filter isolated,$(SOLUTION)),Sources/*/StandIn))
-NO_SOLUTION = there is no solution '$(SOLUTION)': write $(if $(wildcard Sources/*/Reference),SOLUTION=reference or )SOLUTION=DIR, \
+NO_SOLUTION = error: there is no solution '%s': write $(if $(wildcard Sources/*/Reference),SOLUTION=reference or )SOLUTION=DIR, \
     where DIR is a folder in this package that is laid out like Labs. Leave it out to grade Labs
 
 # Builds only the lab, but all of its parts, as the hand-out's LAB_ONLY does, so that the two share a build.
@@ -61,7 +61,7 @@ GRADE_VARIABLES = $(if $(SEEDS),LAB_SEEDS='$(SEEDS)' )$(if $(SOLUTION),LAB_SOLUT
 
 .PHONY: grade
 grade: check-lab
-	$(if $(SOLUTION),$(if $(strip $(SOLVED_LABS)),,$(error $(NO_SOLUTION))))
+	$(if $(SOLUTION),$(if $(strip $(SOLVED_LABS)),,@printf "$(NO_SOLUTION).\n" '$(SOLUTION)' >&2; exit 2))
 	$(GRADE_VARIABLES)$(RUN_GRADERS)
 
 DOCS_SCRATCH = .build

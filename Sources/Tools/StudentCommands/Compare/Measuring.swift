@@ -124,10 +124,10 @@ struct Measuring {
         return (baselines, !hasProblem)
     }
 
-    /// The first test of each class. All tests of a class use the same kind of cluster.
+    /// The first test of each class, earlier parts first. All tests of a class use the same kind of cluster.
     private func firstTests() throws -> [String] {
         var classes: Set<Substring> = []
-        return try Grader(bundle: bundles.1, lab: options.name).tests().filter {
+        return try Grader(bundle: bundles.1, lab: options.name).tests().sorted().filter {
             classes.insert($0.prefix { $0 != "/" }).inserted
         }
     }

@@ -1,0 +1,18 @@
+// One instance of the library, with the state machine that passes its commands to the tests.
+#pragma once
+
+#include "io.h"
+
+struct server {
+    // The first field, so that a pointer to a handle can stand for a server in comparisons.
+    long long handle;
+    struct raft raft;
+    struct raft_fsm fsm;
+    struct io io;
+    bool wants_variables;
+};
+
+// Handles an event, and prints all its effects. For `start`, the server must be zeroed apart from its handle.
+void server_step(struct server *server, json event);
+// Frees the server, and prints nothing.
+void server_discard(struct server *server);

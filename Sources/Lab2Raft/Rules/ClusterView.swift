@@ -117,6 +117,11 @@ package final class ClusterView {
     /// The first entry that was committed at each index, starting at index 1.
     private(set) var committed: [CommittedEntry] = []
 
+    /// The log with which the first server began; nil until then.
+    private var initialTerms: [Int]?
+    /// The server that is starting on a new disk, during its first inspection.
+    var newServer: Int?
+
     /// Defines quorums, if they are not simple majorities.
     var electorate: (any Electorate)?
 
@@ -267,6 +272,20 @@ package final class ClusterView {
     func forget(_ server: Int) {
         servers[server] = Server()
         takeBackVotes(of: server, since: .min)
+    }
+
+    func noteStart(of server: Int) {
+        guard newServer.take() == server, initialTerms == nil else { return }
+        // Where members change, only the founders have the initial entries.
+        if electorate == nil || !servers[server].logTerms.isEmpty { initialTerms = servers[server].logTerms }
+    }
+
+    /// Whether a server begins on a new disk with committed entries, and every server before it began with the same.
+    /// Some libraries keep the first configuration there.
+    func hasInitialEntries(_ server: Int) -> Bool {
+        let seen: Server = servers[server]
+        return server == newServer && seen.state.lastTerm > 0 && seen.state.commitIndex == seen.state.lastIndex
+            && initialTerms ?? seen.logTerms == seen.logTerms
     }
 
     func noteCrash(of server: Int) { servers[server].isDown = true }

@@ -28,7 +28,10 @@ final class ConsecutiveTerms: ChangeRule {
                     election from before the crash.
                     """)
         }
-        if !change.isRestart, after.term > cluster.term(after: cluster.newestTerm) {
+        // Initial entries bring their term with them.
+        let initialTerm: Int =
+            cluster.newServer == change.server ? cluster.term(at: after.commitIndex, on: change.server) ?? 0 : 0
+        if !change.isRestart, after.term > cluster.term(after: max(cluster.newestTerm, initialTerm)) {
             throw LabFailure(
                 .termSkipped, nodes: [change.server], term: after.term, section: "5.2",
                 message: """

@@ -71,6 +71,7 @@ struct DurableQuorum {
 
     @_optimize(none)
     private func checkVotes(for leader: Int, in term: Int) throws(LabFailure) {
+        guard !cluster.isSoleVoter(leader) else { return }
         let (holders, restored): ([Int], [Int: RaftState]) = servers { server, state, _ in
             state.term > term || state.term == term && (state.votedFor == leader || state.abstains(as: server))
         }

@@ -92,7 +92,7 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
         {
             last = (.leader, heartbeat)
         }
-        guard let last, change.time - last.time < Self.shortest else { return }
+        guard let last, change.time - last.time < Self.shortest, !cluster.isSoleVoter(server) else { return }
         // Allow an election just after the server granted a vote, if its PreVote round was already under way.
         if let preVote, last.cause == .vote, preVote <= last.time { return }
         if let transfer = transferRequests[server], change.time - transfer < Self.shortest { return }

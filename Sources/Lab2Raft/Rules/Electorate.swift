@@ -29,6 +29,9 @@ extension ClusterView {
         return servers.indices.count(where: condition) > servers.count - majority
     }
 
+    /// Whether a server's own vote elects it. It has no rival, so it need neither wait nor record that vote.
+    func isSoleVoter(_ server: Int) -> Bool { isQuorum(for: server) { $0 == server } }
+
     /// Every server has a vote, unless members change.
     func hasVote(_ server: Int) -> Bool { hasVote(server, for: server) }
 

@@ -12,6 +12,7 @@ final class EntriesOfTheLeader: ChangeRule {
         let server = change.server
         let after = change.after
         guard !change.isRestart, after.role != .leader, let firstChanged = change.firstChangedIndex else { return }
+        if cluster.hasInitialEntries(server) { return }
         let abandons = zip(firstChanged..., change.removedTerms).allSatisfy {
             cluster.isAbandoned(at: $0, term: $1, before: change)
         }

@@ -9,7 +9,7 @@ final class LeaderVotesQuorum: ChangeRule {
 
     @_optimize(none)
     func didChange(_ change: Change, in cluster: ClusterView) throws(LabFailure) {
-        guard change.isElection else { return }
+        guard change.isElection, !cluster.isSoleVoter(change.server) else { return }
         let term = change.after.term
         if cluster.mayHaveMissedMembership(in: change) || cluster.mayBeElected(change.server, in: term) { return }
         let voters = cluster.voters(for: change.server, in: term)

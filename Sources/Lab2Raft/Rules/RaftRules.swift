@@ -149,6 +149,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         }
         // A solution that saves nothing yet would violate every invariant after a crash.
         if isRestart, monitor?.followsCrashes == false { monitor = nil }
+        if !isRestart { monitor?.cluster.newServer = server }
         look(at: server, isRestart: isRestart)
         interrupted.remove(server)
         if isRestart, lastSeen(server).term > 0 { hasRestoredTerm = true }

@@ -203,6 +203,7 @@ package final class SafetyMonitor {
     }
 
     func serverDidStart(_ server: Int, time: VirtualTime) {
+        cluster.noteStart(of: server)
         for rule in startRules { rule.didStart(server, time: time) }
     }
 

@@ -208,10 +208,12 @@ extension RaftCluster {
             question: "Which server voted for a candidate whose log is less up-to-date than its own?")
     }
 
-    /// Checks that all new servers start in term 0.
+    /// Checks that all new servers start in term 0, or in that of the entries with which they begin.
     public func expectFirstBoot() throws {
         for server in 0..<size {
-            guard let status = status(of: server), status.term != 0 else { continue }
+            guard let status = status(of: server), status.term != 0, status.term != inspect(server)?.lastTerm else {
+                continue
+            }
             try world.report(
                 LabFailure(
                     .termSkipped, nodes: [server], term: status.term, section: "Figure 2",

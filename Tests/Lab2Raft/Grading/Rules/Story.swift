@@ -35,6 +35,14 @@ struct Story {
         ) { log.indices.contains($0 - 1) ? log[$0 - 1] : nil }
     }
 
+    /// A server starts on a new disk.
+    mutating func begin(_ server: Int, _ role: Role = .follower, term: Int, log: [Int] = [], commit: Int = 0) throws {
+        known.insert(server)
+        cluster.newServer = server
+        try step(server, role, term: term, log: log, commit: commit)
+        start(server)
+    }
+
     /// A server wins an election with the votes of others, which have the same log.
     mutating func elect(_ server: Int, voters: [Int], term: Int, log: [Int] = []) throws {
         try step(server, .candidate, term: term, vote: server, log: log)

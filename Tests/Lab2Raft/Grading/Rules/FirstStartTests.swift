@@ -1,0 +1,61 @@
+import XCTest
+
+@testable import Lab2RaftRules
+@testable import SimulatedWorld
+
+/// What real libraries do when they start, and the mistakes that look like it.
+final class FirstStartTests: XCTestCase {
+    private func kind(_ body: (inout Story) throws -> Void, servers: Int = 3) -> String? {
+        var story = Story(servers: servers)
+        story.pace = .milliseconds(1)
+        do { try body(&story) } catch { return (error as? LabFailure)?.kind.rawValue }
+        return nil
+    }
+
+    func testOnlyASoleVoterMayLeadAtOnce() {
+        let unrecorded: (inout Story) throws -> Void = { try $0.begin(0, .leader, term: 1) }
+        let early: (inout Story) throws -> Void = {
+            try $0.begin(0, term: 0)
+            try $0.step(0, .candidate, term: 1, vote: 0)
+        }
+        XCTAssertNil(kind(unrecorded, servers: 1))
+        XCTAssertNil(kind(early, servers: 1))
+        XCTAssertNil(kind({ try $0.begin(0, .leader, term: 2, log: [1, 2], commit: 1) }, servers: 1))
+        XCTAssertEqual(kind(unrecorded, servers: 2), "unelectedLeader")
+        XCTAssertEqual(kind(early, servers: 2), "electionTooSoon")
+    }
+
+    func testServersMayBeginWithTheSameCommittedEntries() {
+        XCTAssertNil(
+            kind { story in
+                for server in 0..<3 { try story.begin(server, term: 1, log: [1], commit: 1) }
+            })
+    }
+
+    func testOtherEntriesWithoutALeaderAreForeign() {
+        XCTAssertEqual(kind { try $0.begin(0, term: 1, log: [1]) }, "foreignEntry")
+        XCTAssertEqual(kind { try $0.begin(0, term: 0, log: [0], commit: 1) }, "foreignEntry")
+        for first in [[], [1, 1]] {
+            let found = kind {
+                try $0.begin(0, term: 1, log: first, commit: first.count)
+                try $0.begin(1, term: 1, log: [1], commit: 1)
+            }
+            XCTAssertEqual(found, "foreignEntry")
+        }
+        let later = kind {
+            try $0.begin(0, term: 0)
+            try $0.step(0, term: 1, log: [1], commit: 1)
+        }
+        XCTAssertEqual(later, "foreignEntry")
+    }
+
+    func testALeaderMustHaveTheInitialEntries() {
+        let found = kind { story in
+            try story.begin(0, term: 1, log: [1], commit: 1)
+            for server in [1, 2] { try story.begin(server, term: 1) }
+            story.pace = .seconds(1)
+            try story.elect(1, voters: [2], term: 2)
+        }
+        XCTAssertEqual(found, "incompleteLeader")
+    }
+}

@@ -11,6 +11,8 @@ package enum LaunchVariable: String {
     case configuration = "QUORUM_CONFIGURATION"
     /// A `labs-all` that the launcher runs instead of building a tool. The project's tests set it.
     case tools = "QUORUM_TOOLS"
+    /// The tests of programs, if they are built already, as in an installation.
+    case programTests = "QUORUM_PROGRAM_TESTS"
     /// A scratch path in which `labs zoo` builds instead of its own. The project's tests set it.
     case zooScratch = "QUORUM_ZOO_SCRATCH"
 }

@@ -10,12 +10,14 @@ exit {
     case .print(let text): print(text)
     case .version: print("labs (Quorum) \(KitVersion.number)")
     case .listLabs(let kit): print(TestCatalogue(kit: try KitSearch(option: kit).kit()).names.joined(separator: "\n"))
-    case .run(let command, let arguments, let option):
+    case .run(let command, var arguments, let option):
         try command.checkPlatform()
+        let hasProgram: Bool = try ProgramChoice.take(from: &arguments, for: command)
         let isGrading = command.name == "grade"
         let kit = try KitSearch(option: option, avoiding: isGrading ? submissions(arguments) : []).kit()
         if isGrading, option == nil, !KitSearch.isOwn(kit) { note("grading with the kit in \(kit)") }
-        let writable = try KitSearch.writable(kit)
+        let buildsNothing: Bool = hasProgram && ProgramChoice.prepare(kit: kit) && command.name != "compare"
+        let writable = buildsNothing ? kit : try KitSearch.writable(kit)
         if command.name == "play", writable != kit {
             note("using the installed kit, which has only the skeleton. To play your own code, add --kit DIR.")
         }

@@ -39,6 +39,7 @@ checksum=$(cd "$kit" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 sha
 echo "${checksum%% *}" >"$kit/.checksum"
 chmod -R a+rX "$kit"
 
+if [ -d "$kit/Sources/Lab2Raft/Program" ]; then Sources/Tools/Scripts/install-program-tests.sh "$prefix"; fi
 install --strip "$products/labs" "$prefix/bin/labs"
 install --strip "$products/labs-all" "$prefix/libexec/quorum/labs-all"
 "$prefix/bin/labs" completion bash >"$prefix/share/bash-completion/completions/labs"

@@ -28,7 +28,7 @@ help::
 	@echo "make test               Lint, and test all modules and labs"
 	@echo "make test-builds        Run the checks that need further builds, some as samples"
 	@echo "make test-all           Run both, with the full sets and all known bugs"
-	@echo "make lint               Run swift format, shellcheck and eslint"
+	@echo "make lint               Run the linters of all languages"
 	@echo "make reference [LAB=Lab2A] [SEEDS=N] [VERBOSE=1]"
 	@echo "                        Grade the reference solution"
 	@echo "make soak [LAB=Lab2] [SEEDS=2000]"

@@ -3,5 +3,5 @@
 /// The bodies of the commands in this module, by name.
 package let studentCommands: [String: Command.Body] = [
     "replay": replay, "why": why, "shrink": shrink, "soak": soak, "explore": explore, "compare": compare,
-    "watch": watch,
+    "watch": watch, "test": test,
 ]

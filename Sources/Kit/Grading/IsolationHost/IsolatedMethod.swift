@@ -42,11 +42,11 @@ protocol Numbered {
 }
 
 /// The request types that guests have named so far, indexed by their stand-ins' numbers.
-enum IsolatedMethods {
+package enum IsolatedMethods {
     // Used on the run's thread only.
     nonisolated(unsafe) private(set) static var names: [String] = []
     /// The mangled names.
-    nonisolated(unsafe) private(set) static var types: [String] = []
+    nonisolated(unsafe) package private(set) static var types: [String] = []
     nonisolated(unsafe) private static var methods: [String: any (Numbered & LabelledMethod).Type] = [:]
     nonisolated(unsafe) private static var last: any Numbered.Type = First.self
 
@@ -54,7 +54,7 @@ enum IsolatedMethods {
     /// - Parameters:
     ///   - type: its mangled name.
     ///   - name: its name in traces.
-    static func method(_ type: String, named name: String) -> any (Numbered & LabelledMethod).Type {
+    package static func method(_ type: String, named name: String) -> any LabelledMethod.Type {
         if let method = methods[type] { return method }
         let method = last.next
         names.append(name)

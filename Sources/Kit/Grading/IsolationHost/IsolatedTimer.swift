@@ -2,40 +2,40 @@ import Simulation
 
 /// The host's event for a task that sleeps in a guest. It mirrors the timer of `Machine.sleep`, so that time passes in
 /// the same steps with and without isolation.
-final class IsolatedTimer: BoundToMachine, Event {
+package final class IsolatedTimer: BoundToMachine, Event {
     private let sleeping: Machine
     private let deadline: VirtualTime
     private let wake: () -> Void
     private var isOver = false
 
     /// - Parameter deadline: on the machine's own clock.
-    init(on machine: Machine, until deadline: VirtualTime, wake: @escaping () -> Void) {
+    package init(on machine: Machine, until deadline: VirtualTime, wake: @escaping () -> Void) {
         sleeping = machine
         self.deadline = deadline
         self.wake = wake
     }
 
-    func begin() {
+    package func begin() {
         isOver = !sleeping.bind(self)
         schedule()
     }
 
     private func schedule() { sleeping.simulator?.schedule(self, at: sleeping.trueTime(ofLocal: deadline)) }
 
-    var machine: Machine? { sleeping }
-    var isTimer: Bool { !isOver }
+    package var machine: Machine? { sleeping }
+    package var isTimer: Bool { !isOver }
 
-    func happen() {
+    package func happen() {
         guard !isOver, sleeping.localTime >= deadline else { return }
         end()
         wake()
     }
 
-    func end() {
+    package func end() {
         isOver = true
         sleeping.release(self)
     }
 
-    override func clockDidChange() { schedule() }
-    override func machineDidCrash() { isOver = true }
+    override package func clockDidChange() { schedule() }
+    override package func machineDidCrash() { isOver = true }
 }

@@ -22,6 +22,9 @@ package final class Block: @unchecked Sendable {
         encode = { try WireEncoder().encode(saved: value, of: life) }
     }
 
+    /// Creates a block whose bytes are made when they are first read.
+    package init(making bytes: @escaping () -> [UInt8]) { encode = bytes }
+
     /// The bytes; empty if the value can't be encoded.
     /// - Parameter report: receives the error each time that encoding fails.
     package func bytes(_ report: (any Error) -> Void) -> [UInt8] {

@@ -21,24 +21,24 @@
 ///
 /// A struct carries the names of its fields. That costs some bytes (`term` five, `prevLogIndex` thirteen), but lets
 /// fields be missing, unknown to the reader or read in a different order, as `Codable` allows.
-enum Tag {
-    static let end: UInt8 = 0x00
-    static let null: UInt8 = 0x01
-    static let no: UInt8 = 0x02
-    static let yes: UInt8 = 0x03
+package enum Tag {
+    package static let end: UInt8 = 0x00
+    package static let null: UInt8 = 0x01
+    package static let no: UInt8 = 0x02
+    package static let yes: UInt8 = 0x03
     static let float: UInt8 = 0x04
-    static let double: UInt8 = 0x05
-    static let fields: UInt8 = 0x06
-    static let elements: UInt8 = 0x07
+    package static let double: UInt8 = 0x05
+    package static let fields: UInt8 = 0x06
+    package static let elements: UInt8 = 0x07
     static let map: UInt8 = 0x08
     static let some: UInt8 = 0x09
     static let present: UInt8 = 0x0A
-    static let block: UInt8 = 0x0B
-    static let text: UInt8 = 0x0C
-    static let positive: UInt8 = 0x10
-    static let negative: UInt8 = 0x20
-    static let shortText: UInt8 = 0x40
-    static let small: UInt8 = 0x80
+    package static let block: UInt8 = 0x0B
+    package static let text: UInt8 = 0x0C
+    package static let positive: UInt8 = 0x10
+    package static let negative: UInt8 = 0x20
+    package static let shortText: UInt8 = 0x40
+    package static let small: UInt8 = 0x80
 
     /// Whether the tag starts a container, whose values continue up to an end tag.
     static func opensContainer(_ tag: UInt8) -> Bool {
@@ -72,9 +72,9 @@ enum Tag {
 }
 
 /// Bounds that keep broken or hostile values from exhausting the stack.
-enum WireLimit {
+package enum WireLimit {
     /// The maximum nesting depth.
     static let depth = 128
     /// The longest string whose length fits its tag, in UTF-8 bytes.
-    static let shortText = 63
+    package static let shortText = 63
 }

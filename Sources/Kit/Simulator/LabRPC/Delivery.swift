@@ -142,6 +142,9 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         if network.intercepts { network.messageDidArrive(Message(self, isReply: false)) }
         record(.requestArrived, by: to)
         if let elsewhere = handler.elsewhere {
+            if let receiver = elsewhere as? any OneWayReceiver {
+                return receiver.receive(IncomingRequest(delivery: self))
+            }
             return elsewhere.answer(
                 call.method, arguments: call.arguments, willBegin: handlerWillBegin, didAnswer: handlerDidReturn)
         }
@@ -152,7 +155,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         }
     }
 
-    private func handlerWillBegin() {
+    func handlerWillBegin() {
         firstStep = network.simulator.steps
         network.kitObserver?.handlerWillBegin(at: to, from: from, call.method, arguments: call.arguments)
         network.observer?.handlerWillBegin(at: to, from: from, call.method, arguments: call.arguments)
@@ -165,9 +168,18 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         fail(.unanswered)
     }
 
+    /// Ends a request that needs no reply.
+    func close() {
+        guard stage == .handling else { return }
+        network.handled.remove(self)
+        stage = .over
+        call.copiesUnanswered -= 1
+        call.copyFailed()
+    }
+
     // MARK: - The reply leaves
 
-    private func handlerDidReturn(_ reply: [UInt8]?) {
+    func handlerDidReturn(_ reply: [UInt8]?) {
         let network = network
         guard stage == .handling else { return }
         network.handled.remove(self)

@@ -1,3 +1,5 @@
+import KitSupport
+
 /// A part of a lab that the student has not started.
 ///
 /// The skeleton logs a note that starts with "begin here". If a run also shows no effect of that part, every test
@@ -19,9 +21,9 @@ package struct Beginning: Codable, Hashable, Sendable {
     package init(part: String, fact: String, place: String, advice: String, file: String = #fileID) {
         self.part = part
         self.fact = fact
-        self.place = place
+        self.place = TestedProgram.command == nil ? place : "begin where your program logs \"begin here (\(part))\""
         self.advice = advice
-        page = "Sources/\(file.prefix { $0 != "/" }.dropLast("Grading".count))/HANDOUT.md#steps"
+        page = TestedProgram.path("Sources/\(file.prefix { $0 != "/" }.dropLast("Grading".count))/HANDOUT.md#steps")
     }
 
     /// The part that a skeleton's note names, or nil for any other note.

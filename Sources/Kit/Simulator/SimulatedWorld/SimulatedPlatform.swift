@@ -189,4 +189,10 @@ package protocol ServerProcess: MachineProcess, RequestHandlerElsewhere {
     /// machine's sleeps then end in the order in which they began, as they do without isolation.
     /// - Throws: `CancellationError` when the server's task is cancelled or the machine crashes.
     func sleep(until deadline: VirtualTime) async throws
+    /// The server's variables, for a report; nil if the process cannot tell them.
+    var reportedVariables: [(name: String, value: String)]? { get }
+}
+
+extension ServerProcess {
+    package var reportedVariables: [(name: String, value: String)]? { nil }
 }

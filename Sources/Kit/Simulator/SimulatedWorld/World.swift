@@ -61,6 +61,9 @@ public final class World: @unchecked Sendable {
     /// Whether a replay can compare the servers' steps with the lab's paper.
     package var hasPaperRules: Bool = false
 
+    /// What the program under test has written; nil unless the run is to be compared with a second one.
+    package var programOutput: [ProgramOutput]?
+
     package private(set) var names = MachineNames()
 
     /// Nil unless the run is recorded.
@@ -320,6 +323,11 @@ public final class World: @unchecked Sendable {
 
     /// The solution's server on a machine. Nil if it is down or runs in another process.
     package func server(on machine: Int) -> (any LabActor)? { directory.server(on: machine) }
+
+    /// The variables of a server that runs in a program.
+    package func reportedVariables(on machine: Int) -> [(name: String, value: String)]? {
+        platforms[machine]?.process?.reportedVariables
+    }
 
     /// Starts or crashes a server of any group.
     package func setRunning(_ server: Int, _ isRunning: Bool) { directory.setRunning(server, isRunning) }

@@ -17,10 +17,14 @@ package struct CommandSetup: Sendable {
     package var options: [String] = []
     /// The value of `--graders`, which only `labs` accepts.
     package let graders: String?
+    /// The command of the program under test, and how the user starts `labs` for it if not with `swift run`.
+    fileprivate let testedProgram, launcher: String?
 
     package init(_ environment: [String: String] = [:], layout: BuildLayout? = nil, graders: String? = nil) {
         self.layout = layout
         self.graders = graders ?? environment[Self.gradersVariable]
+        testedProgram = environment[TestedProgram.variable].flatMap { $0.isEmpty ? nil : $0 }
+        launcher = environment[TestedProgram.launcherVariable]
         apply(environment)
     }
 
@@ -45,6 +49,12 @@ package struct SuggestedCommand {
         self.variables = variables
         self.subject = subject ?? filter ?? ""
         self.setup = setup
+        // Only `labs` can test a program where there is no toolchain.
+        guard setup.testedProgram == nil else {
+            program = "swift run"
+            arguments = ["labs", "test", filter ?? TestedProgram.labs[0]]
+            return
+        }
         program = "swift test"
         // A filter is a regular expression: without the `$` anchor, testFigure8 would run testFigure8Unreliable too.
         arguments = filter.map { ["--filter", $0.contains("/") ? $0 + "$" : $0] } ?? []
@@ -62,16 +72,24 @@ package struct SuggestedCommand {
     }
 
     /// The line for a shell.
-    package var line: String {
+    package var line: String { line(testing: setup.testedProgram) }
+
+    /// The line for a file. Files are passed around, so they never name a program to run.
+    package var storedLine: String { line(testing: setup.testedProgram.map { _ in "PROGRAM" }) }
+
+    private func line(testing tested: String?) -> String {
         let kept: [String] = CommandSetup.names.compactMap { name in
             (name == "LAB_ONLY" ? builtLabs : setup.variables[name]).map { "\(name)=\($0.shellQuoted)" }
         }
-        let options: [String] = setup.options + (setup.layout?.shellOptions ?? [])
-        return [kept, variables, [program], options, arguments.map(\.shellQuoted)].joined().joined(separator: " ")
+        var start: [String] = [program] + setup.options + (setup.layout?.shellOptions ?? [])
+        var words: [String] = arguments + (tested.map { ["--program", $0] } ?? [])
+        if tested != nil, let launcher = setup.launcher { (start, words[0]) = ([], launcher) }
+        return [kept, variables, start, words.map(\.shellQuoted)].joined().joined(separator: " ")
     }
 
     /// The setup's value of `LAB_ONLY`, unless that leaves out the subject.
     private var builtLabs: String? {
+        if setup.testedProgram != nil { return nil }
         guard let only = setup.variables["LAB_ONLY"] else {
             // The 6.5840 track and elective labs are built only on request.
             return LabName.lab(of: TestName(subject).coursePart).flatMap { LabName.isOnRequest($0) ? $0 : nil }

@@ -49,6 +49,7 @@ static void print_setting(const char *name) { print_quoted(name, '=', getenv(nam
 
 // Completes the suggested command.
 static void exit_suggesting(const char *filter, int length) {
+    print_setting("LAB_PROGRAM");
     print_setting("LAB_PORTABLE");
     print_setting("LAB_PROFILE");
     print_setting("LAB_COURSE");
@@ -68,6 +69,12 @@ static void exit_if_unbuilt(const char *mention) {
         int part_length = (int)(strstr(part, "Tests") - part);
         int lab_length = (int)strcspn(part, "0123456789");
         lab_length += (int)strspn(part + lab_length, "0123456789");
+        const char *program = getenv("LAB_PROGRAM");
+        if (program != NULL && *program != '\0' && !starts_with(part, "Lab2") && !starts_with(part, "MIT3")) {
+            fprintf(stderr, "\nerror: a program can solve only Lab2 and MIT3. Unset LAB_PROGRAM to test %.*s.\n",
+                    part_length, part);
+            _exit(1);
+        }
         const char *only = getenv("LAB_ONLY");
         if (only == NULL) only = "";
         fprintf(stderr, "\nerror: the filter names %.*s, which was not built. Set LAB_ONLY=%s%s%.*s to build it.\n",

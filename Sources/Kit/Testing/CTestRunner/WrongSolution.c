@@ -30,13 +30,25 @@ static bool is_in_shared_build(const char *kit) {
     return false;
 }
 
-static const char *prefix_of(const char *solution) { return *solution == '\0' ? "the code in Labs" : "LAB_SOLUTION="; }
+// What Package.swift calls the adapter for programs.
+static const char adapter[] = "LAB_PROGRAM";
+
+static const char *prefix_of(const char *solution) {
+    return *solution == '\0' ? "the code in Labs" : strcmp(solution, adapter) == 0 ? "" : "LAB_SOLUTION=";
+}
+
+static const char *advice_for(const char *wanted) {
+    if (strcmp(wanted, adapter) == 0) {
+        return *built == '\0' ? "unset LAB_PROGRAM" : "replace LAB_PROGRAM with LAB_SOLUTION=";
+    }
+    return *built == '\0' ? "unset LAB_SOLUTION" : strcmp(built, adapter) == 0 ? "set " : "set LAB_SOLUTION=";
+}
 
 static _Noreturn void stop(FILE *stream, const char *wanted, const char *option) {
     fprintf(stream, "error: the tests were last built with %s%s, not with %s%s.\n", prefix_of(built), built,
             prefix_of(wanted), wanted);
-    fprintf(stream, "Leave out %s to build them again, or %s%s to run them as they are.\n", option,
-            *built == '\0' ? "unset LAB_SOLUTION" : "set LAB_SOLUTION=", built);
+    fprintf(stream, "Leave out %s to build them again, or %s%s to run them as they are.\n", option, advice_for(wanted),
+            built);
     fflush(stream);
     _exit(EX_CONFIG);
 }
@@ -44,7 +56,8 @@ static _Noreturn void stop(FILE *stream, const char *wanted, const char *option)
 // It runs before `quorum_silence_empty_run` gives the process another parent.
 __attribute__((constructor(200))) static void check_solution(void) {
     const char *variable = getenv("LAB_SOLUTION"), *kit_of_labs = getenv("QUORUM_KIT");
-    const char *wanted = variable == NULL ? "" : variable;
+    const char *wanted = variable == NULL ? "" : variable, *program = getenv(adapter);
+    if (*wanted == '\0' && program != NULL && *program != '\0') wanted = adapter;
     // Whoever has copied this program asks, because another build may have come in between.
     if (getenv("QUORUM_CHECKS_SOLUTION") != NULL) {
         const char *labs = getenv("LAB_ONLY");

@@ -136,7 +136,7 @@ open class LabTestCase: XCTestCase {
     ) {
         assertions.isGrading = true
         defer { assertions.isGrading = false }
-        let source: SourceLine = SourceLine(file: "\(file)", line: Int(line))
+        let source: SourceLine = SourceLine(file: LabEnvironment.location(of: "\(file)"), line: Int(line))
         let test: GradedTest = GradedTest(
             name: testName, source: source, rubric: (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric,
             declaredPoints: points, namedRequirements: namedRequirements, isShared: scenarios == 0,

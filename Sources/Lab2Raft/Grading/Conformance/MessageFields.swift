@@ -1,5 +1,6 @@
 import Foundation
 import Harness
+import KitSupport
 import RunRecord
 import Wire
 
@@ -13,10 +14,16 @@ struct MessageFields: Decodable {
         init?(intValue: Int) { nil }
     }
 
-    private struct Entry: Decodable { let term: Int }
+    private struct Entry: Decodable {
+        let term: Int
 
-    private static let names: [String: [PaperName]] = PaperName.allCases.reduce(into: [:]) { names, name in
-        for spelling in name.spellings { names[spelling, default: []].append(name) }
+        init(from decoder: any Decoder) throws {
+            let fields: KeyedDecodingContainer<Key> = try decoder.container(keyedBy: Key.self)
+            let usual: Key = Key(stringValue: "term")
+            let key: Key? =
+                fields.contains(usual) ? usual : fields.allKeys.first { $0.stringValue.looseSpelling == "term" }
+            term = try fields.decode(Int.self, forKey: key ?? usual)
+        }
     }
 
     private var numbers: [PaperName: Int] = [:]
@@ -38,16 +45,18 @@ struct MessageFields: Decodable {
     init(from decoder: any Decoder) throws {
         let fields: KeyedDecodingContainer<Key> = try decoder.container(keyedBy: Key.self)
         for key in fields.allKeys {
-            for name in Self.names[key.stringValue] ?? [] {
+            for name in PaperName.named(key.stringValue) {
                 switch name {
                 case .entries: entryTerms = (try? fields.decode([Entry].self, forKey: key))?.map { $0.term }
                 case .voteGranted, .success, .done:
-                    guard flags[name] == nil || key.stringValue != "ok" else { continue }
+                    guard flags[name] == nil || key.stringValue.looseSpelling != "ok" else { continue }
                     flag = try? fields.decode(Bool.self, forKey: key)
                     flags[name] = flag
                 default:
                     // The paper's own spelling wins. Sums of 32-bit numbers cannot overflow.
-                    guard numbers[name] == nil || key.stringValue == name.rawValue else { continue }
+                    guard numbers[name] == nil || key.stringValue.looseSpelling == name.rawValue.looseSpelling else {
+                        continue
+                    }
                     numbers[name] = (try? fields.decode(Int32.self, forKey: key)).map { Int($0) }
                 }
             }

@@ -1,3 +1,5 @@
+import KitSupport
+
 /// A name in Figure 2 or 13. A rule throws the one that it needs and cannot find.
 enum PaperName: String, CaseIterable, Error {
     case requestVote = "RequestVote"
@@ -14,6 +16,13 @@ enum PaperName: String, CaseIterable, Error {
     static let ofReplication: [PaperName] = [
         .prevLogIndex, .prevLogTerm, .entries, .leaderCommit, .nextIndex, .matchIndex,
     ]
+
+    private static let bySpelling: [String: [PaperName]] = allCases.reduce(into: [:]) { names, name in
+        for spelling in name.spellings { names[spelling.looseSpelling, default: []].append(name) }
+    }
+
+    /// What a solution's name can mean, ignoring case and underscores.
+    static func named(_ name: String) -> [PaperName] { bySpelling[name.looseSpelling] ?? [] }
 
     /// All that a solution may call it. Sources/Docs/debugging.md has the same list.
     var spellings: [String] {

@@ -143,7 +143,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
     private func read(_ message: Message, from id: Int, to peer: Int) -> PaperRequest? {
         let method: ObjectIdentifier = ObjectIdentifier(message.method)
         if kinds[method] == nil {
-            let named: PaperName? = PaperName.requests.first { $0.spellings.contains(message.method.name) }
+            let named: PaperName? = PaperName.named(message.method.name).first(where: PaperName.requests.contains)
             kinds[method] = .some(named ?? (group.ledTerms[id].isEmpty ? nil : MessageFields(message.arguments).kind))
         }
         guard case let kind?? = kinds[method] else { return nil }

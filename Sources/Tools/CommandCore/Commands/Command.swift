@@ -71,6 +71,9 @@ package struct Command: Sendable {
         while let word = words.popFirst() {
             guard word.hasPrefix("--") else { continue }
             guard let option = known.first(where: { $0.name == word }) else {
+                guard word != "--program" else {
+                    throw CommandError("labs \(name) does not work with programs. Run labs help test.", status: 2)
+                }
                 let spaced = known.first { $0.value != nil && word.hasPrefix("\($0.name)=") }
                 let advice =
                     spaced.map { " Write '\($0.form)', with a space." } ?? known.map(\.name).suggestion(for: word)
@@ -89,5 +92,6 @@ package enum Tool: String, Sendable {
 
 extension Command.Option {
     static let graders: Self = Self("--graders BUNDLE", "Use these built graders, such as .build/debug/*.xctest.")
+    static let program: Self = Self("--program COMMAND", "Test this program, as LAB_PROGRAM does.")
     static let json: Self = Self("--json FILE", "Also write the results as JSON.")
 }

@@ -31,6 +31,8 @@ struct Variable {
             Grades this folder inside the package instead of Labs. The value reference selects the reference solution.
             """),
         Variable(
+            "LAB_PROGRAM=COMMAND", "Tests the Raft that this shell command starts, instead of code in Swift."),
+        Variable(
             "LAB_PROFILE=mit",
             """
             Scores by this profile: mit, standard or strict, alone or with a version, such as 'standard 1'. The \

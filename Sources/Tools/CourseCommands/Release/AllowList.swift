@@ -24,6 +24,7 @@ struct AllowList {
             ".sourcekit-lsp/config.json",
             ".github/workflows/labs.yml", "Tests/Hidden/NewFolders.swift", "Sources/Tools/Scripts/install.sh",
             "Sources/Tools/Scripts/build-aside.sh", "Sources/Tools/Scripts/grade-aside.sh",
+            "Sources/Tools/Scripts/install-program-tests.sh",
             "Sources/Tools/Scripts/docs.sh", "Sources/Docs/*.svg", "Sources/Kit/Analysis/RunRecord/Pictures/*.png",
             "Sources/Kit/Analysis/RunRecord/README.md", "Sources/Kit/Testing/Experiments/README.md",
             "Sources/Kit/Interface/LabKit/*.docc/*.md", "Sources/Docs/README.md", pageOfLabs,
@@ -45,8 +46,14 @@ struct AllowList {
         }
     /// The folders of a lab that hold code for students.
     private static let labFolders: [String] = [
-        "Bench", "Contract", "Grading", "Guest", "Isolation", "Play", "Rules", "Serve", "Solution", "StandIn",
+        "Bench", "Contract", "Grading", "Guest", "Isolation", "Play", "Program", "Rules", "Serve", "Solution",
+        "StandIn",
     ]
+    /// What goes with Raft's lab, for testing it in other languages.
+    private static let forPrograms: [String] =
+        ["Labs/Python/*.py", "Labs/Python/README.md", "Labs/Go/*.go", "Labs/Go/go.mod", "Labs/Go/README.md"]
+        + ["go", "c", "h", "sh"].map { "Sources/Lab2Raft/Libraries/**.\($0)" }
+        + ["libraries", "programs", "protocol"].map { "Sources/Docs/\($0).md" }
 
     /// - Parameters:
     ///   - manifest: the text of Package.swift, which names every module.
@@ -77,7 +84,8 @@ struct AllowList {
         let contracts: [String] = scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
         let graders: [String] = scope.parts.map { "\(scope.graders(of: $0))/*.swift" }
         let grading: [String] = isInstalled ? Self.forGrading : []
-        patterns = [Self.always, code, labs, pages, contracts, graders, grading].joined()
+        let programs: [String] = scope.labs.contains { $0.name == "Lab2Raft" } ? Self.forPrograms : []
+        patterns = [Self.always, code, labs, pages, contracts, graders, grading, programs].joined()
             .map { ($0, $0.contains("**") ? 0 : FNM_PATHNAME) }
         self.extraFiles = extraFiles.map { $0.trimmingCharacters(in: ["/"]) }
     }

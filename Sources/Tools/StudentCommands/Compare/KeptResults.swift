@@ -6,7 +6,9 @@ import GradePolicy
 /// The files lie beside that solution's graders, and are deleted with them when the kit or the solution changes.
 struct KeptResults {
     /// The variables that change no run of built graders, or that the comparison overrides.
-    private static let irrelevant: Set<String> = ["LAB_SOLUTION", "LAB_ONLY", "LAB_JOBS", "LAB_SEED", "LAB_SEEDS"]
+    private static let irrelevant: Set<String> = [
+        "LAB_SOLUTION", "LAB_PROGRAM", "LAB_ONLY", "LAB_JOBS", "LAB_SEED", "LAB_SEEDS",
+    ]
 
     /// The start of each file's path; nil for graders that the user has built, whose sources are unknown.
     private let stem: String?

@@ -149,7 +149,7 @@ func addLayers(
 ) throws {
     let solution = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
     // Prebuilt graders cannot be rebuilt, because their source is unknown.
-    guard options.graders == nil, solution != "reference" else { return }
+    guard options.graders == nil, solution != "reference", TestedProgram.command == nil else { return }
     // The same seed gives a different run with a different Raft, so a rare failure needs more seeds to recur.
     let seeds: Int = min(max(6, 2 * options.seeds), 1_000_000)
     var checked: [String: [ResultLine]] = [:]

@@ -124,7 +124,7 @@ private final class Worker: @unchecked Sendable {
         let own = ["LAB_EXPERIMENTS": "1", "SWIFT_DETERMINISTIC_HASHING": "1", "SWIFT_BACKTRACE": "enable=no"]
         return try Subprocess(
             .graders(bundle), arguments: [test], environment: own.merging(environment) { $1 },
-            inheriting: { !$0.hasPrefix("LAB_") }, input: .pipe, error: .pipe)
+            inheriting: { !$0.hasPrefix("LAB_") || $0 == TestedProgram.variable }, input: .pipe, error: .pipe)
     }
 
     /// The outcome for a process that exited or hung without answering.

@@ -11,12 +11,15 @@ enum TestBundle {
     static func build(for name: String?, with variables: [String: String] = [:], _ note: ProgressNote) throws -> String
     {
         if let name { try check(name) }
+        if TestedProgram.command != nil, let built = LaunchVariable.programTests.value { return built }
         let built: SwiftBuild = try build("the graders", environment: environment(for: name, with: variables), note)
         return try built.copyGradersForThisProcess()
     }
 
     /// The variables that such a build adds to the user's.
     static func environment(for name: String?, with variables: [String: String] = [:]) -> [String: String] {
+        // Few enough labs accept a program to build them all.
+        guard TestedProgram.command == nil else { return ["LAB_ONLY": ""] }
         var environment = request(for: name).merging(variables) { $1 }
         // A launcher from elsewhere does not show what `swift test` has built, so build only the requested lab.
         if !isLaunchedFromBuild, only.isEmpty, let lab = name.flatMap(LabName.lab) { environment["LAB_ONLY"] = lab }
@@ -35,6 +38,8 @@ enum TestBundle {
     /// - Returns: nil if the ordinary build should make the runs.
     static func buildFast(_ tests: [String], forRunsOf seconds: Double, _ progress: ProgressNote) throws -> FastGraders?
     {
+        // Most of a program's time is its own, and there may be no toolchain.
+        guard TestedProgram.command == nil else { return nil }
         let labs = Set(tests.map { LabName.lab(of: TestName($0).coursePart) })
         let build = SwiftBuild(
             subject: "the fast graders", package: Kit.root, scratch: "\(scratch)/fast", isRelease: true,
@@ -88,6 +93,12 @@ enum TestBundle {
 
     /// Rejects a name that cannot be a test, before a build that takes minutes.
     static func check(_ name: String) throws {
+        if TestedProgram.command != nil, case let labs = parts(of: name).compactMap(LabName.lab), let lab = labs.first,
+            !labs.contains(where: TestedProgram.labs.contains)
+        {
+            let accepted: String = TestedProgram.labs.joined(separator: " and ")
+            throw CommandError("a program can solve only \(accepted), and not \(lab). Try Lab2A.", status: 2)
+        }
         if LabName(name) != nil {
             try Kit.check(lab: name)
         } else if let method = name.split(separator: "/").last, method.hasPrefix("test"),
@@ -128,6 +139,7 @@ enum TestBundle {
         let bundle = "\(kept)/\(fingerprint).xctest"
         if files.fileExists(atPath: bundle) { return bundle }
         environment["LAB_SOLUTION"] = try variable(solution)
+        environment[TestedProgram.variable] = ""
         if buildsOthersAside { environment[SwiftBuild.asideVariable] = "1" }
         let built = try build("the graders with \(solution)", environment: environment, note)
         try? files.removeItem(atPath: kept)

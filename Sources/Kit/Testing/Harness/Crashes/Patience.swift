@@ -3,7 +3,7 @@ import Simulation
 
 /// Decides how long a step may block the thread. A loop that spins in one test usually spins in all of them, so
 /// `swift test` waits the full time only once. Grading always waits the full time, and so does `LAB_WATCHDOG`.
-enum Patience {
+package enum Patience {
     static let reduced: Int = 1
 
     /// Whether the limit may be reduced in this process.
@@ -17,6 +17,11 @@ enum Patience {
     /// Whether the limit is reduced after these tests.
     static func isReduced(after entries: [Gradebook.Entry]) -> Bool {
         isFlexible && entries.contains { $0.failures.contains { $0.citation.kind == LabFailure.Kind.blocked.rawValue } }
+    }
+
+    /// The seconds that a program gets for a step.
+    package static func ofProgram(isAfterHang: Bool) -> Int {
+        isAfterHang && isFlexible ? reduced : LabEnvironment.current.patience
     }
 
     /// Says that the score is provisional, if the reduced limit has stopped a test.

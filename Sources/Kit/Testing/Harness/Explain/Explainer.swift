@@ -1,6 +1,7 @@
 import CPlatform
 import Diagnosis
 import Foundation
+import KitSupport
 import RunRecord
 
 /// What replays have shown about a failed run. Without any, a report shows the run's last events.
@@ -32,10 +33,11 @@ struct Explainer {
     private static let mostDrawnSteps: Int = 50_000
     private static let validatesPasses: Bool = ProcessInfo.processInfo.environment[Conformance.variable] == "1"
 
-    private static let unrepeatable: String = """
-        The same seed gave another run, so a replay may not fail. Look for Int.random without 'using: &node.random', \
-        Date() and other real clocks.
-        """
+    private static let unrepeatable: String =
+        "The same seed gave another run, so a replay may not fail. Look for "
+        + (TestedProgram.command == nil
+            ? "Int.random without 'using: &node.random', Date() and other real clocks."
+            : "\(RunResult.causesInPrograms).")
     private static let undiagnosed: String = "The replay that follows your variables crashed or took too long."
 
     /// Replays the one run that failed with a record, and at most twice more to read the servers' variables.

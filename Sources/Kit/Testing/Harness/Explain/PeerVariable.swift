@@ -1,5 +1,6 @@
 import Diagnosis
 import Foundation
+import KitSupport
 
 /// Where a server keeps a number for each of its peers: in an array or a dictionary, or in a field of their elements.
 package struct PeerVariable: Codable {
@@ -34,7 +35,8 @@ package struct PeerVariable: Codable {
                 continue
             }
             for (offset, (label, child)) in mirror.children.enumerated() {
-                let isMatch: Bool = label == name || isNamed && mirror.displayStyle == .optional
+                let isMatch: Bool =
+                    label?.looseSpelling == name.looseSpelling || isNamed && mirror.displayStyle == .optional
                 queue.append((child, path + [.child(offset: offset, label: label)], isMatch, tables))
             }
         }

@@ -60,7 +60,7 @@ extension RunResult {
             line.append("options", .text(evidence.options))
             line.append("profile", .text(LabEnvironment.current.profile.label))
             line.append("kit", .text(RecordFiles.kit.description))
-            line.append("replay", .text(SuggestedCommand.replay(test, seed: verdict.seed).line))
+            line.append("replay", .text(SuggestedCommand.replay(test, seed: verdict.seed).storedLine))
         }
         lines.append(recording.record)
         lines.line(.verdict, at: nanoseconds(self.virtualSeconds), on: nil) { line in

@@ -1,5 +1,6 @@
 import BuildLayout
 import Diagnosis
+import KitSupport
 import RunRecord
 
 extension FailureReport {
@@ -26,7 +27,8 @@ extension FailureReport {
         self.isWarning = isWarning
         title = "\(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
         add(.test, description)
-        add(.scenario, source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" })
+        let place: String? = source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" }
+        add(.scenario, place.map(TestedProgram.path))
         addProblem(finding, of: run, explanation)
         // A story names the machines and the times itself.
         if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }
@@ -147,6 +149,8 @@ extension FailureReport {
         if let failure = run.failure, failure.kind == .nondeterminism, !failure.picture.isEmpty {
             return Fact(.evidence, failure.picture.suffix(2).joined(separator: "; "))
         }
+        // A program's fault has its evidence in its message, and the step that it interrupted shows nothing.
+        if run.failure?.kind == .misuse, run.failure?.picture.isEmpty == false { return nil }
         if !explanation.isStory, let found = explanation.conformance, found.stall != nil || !found.departures.isEmpty {
             // A single line is only the server's state, and a stall has its exchange instead.
             guard found.stall == nil, let details = found.departures.first?.details, details.count > 1 else {
@@ -207,7 +211,9 @@ extension FailureReport {
                 LabEnvironment.current.replay == nil
             {
                 lines += shrinking(run, test: test)
-                if !isBrief, TestCatalogue(kit: LabEnvironment.kit).canPlay(TestName(test).coursePart) {
+                if !isBrief, TestedProgram.command == nil,
+                    TestCatalogue(kit: LabEnvironment.kit).canPlay(TestName(test).coursePart)
+                {
                     lines += [
                         "", "  Take over in the browser, shortly before the failure:",
                         SuggestedCommand(labs: "play", test, seed: run.seed, in: .ofTests).line,

@@ -1,6 +1,7 @@
 import RunRecord
 import BuildLayout
 import Foundation
+import KitSupport
 import XCTest
 
 /// Sends the score to the reporter when all tests are over.
@@ -37,7 +38,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
         var summary = Summary(
             entries: entries, seeds: environment.seeds.count, profile: environment.profile,
             safetyCap: environment.safetyCap, course: course, isPicked: isPicked, isOver: isOver,
-            isHandedIn: isOwn, otherSolution: isOwn ? nil : solution,
+            isHandedIn: isOwn && TestedProgram.command == nil, otherSolution: isOwn ? nil : solution,
             stopsEarly: environment.failures != nil && !environment.isGradingSubmission)
         summary.ownEntries = all.filter { !$0.isScored }
         if !environment.isGradingSubmission, !entries.isEmpty {

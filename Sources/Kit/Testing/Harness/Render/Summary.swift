@@ -1,5 +1,6 @@
 import BuildLayout
 import Foundation
+import KitSupport
 import RunRecord
 
 /// What `swift test` prints at the end: a list of the failures and the warnings, one report, the score, and the next
@@ -58,9 +59,12 @@ struct Summary {
             style == nil
             ? [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
             : focus?.report == nil ? [""] + section(ofWarnings: warnings) : []
+        let owner: String? =
+            TestedProgram.command == nil
+            ? otherSolution.map { $0 == "reference" ? $0 : "solution in \($0.plain)" } : "program"
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
-            + (otherSolution.map { ", of the " + ($0 == "reference" ? $0 : "solution in \($0.plain)") } ?? "")
+            + (owner.map { ", of the \($0)" } ?? "")
         let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
         let next: [String] =
             otherAccident + buildAdvice + (isOver ? turnToOwnCode ?? extraAdvice + staticCheck + nextStep : [])
@@ -313,6 +317,7 @@ struct Summary {
         let isElective = course.labs == nil && ran.last.map(LabName.isElective) == true
         let parts = isElective ? all.filter(LabName.isElective) : course.parts(of: all, on: track)
         guard let last = ran.last.flatMap(parts.firstIndex), last + 1 < parts.count else { return nil }
+        if TestedProgram.command != nil, !TestedProgram.labs.contains(where: parts[last + 1].hasPrefix) { return nil }
         return ("run the next part", SuggestedCommand(filter: parts[last + 1]))
     }
 

@@ -1,3 +1,5 @@
+import KitSupport
+
 /// Decides when so many runs of a test have failed that the remaining seeds can be skipped.
 struct FailureBudget: BitwiseCopyable {
     /// The total step budget for failed runs, unless `LAB_FAILURES` limits their number instead. It exceeds the length
@@ -25,6 +27,8 @@ struct FailureBudget: BitwiseCopyable {
     mutating func isSpent(after verdict: RunVerdict) -> Bool {
         // A non-fatal finding does not count, because another seed may reveal a more serious failure.
         guard verdict.wasEnded, !(isScoring && verdict.earnsPoints) else { return false }
+        // A program that hangs does not end the tests' process, and would make every seed wait.
+        if TestedProgram.command != nil, verdict.failure?.kind == .blocked { return true }
         steps = steps + verdict.statistics.steps
         failures = failures + 1
         isUnsafe = isUnsafe || verdict.finding?.citation.severity == .safety

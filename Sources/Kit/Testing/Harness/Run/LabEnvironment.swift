@@ -167,7 +167,14 @@ struct LabEnvironment: Sendable {
     }()
 
     /// The top folder of the kit that this program was built from.
-    static let kit: String = "/" + #filePath.split(separator: "/").dropLast(6).joined(separator: "/")
+    private static let builtKit: String = "/" + #filePath.split(separator: "/").dropLast(6).joined(separator: "/")
+    /// The kit's top folder now, which is another if this is an installation's test program.
+    static let kit: String = TestedProgram.kit ?? builtKit
+
+    /// Where a file that this program was built from is now.
+    static func location(of file: String) -> String {
+        file.hasPrefix(builtKit + "/") ? kit + file.trimmingPrefix(builtKit) : file
+    }
 
     /// Runs a step of the set-up. If it throws, the process prints one line and exits with status 2, before any test
     /// can pass or fail for the wrong reason.

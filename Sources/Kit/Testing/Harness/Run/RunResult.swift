@@ -1,3 +1,4 @@
+import KitSupport
 import Simulation
 
 /// The result of one run of a test. The members of its verdict and its statistics can be read directly.
@@ -75,6 +76,12 @@ extension RunResult {
         verdict.warnings.append(Finding(failure, found.citation))
     }
 
+    /// The usual causes of nondeterminism in a program.
+    static let causesInPrograms: String = """
+        random numbers that do not come from the events' seeds, a real clock, the order of a hash map or of its keys \
+        in JSON, threads, and state that servers share or that outlasts a start
+        """
+
     /// Compares this run with a second one of the same seed. If they differ, the run cannot be replayed or graded.
     /// - Returns: this result, or a failed one if the runs differ.
     package func compared(with second: RunResult) -> RunResult {
@@ -83,13 +90,18 @@ extension RunResult {
         let outcome = (failure ?? second.failure).map { " One of the two runs failed: \($0.message)" } ?? ""
         let difference = history.flatMap { second.history.flatMap($0.firstDifference) }
         var result = self
+        let causes: String =
+            TestedProgram.command == nil
+            ? """
+            SystemRandomNumberGenerator (Int.random without 'using: &node.random'), Date() and other real clocks, \
+            static variables that keep state between runs
+            """
+            : Self.causesInPrograms
         var failure = LabFailure(
             .nondeterminism,
             message: """
                 two runs with the same seed differed (digests \(digests[0]) and \(digests[1])), so failures cannot \
-                be replayed. Check for sources of nondeterminism: SystemRandomNumberGenerator (Int.random without \
-                'using: &node.random'), Date() and other real clocks, static variables that keep state between \
-                runs.\(outcome)
+                be replayed. Check for sources of nondeterminism: \(causes).\(outcome)
                 """, picture: difference?.lines ?? [])
         failure.virtualTime = difference?.time.seconds ?? min(self.virtualSeconds, second.virtualSeconds)
         if difference != nil { result.evidence.events = [] }

@@ -45,7 +45,10 @@ package struct Scenario<Subject: Cluster>: Sendable {
         let world = world(seed: seed, isRecorded: isRecorded, choices: choices)
         let audit = LabEnvironment.current.audit
         if audit != nil { world.findings.bounds = [] }
-        if EventHistory.isKept { world.simulator.trace.firstEvents = [] }
+        if EventHistory.isKept {
+            world.simulator.trace.firstEvents = []
+            world.programOutput = []
+        }
         // `labs play` has its own view of the servers.
         let inspector: Inspector? = Inspector(of: world, inspectsFailure: willStart == nil)
         let (cluster, finding, warnings) = simulate(in: world)

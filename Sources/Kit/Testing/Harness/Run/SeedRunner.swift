@@ -10,7 +10,7 @@ struct SeedRunner {
 
     /// The first seed runs twice to check determinism, unless it took more steps than this. Nondeterminism also shows
     /// in the short tests, and repeating the long ones would be slow.
-    private static let maxStepsForRerun: Int = 10_000
+    private static let maxStepsForRerun: Int = World.mostComparedSteps
 
     private var environment: LabEnvironment { .current }
 

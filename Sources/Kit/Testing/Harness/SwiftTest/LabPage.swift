@@ -1,6 +1,7 @@
 import RunRecord
 import BuildLayout
 import Foundation
+import KitSupport
 
 /// The steps on a lab's page, with the tests of each. Sources/Docs/maintaining.md describes their format.
 struct LabPage {
@@ -176,7 +177,7 @@ struct LabPage {
         place(of: lesson).map { "The rule is taught in step \($1.number) of \($0.lab)." }
     }
 
-    var path: String { "Sources/\(lab)/HANDOUT.md" }
+    var path: String { TestedProgram.path("Sources/\(lab)/HANDOUT.md") }
 
     /// The step's heading, with the anchor that GitHub and editors give it.
     func link(to step: Step) -> String {

@@ -41,8 +41,13 @@ struct ServerVariables: Sendable {
     private static func lines(of machine: Int, index: Int?, subjects: [String] = [], length: Int, in world: World)
         -> [String]
     {
-        guard let server = world.server(on: machine) else { return [] }
         let name: String = world.names[machine]
+        if let reported = world.reportedVariables(on: machine), !reported.isEmpty {
+            let parts: [String] = reported.map { "\($0) = \($1.prefix(400))\($1.count > 400 ? "…" : "")" }
+            let text: String = parts.joined(separator: "; ").plain
+            return ["\(name): \(text.prefix(length))\(text.count > length ? "…" : "")"]
+        }
+        guard let server = world.server(on: machine) else { return [] }
         let entry: PropertyDump.LogEntry? = index.flatMap { logEntry($0, of: machine, in: world) }
         let output: Data? = world.simulator.unwatched {
             ForkedCopy.output { descriptor in
@@ -101,7 +106,7 @@ struct ServerVariables: Sendable {
             }
         }
         if servers.isEmpty { servers = Array(world.names.numbers) }
-        servers = servers.uniqued().filter { world.server(on: $0) != nil }
+        servers = servers.uniqued().filter { world.server(on: $0) != nil || world.reportedVariables(on: $0) != nil }
         guard servers.count > mostServers, !isUnsafe || !areFromReplies else { return servers }
         // The busiest servers come first, because they are usually the leaders.
         func activity(_ server: Int) -> Int { events.suffix(100).count { $0.subject == server } }

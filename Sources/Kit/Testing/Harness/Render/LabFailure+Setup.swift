@@ -1,0 +1,18 @@
+import Foundation
+
+extension LabFailure {
+    /// Ends the tests with one error, because every test would fail like this. It returns in a process whose output
+    /// nobody reads.
+    package func endAllTests() {
+        guard case .grading = LabEnvironment.current.mode, !ForkedCopy.isCurrent else { return }
+        let lines: [String] =
+            picture.map(\.plain) + [""] + Report.wrapped("error: \(message.plain)", indent: 0)
+            + Report.wrapped(question ?? "", indent: 0)
+        RunOutput.restore()
+        Progress.testDidEnd()
+        print(lines.joined(separator: "\n"))
+        // During a run, `exit` would be reported as the solution's crash.
+        fflush(nil)
+        _exit(2)
+    }
+}

@@ -1,0 +1,66 @@
+/// One line of a program's answer. Its accessors throw a fault that shows the line.
+package struct Effect {
+    package let name: String
+    let value: JSON
+
+    /// The fields of each effect, as Sources/Docs/protocol.md lists them. Ignoring another would hide a misspelling.
+    private static let fields: [String: [String]] = [
+        "send": ["to", "message", "inReplyTo"], "timer": ["name", "after"], "append": ["index", "entries"],
+        "truncate": ["index"], "compact": ["index", "term", "data"], "save": ["state", "id"], "accept": ["index"],
+        "apply": ["index", "term", "command", "snapshot"], "log": ["text"],
+        "done": ["role", "term", "votedFor", "commitIndex", "variables"],
+    ]
+
+    private static let adviceOnPrints: String =
+        "Standard output is only for effects, one on each line. For other text, use the effect log or standard error."
+
+    init(line: UnsafeBufferPointer<UInt8>) throws(ProgramFault) {
+        var text: String { String(decoding: line, as: UTF8.self) }
+        do { value = try JSONParser.value(of: line) } catch {
+            throw ProgramFault(in: text, error.clause, remedy: line.first == 0x7b ? "" : Self.adviceOnPrints)
+        }
+        guard let name = value["effect"]?.text else {
+            throw ProgramFault(in: text, "is not an object with a string \"effect\"", remedy: Self.adviceOnPrints)
+        }
+        self.name = name
+        guard let known = Self.fields[name] else {
+            let all: String = Self.fields.keys.sorted().joined(separator: ", ")
+            throw ProgramFault(in: text, "has an unknown effect", remedy: "The effects are \(all).")
+        }
+        if let unknown = value.fields?.first(where: { $0.name != "effect" && !known.contains($0.name) }) {
+            throw fault(
+                "has the unknown field \(JSON.text(unknown.name))",
+                remedy: "The fields of \(name) are \(known.joined(separator: ", ")).")
+        }
+    }
+
+    /// - Parameter problem: completes the sentence "The line …".
+    package func fault(_ problem: String, remedy: String = "") -> ProgramFault {
+        ProgramFault(in: value.description, problem, remedy: remedy)
+    }
+
+    /// Whether an optional field has a value.
+    package func has(_ field: String) -> Bool { if case .null = value[field] ?? .null { false } else { true } }
+
+    /// - Parameter kind: what `read` accepts, such as "an integer".
+    package func get<Value>(_ field: String, as kind: @autoclosure () -> String, _ read: (JSON) -> Value?)
+        throws(ProgramFault) -> Value
+    {
+        guard let found = value[field] else { throw fault("lacks the field \"\(field)\"") }
+        guard let result = read(found) else { throw fault("needs \(kind()) in \"\(field)\"") }
+        return result
+    }
+
+    package func integer(_ field: String, in range: Range<Int> = 0..<Int.max) throws(ProgramFault) -> Int {
+        var bounds: String { range.upperBound == .max ? "on" : "to \(range.upperBound - 1)" }
+        return try get(field, as: "an integer from \(range.lowerBound) \(bounds)") {
+            $0.integer.flatMap { range.contains($0) ? $0 : nil }
+        }
+    }
+
+    package func text(_ field: String) throws(ProgramFault) -> String { try get(field, as: "a string") { $0.text } }
+
+    package func bytes(_ field: String) throws(ProgramFault) -> [UInt8] {
+        try get(field, as: "a string in base64, with padding,") { $0.bytes }
+    }
+}

@@ -1,0 +1,105 @@
+import Harness
+import IsolationHost
+import LabRPC
+import Simulation
+
+/// Carries a server's one-way messages over the network's calls. A message that names a request travels as that call's
+/// reply, so every check sees what it would see of a solution in Swift.
+final class Mailbox {
+    private struct Outgoing {
+        let receiver: Int
+        let type: String
+        let fields: [JSON.Field]
+        let request: Int?
+    }
+
+    /// How long a request waits for its reply.
+    private static let patience: Duration = .seconds(2)
+    /// Each type needs a stand-in, and those are nested.
+    private static let mostTypes: Int = 64
+
+    /// Receives the fields of the event for a reply.
+    var didReceiveReply: ([JSON.Field]) -> Void = { _ in }
+
+    private let platform: SimulatedPlatform
+    /// The machine numbers, by server ID.
+    private let peers: [Int]
+    private var outgoing: [Outgoing] = []
+    private var unanswered: [Int: (request: IncomingRequest, time: VirtualTime)] = [:]
+    /// The IDs of the requests that may still be unanswered.
+    private var ids: Range<Int> = 1..<1
+
+    init(of platform: SimulatedPlatform, peers: [Int]) {
+        self.platform = platform
+        self.peers = peers
+    }
+
+    var hasOutgoing: Bool { !outgoing.isEmpty }
+
+    /// Begins to handle a request.
+    /// - Returns: the fields of its event.
+    func open(_ request: IncomingRequest) -> [JSON.Field] {
+        let now: VirtualTime = platform.world.now
+        while let oldest = ids.first, unanswered[oldest].map({ now - $0.time > Self.patience }) ?? true {
+            unanswered.removeValue(forKey: oldest)?.request.close()
+            ids.removeFirst()
+        }
+        let id: Int = ids.upperBound
+        ids = ids.lowerBound..<id + 1
+        unanswered[id] = (request, now)
+        request.begin()
+        let fields: [JSON.Field] = [("type", .text(request.method.name))] + (JSON(wire: request.arguments).fields ?? [])
+        let sender: Int = peers.firstIndex(of: request.sender) ?? 0
+        return [("from", .integer(sender)), ("id", .integer(id)), ("message", .object(fields))]
+    }
+
+    /// Keeps the message of a `send` until the step ends.
+    func add(_ effect: Effect) throws(ProgramFault) {
+        let receiver: Int = try effect.integer("to", in: peers.indices)
+        let (type, fields): (String, [JSON.Field]) = try effect.get("message", as: "an object with a string \"type\"") {
+            message in message["type"]?.text.flatMap { $0.isEmpty ? nil : ($0, message.fields ?? []) }
+        }
+        guard IsolatedMethods.types.count < Self.mostTypes || IsolatedMethods.types.contains(type) else {
+            throw effect.fault("has a type of message beyond the limit of \(Self.mostTypes)")
+        }
+        let request: Int? = effect.has("inReplyTo") ? try effect.integer("inReplyTo") : nil
+        if let request {
+            guard (1..<ids.upperBound).contains(request) else {
+                throw effect.fault("answers an id that this server has not received since it started")
+            }
+            if let sender = unanswered[request]?.request.sender, sender != peers[receiver] {
+                throw effect.fault("sends a reply to another server than the sender of its request")
+            }
+        }
+        outgoing.append(Outgoing(receiver: receiver, type: type, fields: fields, request: request))
+    }
+
+    /// Sends the messages. The sort is stable, so the order in which the program visits its peers does not matter.
+    func flush() {
+        guard hasOutgoing else { return }
+        let messages: [Outgoing] = outgoing.sorted { $0.receiver < $1.receiver }
+        outgoing = []
+        for message in messages where platform.machine.isRunning {
+            if let id = message.request, let request = unanswered.removeValue(forKey: id)?.request {
+                request.reply(JSON.object(message.fields).wire)
+            } else {
+                call(message)
+            }
+        }
+    }
+
+    private func call(_ message: Outgoing) {
+        let receiver: Int = message.receiver
+        _ = platform.world.network.callFromElsewhere(
+            platform.machine, to: peers[receiver], method: IsolatedMethods.method(message.type, named: message.type),
+            arguments: JSON.object(message.fields.filter { $0.name != "type" }).wire, timeout: nil
+        ) { [weak self] reply in
+            if let reply { self?.didReceiveReply([("from", .integer(receiver)), ("message", JSON(wire: reply))]) }
+        }
+    }
+
+    func discardAll() {
+        outgoing = []
+        for id in ids { unanswered.removeValue(forKey: id)?.request.close() }
+    }
+}

@@ -1,0 +1,153 @@
+import Foundation
+import Harness
+import KitSupport
+import Wire
+
+/// The program under test, which hosts all servers of all runs. It answers one event at a time.
+final class Program {
+    // Only the run's thread uses these.
+    nonisolated(unsafe) private static var latest: Program?
+    /// How a program failed before its first answer. Starting it again would give the same fault in every run.
+    nonisolated(unsafe) private static var faultAtStart: ProgramFault?
+    nonisolated(unsafe) private(set) static var hasAnyAnswered: Bool = false
+    nonisolated(unsafe) private static var hasAnyHung: Bool = false
+
+    private static let mostEffects: Int = 100_000
+    private static let longestLine: Int = 16_000_000
+    private static let longestStep: Int = 64_000_000
+
+    /// The running program, or a new one if that has failed. A forked copy gets its own, because the copy may be
+    /// killed in the middle of a step.
+    static var current: Program {
+        if let latest, latest.owner == getpid(), !latest.hasFailed { return latest }
+        let program: Program = Program()
+        latest = program
+        return program
+    }
+
+    private let owner: pid_t = getpid()
+    private var process: ProgramProcess?
+    private var hasAnswered: Bool = false
+    private(set) var hasFailed: Bool = false
+    private let line: JSONText = JSONText()
+    private var handleCount: Int = 0
+    private var freeHandles: [Int] = []
+
+    /// Reusing handles lets the program discard old servers without an event for that.
+    func takeHandle() -> Int {
+        if let handle = freeHandles.popLast() { return handle }
+        handleCount += 1
+        return handleCount - 1
+    }
+
+    func release(handle: Int) { freeHandles.append(handle) }
+
+    /// Sends an event, and reads the effects up to `done`.
+    /// - Parameter isWaiting: called about ten times a second while there is no answer.
+    func answer(to event: JSON, isWaiting: () -> Void) throws(ProgramFault) -> [Effect] {
+        if let fault = Self.faultAtStart { throw fault }
+        let process: ProgramProcess = try running()
+        line.cut(to: 0)
+        event.write(to: line)
+        line.raw("\n")
+        process.send(line.bytes)
+        let effects: [Effect] = try readEffects(of: process, isWaiting: isWaiting)
+        hasAnswered = true
+        Self.hasAnyAnswered = true
+        return effects
+    }
+
+    /// Ends the program after a fault.
+    /// - Returns: the fault, with the end of the program's standard error.
+    func stop(after fault: ProgramFault) -> ProgramFault {
+        var fault: ProgramFault = fault
+        if let process { fault.errors = process.kill() }
+        process = nil
+        hasFailed = true
+        if !Self.hasAnyAnswered { Self.faultAtStart = fault }
+        return fault
+    }
+
+    private func running() throws(ProgramFault) -> ProgramProcess {
+        if let process { return process }
+        guard let command = TestedProgram.command else {
+            throw ProgramFault(.misuse, "is not named", remedy: "Set \(TestedProgram.variable) to its command.")
+        }
+        do {
+            let started: ProgramProcess = try ProgramProcess(command: command)
+            process = started
+            return started
+        } catch {
+            throw ProgramFault(.crashed, "could not be started", remedy: "\(error)")
+        }
+    }
+
+    // MARK: - Reading
+
+    private func readEffects(of process: ProgramProcess, isWaiting: () -> Void) throws(ProgramFault) -> [Effect] {
+        var effects: [Effect] = []
+        var (start, scanned): (Int, Int) = (0, 0)
+        var waited: Duration = .zero
+        var time: ContinuousClock.Instant = .now
+        // A loop that spins in one test usually spins in all of them.
+        let limit: Int = Patience.ofProgram(isAfterHang: Self.hasAnyHung && hasAnswered)
+        var rest: String { String(decoding: process.received[start...].prefix(1000), as: UTF8.self) }
+        defer { process.received.removeAll(keepingCapacity: true) }
+        while true {
+            let reading: ProgramProcess.Reading = process.read()
+            while let end = process.received[scanned...].firstIndex(of: 0x0a) {
+                guard end - start <= Self.longestLine else { break }
+                let effect: Effect? = try process.received[start..<end].withUnsafeBufferPointer {
+                    line throws(ProgramFault) in line.allSatisfy { $0 <= 0x20 } ? nil : try Effect(line: line)
+                }
+                (start, scanned) = (end + 1, end + 1)
+                guard let effect else { continue }
+                effects.append(effect)
+                guard effects.count <= Self.mostEffects else { throw flood("100,000 effects in one step", effect) }
+                guard effect.name == "done" else { continue }
+                guard process.received[start...].contains(where: { $0 > 0x20 }) else { return effects }
+                throw ProgramFault(in: String(rest.prefix { $0 != "\n" }), "follows done, which must end the step")
+            }
+            scanned = process.received.count
+            if scanned - start > Self.longestLine { throw ProgramFault(in: rest, "is longer than 16 MB") }
+            if scanned > Self.longestStep { throw flood("64 MB in one step", effects.last) }
+            if reading == .end { throw ending(of: process, rest: rest) }
+            // The cap leaves out the time for which this process was suspended.
+            let now: ContinuousClock.Instant = .now
+            waited += min(now - time, .milliseconds(200))
+            time = now
+            if waited >= .seconds(limit) { throw hang(for: limit, rest: rest) }
+            isWaiting()
+        }
+    }
+
+    private func flood(_ limit: String, _ last: Effect?) -> ProgramFault {
+        var fault: ProgramFault = ProgramFault(.misuse, "wrote over \(limit)", remedy: "Does a loop never end?")
+        fault.line = last?.value.description
+        return fault
+    }
+
+    private func ending(of process: ProgramProcess, rest: String) -> ProgramFault {
+        let remedy: String =
+            hasAnswered
+            ? "Read its standard error, above. The program must run until its input ends."
+            : "Does the command work in a shell, in this folder? It must keep reading events until its input ends."
+        var fault: ProgramFault = ProgramFault(.crashed, process.ending(), remedy: remedy)
+        if !rest.isEmpty { fault.line = rest }
+        return fault
+    }
+
+    private func hang(for seconds: Int, rest: String) -> ProgramFault {
+        Self.hasAnyHung = true
+        let remedy: String =
+            hasAnswered
+            ? "Does a loop never end? Does every path end with done and a flush?"
+            : "Does it read one line at a time, and answer with done, a line break and a flush? If it compiles or "
+                + "starts slowly, build it first, or raise LAB_WATCHDOG."
+        let clause: String = "wrote no done within \(seconds) s of real time"
+        var fault: ProgramFault = ProgramFault(
+            .blocked, rest.isEmpty ? clause : clause + ", and left a line unfinished", remedy: remedy)
+        if !rest.isEmpty { fault.line = rest }
+        return fault
+    }
+}

@@ -1,0 +1,112 @@
+import Foundation
+import KitSupport
+import Spawning
+
+/// A program's process, and the three pipes to it. No call blocks for long, whatever the program does.
+final class ProgramProcess {
+    enum Reading {
+        case output, silence
+        /// The program has closed its standard output, usually by ending.
+        case end
+    }
+
+    /// A watcher waits for descriptor 3 to close, which it does however this process ends, and then kills the
+    /// program's process group. The subshell keeps the watcher from being a child of the program.
+    private static let script: String = """
+        ( (read -r line <&3; kill -s KILL -- -$$ $$) >/dev/null 2>&1 & ); exec sh -c "$1" 3<&-
+        """
+    private static let keptErrorBytes: Int = 8192
+
+    private let child: ChildProcess
+    private let input, output, errors: Int32
+    /// These include the reading end of `input`, so that a write to a dead program raises no SIGPIPE.
+    private let descriptors: [Int32]
+    private var areErrorsOpen: Bool = true
+    private var errorBytes: [UInt8] = []
+    private var unsent: ArraySlice<UInt8> = []
+    private let chunk: UnsafeMutableBufferPointer<UInt8> = .allocate(capacity: 1 << 16)
+    /// What the program has written to its standard output. The caller removes what it has read.
+    var received: [UInt8] = []
+
+    init(command: String) throws {
+        let pipes: [(read: Int32, write: Int32)] = try (0..<4).map { _ in
+            var ends: [Int32] = [-1, -1]
+            guard pipe(&ends) == 0 else { throw Problem(errno: errno, "a pipe can't be created") }
+            for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
+            return (ends[0], ends[1])
+        }
+        (input, output, errors) = (pipes[0].write, pipes[1].read, pipes[2].read)
+        descriptors = [pipes[0].read, input, output, errors, pipes[3].write]
+        defer { for end in [pipes[1].write, pipes[2].write, pipes[3].read] { close(end) } }
+        for end in [input, output, errors] { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
+        // Otherwise the order of Python's sets would differ in each process.
+        let environment: [String: String] = ProcessInfo.processInfo.environment.merging(["PYTHONHASHSEED": "0"]) {
+            own, _ in own
+        }
+        child = try ChildProcess(
+            ["/bin/sh", "-c", Self.script, "sh", command], environment: environment, in: ".",
+            descriptors: [pipes[0].read, pipes[1].write, pipes[2].write, pipes[3].read])
+    }
+
+    deinit {
+        for descriptor in descriptors { close(descriptor) }
+        chunk.deallocate()
+    }
+
+    /// Writes as much as fits. `read` writes the rest.
+    func send(_ bytes: [UInt8]) {
+        unsent = bytes[...]
+        flush()
+    }
+
+    private func flush() {
+        let count: Int = unsent.withUnsafeBytes { write(input, $0.baseAddress, $0.count) }
+        unsent = unsent.dropFirst(max(0, count))
+    }
+
+    /// Waits up to a tenth of a second for more output.
+    func read() -> Reading {
+        var requests: [pollfd] = [
+            pollfd(fd: output, events: Int16(POLLIN), revents: 0),
+            pollfd(fd: areErrorsOpen ? errors : -1, events: Int16(POLLIN), revents: 0),
+            pollfd(fd: unsent.isEmpty ? -1 : input, events: Int16(POLLOUT), revents: 0),
+        ]
+        guard poll(&requests, 3, 100) > 0 else { return .silence }
+        if requests[2].revents != 0 { flush() }
+        if requests[1].revents != 0 { readErrors() }
+        guard requests[0].revents != 0 else { return .silence }
+        let count: Int = Foundation.read(output, chunk.baseAddress, chunk.count)
+        guard count > 0 else { return count == 0 ? .end : .silence }
+        received += chunk[..<count]
+        return .output
+    }
+
+    private func readErrors() {
+        let count: Int = Foundation.read(errors, chunk.baseAddress, chunk.count)
+        if count == 0 { areErrorsOpen = false }
+        if count > 0 { errorBytes = Array((errorBytes + chunk[..<count]).suffix(Self.keptErrorBytes)) }
+    }
+
+    /// How the program has ended, to complete the sentence "The program …". It gets a moment to do so.
+    func ending() -> String {
+        for _ in 0..<500 where !child.hasEnded() {
+            readErrors()
+            usleep(1000)
+        }
+        switch child.ending {
+        case nil: return "closed its standard output"
+        case .status(126), .status(127): return "could not be started"
+        case .status(let status): return "ended with status \(status)"
+        case .signal(let signal): return "died of signal \(signal)"
+        }
+    }
+
+    /// Kills the program.
+    /// - Returns: the last lines of its standard error.
+    func kill() -> [String] {
+        child.kill()
+        readErrors()
+        return String(decoding: errorBytes, as: UTF8.self).replacingOccurrences(of: "\t", with: "  ")
+            .split(whereSeparator: \.isNewline).suffix(30).map(String.init)
+    }
+}

@@ -1,0 +1,188 @@
+import Harness
+import IsolationHost
+import LabKit
+import LabRPC
+import Simulation
+
+/// The part of the protocol that a lab defines.
+package protocol EffectHandler: AnyObject {
+    /// Carries out an effect other than `send`, `timer` and `log`.
+    func perform(_ effect: Effect) throws(ProgramFault)
+}
+
+/// One incarnation of a server that a program hosts. It turns the machine's timers and messages into events, each of
+/// which is one step of the simulation, and carries out the effects.
+package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver, @unchecked Sendable {
+    // @unchecked: used on the run's thread only.
+
+    package weak var handler: (any EffectHandler)?
+    package let platform: SimulatedPlatform
+    /// What the program has reported in its latest `done`.
+    package private(set) var variables: [JSON.Field] = []
+
+    private let program: Program = .current
+    private let handle: Int
+    private let mailbox: Mailbox
+    private var timers: [String: IsolatedTimer] = [:]
+    private var jobs: [Int: () -> Void] = [:]
+    private var jobCount: Int = 0
+    private var isInJob: Bool = false
+    /// The service's task, while it sleeps.
+    private var sleeper: UnsafeContinuation<Void, any Error>?
+
+    private var machine: Machine { platform.machine }
+    private var world: World { platform.world }
+
+    package init(on node: Node, peers: [Peer]) {
+        platform = node.platform as! SimulatedPlatform
+        handle = program.takeHandle()
+        mailbox = Mailbox(of: platform, peers: peers.map(\.address))
+        super.init()
+        machine.process = self
+        platform.process = self
+        if !machine.bind(self) { machineDidCrash() }
+    }
+
+    /// Whether a report may show the server's variables.
+    package var wantsVariables: Bool { world.recorder != nil && !platform.isTrial }
+
+    package var reportedVariables: [(name: String, value: String)]? { variables.map { ($0, $1.description) } }
+
+    // MARK: - Steps
+
+    /// Lets the program handle an event. A fault of the program ends the run.
+    package func step(_ name: String, _ fields: [JSON.Field]) {
+        guard machine.isRunning, !program.hasFailed else { return }
+        let common: [JSON.Field] = [
+            ("event", .text(name)), ("handle", .integer(handle)),
+            ("time", .integer(Int(machine.localTime.nanoseconds / 1_000_000))),
+            ("seed", .integer(Int(platform.nextRandom() >> 11))),
+        ]
+        let event: JSON = .object(common + fields)
+        // The power can fail after a save, and the invariants then still need the state at the end of the step.
+        let handler: (any EffectHandler)? = handler
+        do {
+            let effects: [Effect] = try program.answer(to: event) { world.simulator.isWaiting(for: machine) }
+            keep(effects, answering: name)
+            for effect in effects {
+                switch effect.name {
+                case "send": try mailbox.add(effect)
+                case "timer": try setTimer(effect)
+                case "log": platform.log(try effect.text("text"))
+                default: try handler?.perform(effect)
+                }
+            }
+            if let done = effects.last, wantsVariables {
+                variables = done.has("variables") ? try done.get("variables", as: "an object") { $0.fields } : []
+            }
+        } catch {
+            let failure: LabFailure = program.stop(after: error).failure(of: machine, handling: event)
+            if !Program.hasAnyAnswered { failure.endAllTests() }
+            return world.fail(failure)
+        }
+        // The invariants expect a message to leave in a step of its sender, and not within a test's call.
+        if isInJob { mailbox.flush() } else if mailbox.hasOutgoing { enqueue(mailbox.flush) }
+    }
+
+    /// Keeps the output for a comparison with a second run, without what may differ between equal runs.
+    private func keep(_ effects: [Effect], answering event: String) {
+        guard world.keepsProgramOutput else { return }
+        let others: [JSON] = effects.filter { $0.name != "send" }.map {
+            .object($0.value.fields?.filter { $0.name != "variables" } ?? [])
+        }
+        let messages: [JSON] = effects.filter { $0.name == "send" }.map(\.value)
+            .sorted { $0["to"]?.integer ?? 0 < $1["to"]?.integer ?? 0 }
+        world.programOutput? += (messages + others).map {
+            ProgramOutput(time: world.now, machine: machine.name, event: event, line: $0)
+        }
+    }
+
+    /// Makes `job` a step of its own, which waits while the machine is paused.
+    package func enqueue(_ job: @escaping () -> Void) {
+        guard machine.isRunning, !platform.isTrial else { return }
+        jobCount += 1
+        jobs[jobCount] = job
+        world.simulator.makeReady(jobElsewhere: jobCount, on: machine, isIsolated: true)
+    }
+
+    package func run(job number: Int) {
+        isInJob = true
+        defer { isInJob = false }
+        jobs.removeValue(forKey: number)?()
+    }
+
+    // MARK: - Time
+
+    /// Runs `job` as a step at a time on the machine's clock, unless the timer is ended before it expires.
+    @discardableResult
+    package func enqueue(at deadline: VirtualTime, _ job: @escaping () -> Void) -> IsolatedTimer {
+        let timer: IsolatedTimer = IsolatedTimer(on: machine, until: deadline) { [weak self] in self?.enqueue(job) }
+        if !platform.isTrial { timer.begin() }
+        return timer
+    }
+
+    private func setTimer(_ effect: Effect) throws(ProgramFault) {
+        let name: String = try effect.text("name")
+        timers.removeValue(forKey: name)?.end()
+        guard effect.has("after") else { return }
+        // Longer than any run, and short enough not to overflow.
+        let delay: Duration = .milliseconds(min(try effect.integer("after"), 1 << 40))
+        // An earlier step of the same instant can still replace a timer that has expired.
+        weak var timer: IsolatedTimer?
+        timers[name] = enqueue(at: machine.localTime + delay) { [unowned self] in
+            guard timer != nil, timers[name] === timer else { return }
+            timers[name] = nil
+            step("timer", [("name", .text(name))])
+        }
+        timer = timers[name]
+    }
+
+    package func sleep(until deadline: VirtualTime) async throws {
+        guard machine.isRunning else { throw CancellationError() }
+        try await withUnsafeThrowingContinuation { continuation in
+            sleeper = continuation
+            enqueue(at: deadline) { [unowned self] in wakeService(with: .success(())) }
+        }
+    }
+
+    private func wakeService(with result: Result<Void, any Error>) {
+        guard let sleeper = sleeper.take() else { return }
+        machine.perform { sleeper.resume(with: result) }
+        machine.simulator?.runErrands()
+    }
+
+    // MARK: - Messages
+
+    package func receive(_ request: IncomingRequest) {
+        enqueue { [unowned self] in step("message", mailbox.open(request)) }
+    }
+
+    package func startIncarnation() {
+        mailbox.didReceiveReply = { [weak self] fields in self?.enqueue { self?.step("message", fields) } }
+    }
+
+    // MARK: - The end
+
+    override package func machineDidCrash() {
+        program.release(handle: handle)
+        jobs = [:]
+        timers = [:]
+        mailbox.discardAll()
+        wakeService(with: .failure(CancellationError()))
+    }
+
+    package func runDidEnd() { platform.process = nil }
+}
+
+extension ProgramServer: CustomReflectable {
+    /// Reports look for a leader's `nextIndex` and `matchIndex` by reflection, and must see only the program's.
+    package var customMirror: Mirror {
+        let children: [Mirror.Child] = ["nextIndex", "matchIndex"].map { ($0, integers(named: $0) ?? []) }
+        return Mirror(self, children: children, ancestorRepresentation: .suppressed)
+    }
+
+    /// The variable that is a list of integers and has this name, ignoring case and underscores.
+    package func integers(named name: String) -> [Int]? {
+        variables.first { $0.name.looseSpelling == name.looseSpelling }?.value.list?.compactMap(\.integer)
+    }
+}

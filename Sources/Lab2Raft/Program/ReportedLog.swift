@@ -1,0 +1,73 @@
+import LabKit
+import ProgramHost
+
+/// A server's log and snapshot, as the program's effects have described them.
+struct ReportedLog {
+    private(set) var snapshotIndex: Int = 0
+    private var snapshotTerm: Int = 0
+    private var snapshot: Block
+    /// Those after the snapshot.
+    private var entries: [JSON] = []
+
+    /// - Parameter saved: the Raft state that `storage(with:)` has made; nil for a new disk.
+    init(restoring saved: JSON?, snapshot: Block) {
+        self.snapshot = snapshot
+        snapshotIndex = saved?["snapshotIndex"]?.integer ?? 0
+        snapshotTerm = saved?["snapshotTerm"]?.integer ?? 0
+        entries = saved?["entries"]?.list ?? []
+    }
+
+    var lastIndex: Int { snapshotIndex + entries.count }
+
+    func term(at index: Int) -> Int? {
+        guard index > 0, index >= snapshotIndex, index <= lastIndex else { return nil }
+        return index == snapshotIndex ? snapshotTerm : entries[index - snapshotIndex - 1]["term"]?.integer
+    }
+
+    var fieldsOfStart: [JSON.Field] {
+        let fields: [JSON.Field] = [
+            ("index", .integer(snapshotIndex)), ("term", .integer(snapshotTerm)),
+            ("data", .bytes(snapshot.bytes { _ in })),
+        ]
+        return [("snapshot", snapshotIndex == 0 ? .null : .object(fields)), ("entries", .list(entries))]
+    }
+
+    func storage(with state: JSON) -> Storage {
+        let saved: JSON = .object([
+            ("state", state), ("snapshotIndex", .integer(snapshotIndex)), ("snapshotTerm", .integer(snapshotTerm)),
+            ("entries", .list(entries)),
+        ])
+        return Storage(raftState: Block { saved.wire }, snapshot: snapshot)
+    }
+
+    /// Carries out `append`, `truncate` or `compact`.
+    mutating func perform(_ effect: Effect) throws(ProgramFault) {
+        let index: Int = try effect.integer("index", in: 1..<Int.max)
+        switch effect.name {
+        case "append":
+            guard index == lastIndex + 1 else {
+                throw effect.fault(
+                    "appends at index \(index), although the log ends at index \(lastIndex)",
+                    remedy: "Report every change of the log. To replace entries, truncate first.")
+            }
+            entries += try effect.get("entries", as: "a list of objects with an integer \"term\"") { value in
+                value.list.flatMap { $0.allSatisfy { $0["term"]?.integer != nil } ? $0 : nil }
+            }
+        case "truncate":
+            guard index > snapshotIndex else {
+                throw effect.fault("truncates within the snapshot, which ends at index \(snapshotIndex)")
+            }
+            entries.removeLast(max(0, lastIndex - index + 1))
+        default:
+            guard index >= snapshotIndex else {
+                throw effect.fault(
+                    "replaces a snapshot up to index \(snapshotIndex) with an older one",
+                    remedy: "Ignore a snapshot that is older than the server's own.")
+            }
+            snapshotTerm = try effect.integer("term")
+            snapshot = Block(bytes: try effect.bytes("data"))
+            entries.removeFirst(min(entries.count, index - snapshotIndex))
+            snapshotIndex = index
+        }
+    }
+}

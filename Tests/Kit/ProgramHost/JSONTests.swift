@@ -1,0 +1,55 @@
+import Foundation
+import Wire
+import XCTest
+
+@testable import ProgramHost
+
+final class JSONTests: XCTestCase {
+    private func parse(_ bytes: [UInt8]) throws -> JSON {
+        try bytes.withUnsafeBufferPointer { try JSONParser.value(of: $0) }
+    }
+
+    private func foundation(_ text: String) throws -> NSObject? {
+        try JSONSerialization.jsonObject(with: Data("[\(text)]".utf8)) as? NSObject
+    }
+
+    private let samples = [
+        #"{"type":"vote","term":3,"data":"vote","command":"","Data":"AR==","none":null,"flags":[true,false]}"#,
+        "[0,127,128,255,256,-1,-256,-257,9007199254740992,-9007199254740992,1.5,-2.5e-7,[],{}]",
+        #" { "é\n" : "\"\\\/\u00e9\ud83d\ude00<" , "" : [ 1 , 2 ] } "# + "\r",
+        #"["\#(String(repeating: "ab+/", count: 5000))","\#(String(repeating: "a b", count: 50))"]"#,
+    ]
+
+    func testAProgramGetsBackWhatItWrote() throws {
+        for sample in samples {
+            let value = try parse(Array(sample.utf8))
+            let delivered = JSON(wire: value.wire).description
+            XCTAssertEqual(delivered, value.description)
+            XCTAssertEqual(try XCTUnwrap(foundation(delivered)), try foundation(sample), sample)
+        }
+    }
+
+    func testAMessageHasTheBytesOfTheSameStructInSwift() throws {
+        struct Entry: Encodable {
+            let term: Int
+            let command: [UInt8]
+        }
+        let entries = [Entry(term: 300, command: [UInt8](repeating: 7, count: 5000)), Entry(term: -5, command: [1])]
+        let text = entries.map { #"{"term":\#($0.term),"command":"\#(Data($0.command).base64EncodedString())"}"# }
+        XCTAssertEqual(
+            try parse(Array("[\(text.joined(separator: ","))]".utf8)).wire, try WireEncoder().encode(entries))
+    }
+
+    func testDamagedLinesAreRefusedWithoutATrap() throws {
+        let wrong = [
+            "", "hello", "{", #"{"a":1,}"#, "[1 2]", "{} {}", #"{'a':1}"#, #""\x""#, #""\ud83d""#, "NaN", "1e999", "-",
+            "9007199254740993", "18446744073709551616", String(repeating: "[", count: 100_000), "\"a\tb\"",
+        ]
+        for line in wrong.map({ Array($0.utf8) }) + [[0x22, 0xff, 0x22]] {
+            XCTAssertThrowsError(try parse(line), String(decoding: line.prefix(40), as: UTF8.self))
+        }
+        for sample in samples.prefix(3).map({ Array($0.trimmingCharacters(in: .whitespacesAndNewlines).utf8) }) {
+            for length in 0..<sample.count { XCTAssertThrowsError(try parse(Array(sample.prefix(length)))) }
+        }
+    }
+}

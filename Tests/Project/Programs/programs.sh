@@ -1,0 +1,105 @@
+#!/usr/bin/env bash
+# Programs get the same tests, reports and tools as solutions in Swift, and one that breaks the protocol gets one report.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Programs/setup.sh
+
+# --- What is refused
+
+expect 2 "needs a program" labs test Lab2A
+expect 2 "only Lab2 and MIT3" labs test Lab3A --program true
+expect 2 "does not work with programs" labs grade Lab2A --program true
+LAB_PROGRAM=true expect 2 "only with solutions in Swift" labs grade Lab2A --solution .
+
+# --- Programs that break the protocol
+
+done='{"effect":"done","role":"follower","term":0,"commitIndex":0}'
+# fails TEXT PROGRAM: the test fails, although the program answers its first event.
+fails() { expect 1 "$1" flowing labs test testInitialElection --program "read -r event; echo '$done'; $2"; }
+# flowing COMMAND...: prints its output as one line, so that it does not matter where a report wraps.
+flowing() { "$@" 2>&1 | tr -s ' \n' ' '; }
+# answering LINE: a program that gives this answer to every event.
+answering() { printf '%s\n' "$1" >answer && echo 'while read -r event; do cat answer; done'; }
+
+expect 2 "could not be started. It printed: sh: 1: ./missing: " flowing labs test Lab2A --program ./missing
+holds "no other test tries it" lacks Score
+fails "wrote a line that is not JSON: got an event" "read -r event; echo got an event; cat"
+fails "has an unknown effect" "$(answering '{"effect":"sned"}')"
+fails 'has the unknown field "voted_for"' "$(answering "${done%\}},\"voted_for\":1}")"
+fails 'needs an integer from 0 to 2 in "to"' "$(answering '{"effect":"send","to":3,"message":{"type":"A"}}'$'\n'"$done")"
+fails "appends at index 2, although the log ends at index 0" "$(answering '{"effect":"append","index":2,"entries":[]}'$'\n'"$done")"
+fails "follows done" "$(answering "$done"$'\n'"$done")"
+fails "ended with status 3. It printed: the cause" "read -r event; echo the cause >&2; exit 3"
+fails 'The event: {"event":"start"' "read -r event; kill -9 \$\$"
+fails "over 100,000 effects" "read -r event; yes '{\"effect\":\"log\",\"text\":\"again\"}'"
+fails "is longer than 16 MB" "read -r event; yes | tr -d '\\n'"
+LAB_WATCHDOG=1 fails "wrote no done within 1 s" "yes >&2"
+
+# A program that ignores its input, and its child, end with the tests.
+is_gone() { ! pgrep -f "^sleep 86399.$$" >/dev/null; }
+is_running() { ! is_gone; }
+for signal in TERM KILL; do
+    LAB_WATCHDOG=600 "$project_labs" --kit "$kit" test testInitialElection --program "sleep 86399.$$ & sleep 86399.$$" >/dev/null &
+    holds "the program starts" eventually is_running
+    disown && kill -s "$signal" $!
+    holds "it does not outlive SIG$signal" eventually is_gone
+done
+
+# --- The starters
+
+if command -v go >/dev/null; then
+    (cd "$kit/Labs/Go" && go build -buildvcs=false -o "$folder/raft" .)
+    expect 1 'begin here (Lab 2A)' flowing labs test testInitialElection --program ./raft
+else
+    echo "skipped: go is not installed"
+fi
+if ! command -v python3 >/dev/null; then echo "skipped: python3 is not installed" && exit; fi
+cp "$kit/Labs/Python/quorum.py" .
+solution=$kit/Sources/Lab2Raft/ReferenceInPython/raft.py
+cp "$solution" raft.py
+export LAB_PROGRAM='python3 raft.py'
+expect 0 "285 of 285" labs test Lab2
+holds "it gets no warning" lacks "Warnings, "
+expect 0 "MIT3D" labs test MIT3D
+
+# plant OLD NEW: makes raft.py the solution with one change.
+plant() {
+    local text
+    text=$(<"$solution")
+    holds "the solution has: $1" grep -qF -- "$1" "$solution"
+    echo "${text/"$1"/"$2"}" >raft.py
+}
+
+# --- The order of a step's messages does not matter, but other randomness does
+
+plant 'in self.node.peers:' 'in __import__("random").sample(list(self.node.peers), len(self.node.peers)):'
+expect 0 "1 of 1" labs test testManyElections
+plant 'self.node.random(*' '__import__("random").randint(*'
+expect 1 'The first output that differs, from S0' labs test testInitialElection
+holds "the report shows the timer" grep -q 'second run: .*"effect":"timer"' "$work/output"
+
+# --- A bug gets its report, and every printed command works
+
+plant 'PersistentState(self.term, self.voted_for)' 'PersistentState(self.term, None)'
+expect 1 "notDurable" labs test testCrashAfterVote
+plant ' and is_up_to_date' ''
+unset LAB_PROGRAM
+LAB_SEEDS=10 expect 1 "votedForOutdated" labs test testRejoin --program 'python3 raft.py'
+cp "$work/output" report
+holds "it has the program's variables" grep -q 'S[0-9]: .*voted_for = ' report
+holds "it has nothing of the adapter" lacks adapter
+holds "it offers commands" test "$(grep -c " --program 'python3 raft.py'$" report)" -ge 3
+while IFS= read -r command; do
+    status=1
+    if [[ $command == *" shrink "* ]]; then status=0; fi
+    expect "$status" votedForOutdated bash -c "$command"
+done < <(grep " --program 'python3 raft.py'$" report | sort -u)
+export LAB_PROGRAM='python3 raft.py'
+run=$(echo .labs/runs/*.json)
+expect 1 "the timeline" labs replay "$run" --html run.html --trace run.jsonl
+expect 0 votedForOutdated labs why "$run" --seconds 2
+expect 1 votedForOutdated labs soak testRejoin --seeds 5
+holds "no stored file names the program" test -z "$(grep -rl raft.py .labs run.html run.jsonl)"
+
+plant 'request.leader_commit, reply.request_index))' '0, reply.request_index))'
+expect 1 "Departure" labs test testBasicAgree

@@ -50,6 +50,11 @@ class Entry:
     term: int
     command: Optional[bytes]
 
+    @functools.cached_property
+    def _json(self) -> str:
+        # A leader sends the same entry many times to a follower that does not reply.
+        return f'{{"term":{self.term:d},"command":{_encode(self.command)}}}'
+
 
 class Message:
     """The base class of requests and replies. Mark each subclass with `@dataclass`.
@@ -103,11 +108,11 @@ class Node:
 
     def set_timer(self, name: str, after: int) -> None:
         """Calls `on_timer(name)` once, after so many milliseconds. This replaces a timer of the same name."""
-        self._emit(f'{{"effect":"timer","name":{_encode(name)},"after":{after:d}}}\n')
+        self._emit(f'{{"effect":"timer","name":{_encode_plain(name)},"after":{after:d}}}\n')
 
     def cancel_timer(self, name: str) -> None:
         """Stops the timer of this name, if it is running."""
-        self._emit(f'{{"effect":"timer","name":{_encode(name)}}}\n')
+        self._emit(f'{{"effect":"timer","name":{_encode_plain(name)}}}\n')
 
     def send(self, to: int, request: Message) -> None:
         """Sends a request when this step ends. It may be lost, delayed, repeated or reordered, without notice."""
@@ -122,13 +127,13 @@ class Node:
 
     def save(self, state: object) -> None:
         """Writes `state`, the log and the snapshot to the disk, atomically. `state` is a dataclass, like a message."""
-        self._emit(f'{{"effect":"save","state":{_encode(_to_json(state))}}}\n')
+        self._emit(f'{{"effect":"save","state":{_encode(state)}}}\n')
 
     def save_in_background(self, state: object, then: Callable[[], object]) -> None:
         """Like `save`, but takes 1 to 5 ms, and afterwards calls `then` in a step of its own. No lab requires it."""
         self._last_save += 1
         self._after_save[self._last_save] = then
-        self._emit(f'{{"effect":"save","state":{_encode(_to_json(state))},"id":{self._last_save}}}\n')
+        self._emit(f'{{"effect":"save","state":{_encode(state)},"id":{self._last_save}}}\n')
 
     def load(self, state_class: type[_T]) -> Optional[_T]:
         """Returns the state that was on the disk when this server started, or None if the disk was new."""
@@ -272,7 +277,7 @@ def run(make_server: Callable[[Node], Server]) -> None:
     servers: dict[int, tuple[Node, Server]] = {}
     effects: list[str] = []
     for line in sys.stdin.buffer:
-        event = _decode(line.decode())
+        event, _ = _parse(line.decode())
         if event["event"] == "start":
             if event["version"] != PROTOCOL_VERSION:
                 sys.exit(f"quorum.py knows protocol version {PROTOCOL_VERSION}, but the tests use {event['version']}")
@@ -317,7 +322,7 @@ def _deliver(event: _Object, node: Node, server: Server) -> None:
 def _done(node: Node, server: Server) -> str:
     state = server.inspect()
     vote = "null" if state.voted_for is None else state.voted_for
-    variables = f',"variables":{_encode(_attributes(server, depth=3))}' if node._wants_variables else ""
+    variables = f',"variables":{_encode_plain(_attributes(server, depth=3))}' if node._wants_variables else ""
     return (
         f'{{"effect":"done","role":"{state.role.value}","term":{state.term},"votedFor":{vote},'
         f'"commitIndex":{state.commit_index}{variables}}}\n'
@@ -335,25 +340,43 @@ def _field_names(cls: type) -> tuple[str, ...]:
     return tuple(field.name for field in dataclasses.fields(cls))
 
 
-def _to_json(value: Any) -> Any:
-    """Converts a value that the module `json` cannot write."""
+def _encode(value: Any) -> str:
+    """Returns a value as JSON. Unlike the module `json`, it can reuse the text of an entry."""
+    cls = type(value)
+    if cls is int:
+        return str(value)
+    if cls is Entry:
+        text: str = value._json
+        return text
+    if cls is bool:
+        return "true" if value else "false"
+    if value is None:
+        return "null"
+    if isinstance(value, (str, float)):
+        return _encode_plain(value)
+    if isinstance(value, (list, tuple)):
+        return f"[{','.join(map(_encode, value))}]"
     if isinstance(value, bytes):
-        return _base64(value)
+        return f'"{_base64(value)}"'
+    return f"{{{','.join(_encode_fields(value))}}}"
+
+
+def _encode_fields(value: object) -> list[str]:
     cls: type = type(value)
-    return {name: getattr(value, name) for name in _field_names(cls)}
-
-
-_encode = json.JSONEncoder(separators=(",", ":"), check_circular=False, allow_nan=False, default=_to_json).encode
-_decode = json.JSONDecoder().decode
+    return [f'"{name}":{_encode(getattr(value, name))}' for name in _field_names(cls)]
 
 
 def _encode_message(message: Message) -> str:
+    cls: type = type(message)
     if not isinstance(message, Message):
-        raise TypeError(f"cannot send a {type(message).__name__}, because it is not a subclass of Message")
-    name, fields = type(message).__name__, _to_json(message)
-    if "type" in fields:
-        raise TypeError(f"{name} has a field named type, which the protocol uses for the class's name")
-    return _encode({"type": name, **fields})
+        raise TypeError(f"cannot send a {cls.__name__}, because it is not a subclass of Message")
+    if "type" in _field_names(cls):
+        raise TypeError(f"{cls.__name__} has a field named type, which the protocol uses for the class's name")
+    return "{" + ",".join([f'"type":"{cls.__name__}"', *_encode_fields(message)]) + "}"
+
+
+_encode_plain = json.JSONEncoder(separators=(",", ":")).encode
+_parse = json.JSONDecoder().raw_decode
 
 
 def _decoder(hint: Any) -> Optional[Callable[[Any], Any]]:
@@ -396,7 +419,7 @@ _MAX_CHARACTERS = 80
 
 
 def _attributes(value: object, depth: int) -> _Object:
-    attributes = [(name, item) for name, item in getattr(value, "__dict__", {}).items() if name != "_origin"]
+    attributes = [pair for pair in getattr(value, "__dict__", {}).items() if pair[0] not in ("_origin", "_json")]
     shown = [(name, item) for name, item in attributes if not isinstance(item, Node) and not callable(item)]
     return {name: _summary(item, depth - 1) for name, item in shown[:_MAX_ATTRIBUTES]}
 

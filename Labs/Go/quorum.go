@@ -293,7 +293,7 @@ func Run(newServer func(*Node) Server, messages ...any) {
 		node := nodes[event.Handle]
 		node.Now, node.seed = event.Time, uint64(event.Seed)
 		node.deliver(event, newServer)
-		node.emitDone()
+		node.emitDone(event.Handle)
 		if err := host.output.Flush(); err != nil {
 			exitWith("quorum.go cannot write to the tests: %v", err)
 		}
@@ -425,7 +425,7 @@ func (n *Node) emit(format string, arguments ...any) {
 	n.host.output.WriteByte('\n')
 }
 
-func (n *Node) emitDone() {
+func (n *Node) emitDone(handle int64) {
 	state := n.server.Inspect()
 	optional := ""
 	if state.VotedFor != NoVote {
@@ -436,8 +436,8 @@ func (n *Node) emitDone() {
 			optional += `,"variables":` + string(toJSON(variables))
 		}
 	}
-	n.emit(`{"effect":"done","role":"%v","term":%d,"commitIndex":%d%s}`,
-		state.Role, state.Term, state.CommitIndex, optional)
+	n.emit(`{"effect":"done","handle":%d,"role":"%v","term":%d,"commitIndex":%d%s}`,
+		handle, state.Role, state.Term, state.CommitIndex, optional)
 }
 
 // summarizeVariable describes a value for the reports, in a bounded size and without memory addresses.

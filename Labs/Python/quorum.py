@@ -288,7 +288,7 @@ def run(make_server: Callable[[Node], Server]) -> None:
             node, server = servers[event["handle"]]
             node.now, node._seed = event["time"], event["seed"]
             _deliver(event, node, server)
-        effects.append(_done(node, server))
+        effects.append(_done(event["handle"], node, server))
         output.write("".join(effects).encode())
         output.flush()
         effects.clear()
@@ -319,12 +319,12 @@ def _deliver(event: _Object, node: Node, server: Server) -> None:
         sys.exit(f"quorum.py does not know the event {kind!r}")
 
 
-def _done(node: Node, server: Server) -> str:
+def _done(handle: int, node: Node, server: Server) -> str:
     state = server.inspect()
     vote = "null" if state.voted_for is None else state.voted_for
     variables = f',"variables":{_encode_plain(_attributes(server, depth=3))}' if node._wants_variables else ""
     return (
-        f'{{"effect":"done","role":"{state.role.value}","term":{state.term},"votedFor":{vote},'
+        f'{{"effect":"done","handle":{handle},"role":"{state.role.value}","term":{state.term},"votedFor":{vote},'
         f'"commitIndex":{state.commit_index}{variables}}}\n'
     )
 

@@ -82,16 +82,18 @@ final class EntriesOfTheLeader: ChangeRule {
         _ change: Change, at index: Int, _ fact: String, _ leader: Int? = nil, in cluster: ClusterView
     ) -> LabFailure {
         let question =
-            change.newEntries.isEmpty
-            ? """
-            Does anything truncate the log other than a conflict with a request from the current leader? Check new \
-            terms, role changes, votes, and requests from older terms.
-            """
-            : """
-            Does start() check that this server is still the leader? Is there an await between checking the term of a \
-            request and storing its entries? With snapshots, does InstallSnapshot discard the whole log unless the log \
-            has the snapshot's last entry?
-            """
+            change.server == cluster.newServer
+            ? "If servers begin with entries, do all begin with the same, and does commitIndex cover them at once?"
+            : change.newEntries.isEmpty
+                ? """
+                Does anything truncate the log other than a conflict with a request from the current leader? Check new \
+                terms, role changes, votes, and requests from older terms.
+                """
+                : """
+                Does start() check that this server is still the leader? Is there an await between checking the term of a \
+                request and storing its entries? With snapshots, does InstallSnapshot discard the whole log unless the log \
+                has the snapshot's last entry?
+                """
         return LabFailure(
             .foreignEntry, nodes: [change.server, leader ?? change.server].uniqued(), term: change.after.term,
             index: index, section: "5.3",

@@ -11,7 +11,7 @@ final class ProvidedCodeTests: XCTestCase {
 
     func testSkeletonMatchesReferenceInExactlyTheProvidedFiles() throws {
         let files = FileManager.default
-        let labs = try files.contentsOfDirectory(atPath: "\(root)/Labs").filter { !$0.contains(".") }
+        let labs = try files.contentsOfDirectory(atPath: "\(root)/Labs").filter { $0.contains(where: \.isNumber) }
         XCTAssertFalse(labs.isEmpty)
         for lab in labs {
             let manifest = try XCTUnwrap(files.contents(atPath: "\(root)/Sources/\(lab)/lab.json"))

@@ -14,7 +14,7 @@ rm -rf "$work"
 mkdir -p "$work/clone"
 git archive "$(snapshot)" | tar --extract --directory "$work/clone"
 export LAB_ONLY=Lab1
-(($#)) || set -- Labs/*/
+(($#)) || set -- Labs/*[0-9]*/
 
 # ask FOLDER...: a server that hangs or dies says nothing about the kit, so a new one gets a second try.
 ask() { node "$client" "$@" || { [ $? = 3 ] && node "$client" "$@"; }; }
@@ -22,4 +22,4 @@ ask() { node "$client" "$@" || { [ $? = 3 ] && node "$client" "$@"; }; }
 (cd "$work/clone" && ask "$@")
 (cd "$work/clone" && LAB_SOLUTION=reference ask Sources/{Lab2Raft,Lab9Transactions}/Reference)
 git clone --quiet .build/course/students "$work/release"
-(cd "$work/release" && ask Labs/*/)
+(cd "$work/release" && ask Labs/*[0-9]*/)

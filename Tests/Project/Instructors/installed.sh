@@ -19,7 +19,7 @@ holds "the tools build without a warning" test -z "$(grep warning: "$work/output
 mkdir "$work/prefix"
 tar --extract --strip-components=1 --directory "$work/prefix" --file "$(tail -n 1 "$work/output" | cut -d ' ' -f 1)"
 holds "the installed kit has no solutions" \
-    test -z "$(find "$work/prefix" -name Reference -o -name '*.edit' -o -name '*.patch' -o -name MUTANTS.md \
+    test -z "$(find "$work/prefix" -name 'Reference*' -o -name '*.edit' -o -name '*.patch' -o -name MUTANTS.md \
         -o -name Puzzles -o -name puzzles.json)"
 PATH=$work/prefix/bin:$PATH
 cd "$work"
@@ -27,6 +27,32 @@ cd "$work"
 expect 0 "labs (Quorum) " labs --version
 echo '{"client":1,"op":"read","output":5,"call":1,"end":2}' >history.jsonl
 expect 1 "not linearizable" labs check history.jsonl
+
+# --- Programs, where there is neither Swift nor a clone
+
+toolchain=$(dirname "$(realpath "$(command -v swift)")")/..
+if command -v python3 >/dev/null && unshare --map-root-user --mount true 2>/dev/null; then
+    cp -R prefix/share/quorum/Labs/Python program
+    cp "$checkout/Sources/Lab2Raft/ReferenceInPython/raft.py" program/solved.py
+    # alone COMMAND...: runs it in the folder of the program, with both hidden under empty folders.
+    alone() {
+        # shellcheck disable=SC2016 # The inner shell expands these.
+        env -C program LAB_SEEDS=1 unshare --map-root-user --mount sh -c \
+            'mount -t tmpfs none "$1" && mount -t tmpfs none "$2" && shift 2 && exec "$@"' - "$toolchain" "$checkout" "$@"
+    }
+    expect 127 swift alone swift --version
+    expect 0 "76 of 76" alone labs test Lab2A --program 'python3 solved.py'
+    LAB_STEP=1 expect 1 "$work/prefix/share/quorum/Sources/Lab2Raft/HANDOUT.md" alone labs test Lab2A --program 'python3 raft.py'
+    for tool in "replay --html run.html" shrink why; do
+        read -ra words <<<"$tool"
+        status=0
+        if [ "${words[0]}" = replay ]; then status=1; fi
+        expect "$status" noLeader alone labs "${words[@]}" testInitialElection --seed 1 --program 'python3 raft.py'
+    done
+    expect 1 noLeader alone labs soak testInitialElection --seeds 5 --program 'python3 raft.py'
+else
+    echo "skipped: python3 or user namespaces are missing"
+fi
 
 # --- Completion
 

@@ -13,9 +13,9 @@ LAB_PROGRAM=true expect 2 "only with solutions in Swift" labs grade Lab2A --solu
 
 # --- Programs that break the protocol
 
-done='{"effect":"done","role":"follower","term":0,"commitIndex":0}'
+done='{"effect":"done","handle":1,"role":"follower","term":0,"commitIndex":0}'
 # fails TEXT PROGRAM: the test fails, although the program answers its first event.
-fails() { expect 1 "$1" flowing labs test testInitialElection --program "read -r event; echo '$done'; $2"; }
+fails() { expect 1 "$1" flowing labs test testInitialElection --program "read -r event; echo '${done/1/0}'; $2"; }
 # flowing COMMAND...: prints its output as one line, so that it does not matter where a report wraps.
 flowing() { "$@" 2>&1 | tr -s ' \n' ' '; }
 # answering LINE: a program that gives this answer to every event.
@@ -28,6 +28,8 @@ fails "has an unknown effect" "$(answering '{"effect":"sned"}')"
 fails 'has the unknown field "voted_for"' "$(answering "${done%\}},\"voted_for\":1}")"
 fails 'needs an integer from 0 to 2 in "to"' "$(answering '{"effect":"send","to":3,"message":{"type":"A"}}'$'\n'"$done")"
 fails "appends at index 2, although the log ends at index 0" "$(answering '{"effect":"append","index":2,"entries":[]}'$'\n'"$done")"
+fails "names another handle" "$(answering "${done/1/0}")"
+fails "beyond the limit of 64" "$(answering "$(printf '{"effect":"send","to":0,"message":{"type":"%s"}}\n' {1..65})"$'\n'"$done")"
 fails "follows done" "$(answering "$done"$'\n'"$done")"
 fails "ended with status 3. It printed: the cause" "read -r event; echo the cause >&2; exit 3"
 fails 'The event: {"event":"start"' "read -r event; kill -9 \$\$"

@@ -8,7 +8,7 @@ package struct Effect {
         "send": ["to", "message", "inReplyTo"], "timer": ["name", "after"], "append": ["index", "entries"],
         "truncate": ["index"], "compact": ["index", "term", "data"], "save": ["state", "id"], "accept": ["index"],
         "apply": ["index", "term", "command", "snapshot"], "log": ["text"],
-        "done": ["role", "term", "votedFor", "commitIndex", "variables"],
+        "done": ["handle", "role", "term", "votedFor", "commitIndex", "variables"],
     ]
 
     private static let adviceOnPrints: String =

@@ -8,7 +8,7 @@ import Simulation
 final class Mailbox {
     private struct Outgoing {
         let receiver: Int
-        let type: String
+        let method: any LabRPC.Method.Type
         let fields: [JSON.Field]
         let request: Int?
     }
@@ -71,7 +71,8 @@ final class Mailbox {
                 throw effect.fault("sends a reply to another server than the sender of its request")
             }
         }
-        outgoing.append(Outgoing(receiver: receiver, type: type, fields: fields, request: request))
+        let method: any LabRPC.Method.Type = IsolatedMethods.method(type, named: type)
+        outgoing.append(Outgoing(receiver: receiver, method: method, fields: fields, request: request))
     }
 
     /// Sends the messages. The sort is stable, so the order in which the program visits its peers does not matter.
@@ -91,7 +92,7 @@ final class Mailbox {
     private func call(_ message: Outgoing) {
         let receiver: Int = message.receiver
         _ = platform.world.network.callFromElsewhere(
-            platform.machine, to: peers[receiver], method: IsolatedMethods.method(message.type, named: message.type),
+            platform.machine, to: peers[receiver], method: message.method,
             arguments: JSON.object(message.fields.filter { $0.name != "type" }).wire, timeout: nil
         ) { [weak self] reply in
             if let reply { self?.didReceiveReply([("from", .integer(receiver)), ("message", JSON(wire: reply))]) }

@@ -9,7 +9,8 @@ final class Program {
     nonisolated(unsafe) private static var latest: Program?
     /// How a program failed before its first answer. Starting it again would give the same fault in every run.
     nonisolated(unsafe) private static var faultAtStart: ProgramFault?
-    nonisolated(unsafe) private(set) static var hasAnyAnswered: Bool = false
+    /// Whether any step has ended without a fault.
+    nonisolated(unsafe) static var hasAnyAnswered: Bool = false
     nonisolated(unsafe) private static var hasAnyHung: Bool = false
 
     private static let mostEffects: Int = 100_000
@@ -30,17 +31,20 @@ final class Program {
     private var hasAnswered: Bool = false
     private(set) var hasFailed: Bool = false
     private let line: JSONText = JSONText()
-    private var handleCount: Int = 0
-    private var freeHandles: [Int] = []
+    private var isHandleTaken: [Bool] = []
 
-    /// Reusing handles lets the program discard old servers without an event for that.
+    /// Reusing handles lets the program discard old servers without an event for that. Taking the lowest gives equal
+    /// runs equal handles.
     func takeHandle() -> Int {
-        if let handle = freeHandles.popLast() { return handle }
-        handleCount += 1
-        return handleCount - 1
+        guard let handle = isHandleTaken.firstIndex(of: false) else {
+            isHandleTaken.append(true)
+            return isHandleTaken.count - 1
+        }
+        isHandleTaken[handle] = true
+        return handle
     }
 
-    func release(handle: Int) { freeHandles.append(handle) }
+    func release(handle: Int) { isHandleTaken[handle] = false }
 
     /// Sends an event, and reads the effects up to `done`.
     /// - Parameter isWaiting: called about ten times a second while there is no answer.
@@ -53,7 +57,6 @@ final class Program {
         process.send(line.bytes)
         let effects: [Effect] = try readEffects(of: process, isWaiting: isWaiting)
         hasAnswered = true
-        Self.hasAnyAnswered = true
         return effects
     }
 

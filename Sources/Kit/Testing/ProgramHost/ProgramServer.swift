@@ -61,8 +61,13 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
         let event: JSON = .object(common + fields)
         // The power can fail after a save, and the invariants then still need the state at the end of the step.
         let handler: (any EffectHandler)? = handler
-        do {
+        do throws(ProgramFault) {
             let effects: [Effect] = try program.answer(to: event) { world.simulator.isWaiting(for: machine) }
+            // A second `done` can arrive so late that it looks like the answer to this event.
+            if let done = effects.last, try done.integer("handle") != handle {
+                throw done.fault(
+                    "names another handle than its event", remedy: "Write exactly one done for each event.")
+            }
             keep(effects, answering: name)
             for effect in effects {
                 switch effect.name {
@@ -75,6 +80,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
             if let done = effects.last, wantsVariables {
                 variables = done.has("variables") ? try done.get("variables", as: "an object") { $0.fields } : []
             }
+            Program.hasAnyAnswered = true
         } catch {
             let failure: LabFailure = program.stop(after: error).failure(of: machine, handling: event)
             if !Program.hasAnyAnswered { failure.endAllTests() }
@@ -125,8 +131,8 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
         let name: String = try effect.text("name")
         timers.removeValue(forKey: name)?.end()
         guard effect.has("after") else { return }
-        // Longer than any run, and short enough not to overflow.
-        let delay: Duration = .milliseconds(min(try effect.integer("after"), 1 << 40))
+        // The lower bound lets time pass in any loop of timers, and the upper one prevents an overflow.
+        let delay: Duration = .milliseconds(min(max(1, try effect.integer("after")), 1 << 40))
         // An earlier step of the same instant can still replace a timer that has expired.
         weak var timer: IsolatedTimer?
         timers[name] = enqueue(at: machine.localTime + delay) { [unowned self] in

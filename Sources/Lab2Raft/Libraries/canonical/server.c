@@ -94,6 +94,7 @@ static void done(struct server *server) {
     struct raft *raft = &server->raft;
     printf("{\"effect\":\"done\",\"role\":\"%s\",\"term\":%llu,\"commitIndex\":%llu", role(raft), raft->current_term,
            raft->commit_index);
+    printf(",\"handle\":%lld", server->handle);
     if (raft->voted_for != 0) printf(",\"votedFor\":%lld", test_id(raft->voted_for));
     if (server->wants_variables && raft_state(raft) == RAFT_LEADER) print_variables(raft);
     puts("}");

@@ -79,7 +79,7 @@ func (s *server) step(e *event) {
 	for s.node.HasReady() {
 		s.carryOut(s.node.Ready(), e)
 	}
-	s.done()
+	s.done(e.Handle)
 }
 
 // carryOut keeps to the order that etcd requires: save, send, apply.
@@ -119,9 +119,9 @@ func (s *server) save() {
 	emit("save", "state", object{"term", state.Term, "vote", state.Vote, "commit", state.Commit})
 }
 
-func (s *server) done() {
+func (s *server) done(handle int64) {
 	status := s.node.BasicStatus()
-	done := object{"role", roles[status.RaftState], "term", status.Term, "commitIndex", status.Commit}
+	done := object{"handle", handle, "role", roles[status.RaftState], "term", status.Term, "commitIndex", status.Commit}
 	if status.Vote != raft.None {
 		done = append(done, "votedFor", testID(status.Vote))
 	}

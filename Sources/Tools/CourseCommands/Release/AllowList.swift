@@ -51,7 +51,9 @@ struct AllowList {
     ]
     /// What goes with Raft's lab, for testing it in other languages.
     private static let forPrograms: [String] =
-        ["Labs/Python/*.py", "Labs/Python/README.md", "Labs/Go/*.go", "Labs/Go/go.mod", "Labs/Go/README.md"]
+        ["Python/*.py", "Python/ruff.toml", "Python/README.md", "Go/*.go", "Go/go.mod", "Go/README.md"].map {
+            "Labs/\($0)"
+        }
         + ["go", "c", "h", "sh"].map { "Sources/Lab2Raft/Libraries/**.\($0)" }
         + ["libraries", "programs", "protocol"].map { "Sources/Docs/\($0).md" }
 

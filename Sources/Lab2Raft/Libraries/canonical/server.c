@@ -50,7 +50,7 @@ static void start(struct server *server, json event) {
     io_init(&server->io);
     check(raft_init(raft, &server->io.methods, &server->fsm, library_id(json_integer(event, "id")), ""));
     raft->tracer = &tracer;
-    raft_set_pre_vote(raft, true);
+    raft_set_pre_vote(raft, server->uses_pre_vote);
     // Snapshots are left out: the library decides when to take one, whereas in the tests the service decides.
     raft_set_snapshot_threshold(raft, UINT_MAX);
     if (json_optional(event, "state") == NULL) bootstrap(raft, json_integer(event, "servers"));

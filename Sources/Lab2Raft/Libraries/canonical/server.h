@@ -9,10 +9,11 @@ struct server {
     struct raft raft;
     struct raft_fsm fsm;
     struct io io;
+    bool uses_pre_vote;
     bool wants_variables;
 };
 
-// Handles an event, and prints all its effects. For `start`, the server must be zeroed apart from its handle.
+// Handles an event, and prints all its effects. For `start`, only `handle` and `uses_pre_vote` may be set.
 void server_step(struct server *server, json event);
 // Frees the server, and prints nothing.
 void server_discard(struct server *server);

@@ -121,7 +121,8 @@ func (s *server) save() {
 
 func (s *server) done(handle int64) {
 	status := s.node.BasicStatus()
-	done := object{"handle", handle, "role", roles[status.RaftState], "term", status.Term, "commitIndex", status.Commit}
+	role := roles[status.RaftState]
+	done := object{"handle", handle, "role", role, "term", status.Term, "commitIndex", status.Commit}
 	if status.Vote != raft.None {
 		done = append(done, "votedFor", testID(status.Vote))
 	}

@@ -17,6 +17,8 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
     private struct Promise {
         let command: [UInt8]
         let server: Int
+        /// How often that server had crashed.
+        let crashes: Int
     }
 
     private var promises: [Position: Promise] = [:]
@@ -28,7 +30,12 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
     ) throws(LabFailure) {
         guard submission.isLeader else { return }
         let position = Position(index: submission.index, term: submission.term)
-        if let first = promises[position] {
+        let crashes: Int = cluster.servers[server].crashes
+        // A sole voter may lead the same term again after a crash, which has ended its promises of unsaved entries.
+        if let first = promises[position],
+            first.server != server || first.crashes == crashes || !cluster.isSoleVoter(server)
+                || position.index <= cluster.committed.count
+        {
             throw LabFailure(
                 .wrongSubmission, nodes: [first.server, server].uniqued(), term: position.term, index: position.index,
                 section: "5.3",
@@ -39,7 +46,7 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                     """,
                 question: "Does start() choose the index and append the entry with no await in between?")
         }
-        promises[position] = Promise(command: command, server: server)
+        promises[position] = Promise(command: command, server: server, crashes: crashes)
     }
 
     /// Whether `start` returned this index and term for some command.

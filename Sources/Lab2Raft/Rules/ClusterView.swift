@@ -64,6 +64,7 @@ package final class ClusterView {
         var lastAnswer: VirtualTime?
         /// Whether it has crashed since it was last seen.
         var isDown: Bool = false
+        var crashes: Int = 0
     }
 
     /// Where a log ended.
@@ -288,7 +289,10 @@ package final class ClusterView {
             && initialTerms ?? seen.logTerms == seen.logTerms
     }
 
-    func noteCrash(of server: Int) { servers[server].isDown = true }
+    func noteCrash(of server: Int) {
+        servers[server].isDown = true
+        servers[server].crashes += 1
+    }
 
     /// Discards the votes that a server lost in a crash, from term `first` on, so that they count towards no quorum.
     @_optimize(none)

@@ -25,6 +25,19 @@ final class FirstStartTests: XCTestCase {
         XCTAssertEqual(kind(early, servers: 2), "electionTooSoon")
     }
 
+    func testASoleVoterMayReuseOnlyAnIndexThatACrashHasFreed() {
+        for (crashes, commit) in [(true, 0), (false, 0), (true, 1)] {
+            let reuse: (inout Story) throws -> Void = { story in
+                try story.begin(0, .leader, term: 1)
+                try story.step(0, .leader, term: 1, log: [1], commit: commit)
+                try story.submit("a", to: 0, index: 1, term: 1)
+                if crashes { story.cluster.noteCrash(of: 0) }
+                try story.submit("b", to: 0, index: 1, term: 1)
+            }
+            XCTAssertEqual(kind(reuse, servers: 1), crashes && commit == 0 ? nil : "wrongSubmission")
+        }
+    }
+
     func testServersMayBeginWithTheSameCommittedEntries() {
         XCTAssertNil(
             kind { story in

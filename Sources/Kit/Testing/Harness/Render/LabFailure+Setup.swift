@@ -11,8 +11,8 @@ extension LabFailure {
         RunOutput.restore()
         Progress.testDidEnd()
         print(lines.joined(separator: "\n"))
+        StatusLine.end()
         // During a run, `exit` would be reported as the solution's crash.
-        fflush(nil)
         _exit(2)
     }
 }

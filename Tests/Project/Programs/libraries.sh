@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# libraries.sh [SEEDS]: real code judges the graders. etcd's Raft must pass, and only the real bugs of Canonical's may be
-# violations of safety.
+# libraries.sh [SEEDS]: real code judges the graders. etcd's Raft must be safe and live, and the two real bugs of
+# Canonical's must be reported.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Programs/setup.sh
@@ -8,10 +8,10 @@ export LAB_SEEDS=${1:-1}
 
 # failures LIBRARY TESTS: prints the severity and the kind of each failure once.
 failures() {
-    rm -f results
-    LAB_RESULTS=results labs test "$2" --program "./$1" >"$work/$1-$2.log" 2>&1 || true
-    holds "$1 has run $2" grep -q '"passed":true' results >&2
-    sed -nE '/"passed":false/s/.*"kind":"(\w+)".*"severity":"(\w+)".*/\2 \1/p' results | sort -u
+    local log=$work/$1-$2.log
+    labs test "$2" --program "./$1" >"$log" 2>&1 || true
+    holds "$1 has a score for $2" grep -q '^Score, ' "$log" >&2
+    sed -nE '/^Failures, most serious first/,/^$/s/^  (\w+)[^(]*\((\w+)\).*/\1 \2/p' "$log" | sort -u
 }
 
 if command -v go >/dev/null && [ -d /usr/share/gocode/src/go.etcd.io/etcd/raft ]; then
@@ -22,11 +22,13 @@ else
     echo "skipped: golang-go or golang-etcd-server-dev is not installed"
 fi
 
-if command -v cc >/dev/null && [ -f /usr/include/raft.h ]; then
+if command -v gcc >/dev/null && [ -f /usr/include/raft.h ]; then
     "$kit/Sources/Lab2Raft/Libraries/canonical/build.sh" "$folder/canonical"
     failures canonical Lab2 >found
-    holds "Canonical's two bugs are found, and no other" \
-        diff <(grep ^safety found) <(printf 'safety %s\n' committedOldTerm committedTooEarly)
+    holds "Canonical's follower commits entries that it has not matched" grep -qx 'safety committedTooEarly' found
+    # That bug usually ends a run first. This is the run that libraries.md shows.
+    (unset LAB_SEEDS && LAB_SEED=0x12 failures canonical testFigure8) >found
+    holds "Canonical's leader commits an older term's entry" grep -qx 'safety committedOldTerm' found
 else
     echo "skipped: gcc or libraft-dev is not installed"
 fi

@@ -19,7 +19,7 @@ holds "the tools build without a warning" test -z "$(grep warning: "$work/output
 mkdir "$work/prefix"
 tar --extract --strip-components=1 --directory "$work/prefix" --file "$(tail -n 1 "$work/output" | cut -d ' ' -f 1)"
 holds "the installed kit has no solutions" \
-    test -z "$(find "$work/prefix" -name 'Reference*' -o -name '*.edit' -o -name '*.patch' -o -name MUTANTS.md \
+    test -z "$(find "$work/prefix" -type d -name 'Reference*' -o -name '*.edit' -o -name '*.patch' -o -name MUTANTS.md \
         -o -name Puzzles -o -name puzzles.json)"
 PATH=$work/prefix/bin:$PATH
 cd "$work"

@@ -33,6 +33,14 @@ enum ProgramChoice {
         return true
     }
 
+    /// Warns a user who may have forgotten `--program` that an installed kit is about to be compiled.
+    static func remind(of command: Command, with arguments: Arguments) {
+        guard command.options.contains(where: { $0.name == "--program" }), command.name != "test",
+            value(of: "LAB_SOLUTION").isEmpty, !arguments.words.contains("--graders")
+        else { return }
+        note("no --program was given, so this command needs Swift, and its first build takes minutes.")
+    }
+
     /// Tells the tool where an installation has the tests, and how the user starts `labs`.
     /// - Returns: whether the tests are built already.
     static func prepare(kit: String) -> Bool {

@@ -21,6 +21,7 @@ exit {
         if command.name == "play", writable != kit {
             note("using the installed kit, which has only the skeleton. To play your own code, add --kit DIR.")
         }
+        if writable != kit, !hasProgram { ProgramChoice.remind(of: command, with: arguments) }
         setenv(LaunchVariable.kitIsCached.rawValue, writable == kit ? "" : "1", 1)
         try command.tool.run([command.name] + arguments.words, in: writable)
     }

@@ -17,7 +17,7 @@ package struct Effect {
     init(line: UnsafeBufferPointer<UInt8>) throws(ProgramFault) {
         var text: String { String(decoding: line, as: UTF8.self) }
         do { value = try JSONParser.value(of: line) } catch {
-            throw ProgramFault(in: text, error.clause, remedy: line.first == 0x7b ? "" : Self.adviceOnPrints)
+            throw ProgramFault(in: text, error.clause, remedy: text.contains("\"effect\"") ? "" : Self.adviceOnPrints)
         }
         guard let name = value["effect"]?.text else {
             throw ProgramFault(in: text, "is not an object with a string \"effect\"", remedy: Self.adviceOnPrints)

@@ -33,8 +33,10 @@ package struct ProgramFault: Error {
         var message: String = "while \(machine.name) was handling the event \(what), the program \(clause)"
         if let line { message += ": \(Self.clipped(line, to: 100))" } else { message += "." }
         if kind == .crashed, let last = errors.last {
-            // Some languages begin a backtrace with the cause, and others end with it.
-            let cause: String = errors.first { $0.hasPrefix("panic: ") || $0.hasPrefix("Exception in ") } ?? last
+            // Go and Java begin a backtrace with the cause, Python ends with it, and Node.js has it in the middle.
+            let cause: String =
+                errors.first { $0.hasPrefix("panic: ") || $0.hasPrefix("Exception in ") }
+                ?? errors.last { $0.prefix { $0 != " " }.hasSuffix("Error:") } ?? last
             message += " It printed: \(Self.clipped(cause, to: 160))"
         }
         let sections: [(heading: String, lines: [String])] = [

@@ -90,9 +90,9 @@ final class EntriesOfTheLeader: ChangeRule {
                 terms, role changes, votes, and requests from older terms.
                 """
                 : """
-                Does start() check that this server is still the leader? Is there an await between checking the term of a \
-                request and storing its entries? With snapshots, does InstallSnapshot discard the whole log unless the log \
-                has the snapshot's last entry?
+                Does start() check that this server is still the leader? Is there an await between checking the term \
+                of a request and storing its entries? With snapshots, does InstallSnapshot discard the whole log \
+                unless the log has the snapshot's last entry?
                 """
         return LabFailure(
             .foreignEntry, nodes: [change.server, leader ?? change.server].uniqued(), term: change.after.term,

@@ -34,8 +34,8 @@ final class DeclarationTests: XCTestCase {
             let undeclared = try optionsRead(by: source).subtracting(declared.union(Command.common.map(\.name)))
                 .subtracting(tool == .student ? ["--at", "--servers"] : [])
             XCTAssertEqual(undeclared, [], "the \(tool) tool reads options that are not declared")
-            // `labs replay` derives these options from the cases of an enumeration.
-            let unread = declared.subtracting(["--trace", "--shiviz", "--perfetto"]).filter {
+            // `labs replay` derives these options from the cases of an enumeration, and the launcher reads --program.
+            let unread = declared.subtracting(["--trace", "--shiviz", "--perfetto", "--program"]).filter {
                 !source.contains("\"\($0)\"")
             }
             XCTAssertEqual(unread, [], "the \(tool) tool does not read these options")

@@ -20,7 +20,7 @@ enum Help {
         }
         let lines: [[String]] = [
             ["usage: labs COMMAND [OPTION...], or labs help COMMAND|variables|completion"],
-            ["For students:"], list(Command.forStudents),
+            list(Command.forStudents),
             ["For instructors:"], list(Command.forInstructors),
             names("For maintainers", Command.forMaintainers), names("Benchmarks", Command.benchmarks),
         ]

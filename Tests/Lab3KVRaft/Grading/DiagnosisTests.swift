@@ -135,6 +135,22 @@ final class DiagnosisTests: XCTestCase {
             marks: "entry 7.*no change seen")
     }
 
+    func testAServiceThatHasStoppedIsNamed() throws {
+        let chosen = scenario(maxRaftState: nil) { (cluster: Flat) in
+            let client = cluster.makeClient()
+            for number in 1...5 { try await client.append("k", "\(number)") }
+            cluster.servers.group.crash(try await cluster.servers.waitForLeader(within: .seconds(5)))
+            try await client.append("k", "a")
+        }
+        for trait: FlatStoreTrait in [.stopsEverywhere, .stopsOnFollowers] {
+            FlatStoreTrait.names = [:]
+            FlatStoreTrait.isCluttered = false
+            try assertReport(
+                with: trait, says: ["seems to have stopped executing after entry 2."],
+                marks: "has committed entry 3.*no change seen", in: chosen)
+        }
+    }
+
     func testOutcomesAddUpToTheRequestsSent() throws {
         FlatStoreTrait.current = .keepsLocalState
         let scenario: Scenario<Flat> = scenario { cluster in

@@ -9,6 +9,8 @@ enum FlatStoreTrait {
     /// Correct: applies each entry some time after it was committed.
     case appliesLate
     case forgetsTableInSnapshot, recordsInHandler, ignoresTable, ignoresTerm, hasDanglingReference, ignoresRepeats
+    /// The loop that executes entries ends at the third: on all servers, or only on followers.
+    case stopsEverywhere, stopsOnFollowers
 
     nonisolated(unsafe) static var current = keepsLocalState
     /// Other names for the variables and the fields of requests.
@@ -83,6 +85,8 @@ actor FlatStore: KeyValueServer {
         async let running: Void = raft.run()
         for await message in messages {
             if trait == .appliesLate { try await node.clock.sleep(for: .milliseconds(1 + 2 * me)) }
+            if applied == 2, trait == .stopsEverywhere { break }
+            if applied == 2, trait == .stopsOnFollowers, await !raft.status().isLeader { break }
             try await apply(message)
         }
         try await running

@@ -56,7 +56,8 @@ final class SnapshotTests: LabTestCase {
         transactions(TxnServer.self, TxnClerk.self, points: 5) { try await $0.provokeDirtyReads() }
     }
 
-    /// Two transactions put the same three keys without reading them. The keys must end up equal (G0).
+    /// Two transactions put the same three keys without reading them, and the keys must end up equal (G0). Then a
+    /// transaction reads one key, and puts one or two others after a rival has committed.
     func testDirtyWrite() {
         transactions(TxnServer.self, TxnClerk.self, points: 5) { try await $0.provokeDirtyWrites() }
     }

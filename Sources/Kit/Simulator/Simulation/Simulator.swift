@@ -18,7 +18,9 @@ public final class Simulator: @unchecked Sendable {
     /// Overrides the seed's choices. It is nil in an ordinary run.
     public let choices: ChoiceBook?
     /// The limits at which the run is stopped.
-    public let limits: Limits
+    public private(set) var limits: Limits
+    /// By how much the time limit has been extended.
+    package private(set) var addedTime: Duration = .zero
     /// The events of the run.
     public let trace: Trace
     /// The current virtual time.
@@ -221,6 +223,12 @@ public final class Simulator: @unchecked Sendable {
         }
         while ending == nil { step() }
         try ending!.get()
+    }
+
+    /// Allows for time that the test itself has used up.
+    package func extendTimeLimit(by duration: Duration) {
+        limits.time = limits.time + duration
+        addedTime += duration
     }
 
     /// Ends the run after the current step.

@@ -136,7 +136,7 @@ struct Divergence {
     }
 
     func values(_ importance: Section.Importance) -> Section {
-        let doubt: String = importance == .essential ? "" : ", which may be just a cache or a statistic"
+        let doubt: String = importance == .essential ? "" : ", which may or may not have caused the failure"
         var section: Section = Section("A lasting difference at index \(first.index)\(doubt):")
         for (rank, change) in changes.prefix(3).enumerated() {
             let (one, other): (String, String) = focus.texts(of: change, length: 150)

@@ -25,8 +25,15 @@ package struct ServiceDiagnosis: Codable, Sendable {
             excerpt = story.timeline.excerpt
         }
         let focus: Focus = story?.focus ?? Focus()
-        // A table by client or shard may be a mere statistic, so it never displaces another hint.
-        if let divergence = Divergence(.visible(value: story?.valuePath), focus, in: history)
+        if let stopped = history.stoppedServices.first {
+            // Its variables differ from the others' only because it lags.
+            var timeline: Timeline = Timeline("Where the service stopped:", focus, in: history)
+            timeline.add(stopped.step, effect: "no change seen, then or later", nil)
+            clues.insert(stopped.clue, at: 0)
+            sections.insert(timeline.section, at: 0)
+            excerpt = timeline.excerpt
+        } else if let divergence = Divergence(.visible(value: story?.valuePath), focus, in: history)
+            // A table by client or shard may be a mere statistic, so it never displaces another hint.
             ?? (clues.isEmpty ? Divergence(.related, focus, in: history) : nil)
         {
             let timeline: Timeline = divergence.timeline

@@ -61,13 +61,20 @@ extension ReadCluster {
         }
         let isNew: Bool =
             newest.map { $0.lastTerm < $0.term && $0.term == server.flatMap(servers.inspect)?.term } == true
+        // A follower is only as current as the read index that another server has given it.
+        let supplier: Int? = server.flatMap {
+            servers.inspect($0)?.role == .leader || ![.followerReadIndex, .followerLease].contains(reading.mode)
+                ? nil : answerer(of: $0, from: reading.start, to: end)
+        }
+        let path: String =
+            (server.map { ", after a reply from \(world.names[$0])" } ?? "")
+            + (supplier.map { ", which had a reply from \(world.names[$0])" } ?? "")
         var failure = LabFailure(
-            .staleRead, nodes: [reading.machine] + (server.map { [$0] } ?? []), section: "8",
+            .staleRead, nodes: [reading.machine] + [server, supplier].compactMap(\.self), section: "8",
             message: """
                 \(world.names[reading.machine])'s get of '\(reading.key)' \(reading.mode.words) began at \
                 \(reading.start), after the write of '\(expected)' had returned. It returned the stale value \
-                '\(reading.value ?? "")' at \(end)\(server.map { ", after a reply from \(world.names[$0])" } ?? ""). \
-                \(situation)
+                '\(reading.value ?? "")' at \(end)\(path). \(situation)
                 """,
             question: (isNew ? "The leader has no entry of its own term: does a get wait until one is committed? " : "")
                 + reading.mode.question
@@ -76,7 +83,7 @@ extension ReadCluster {
         return failure
     }
 
-    /// The last server that replied to a client in an interval, or nil if the trace has no such reply.
+    /// The last server that replied to a machine in an interval, or nil if the trace has no such reply.
     private func answerer(of client: Int, from start: VirtualTime, to end: VirtualTime) -> Int? {
         world.simulator.trace.events.last {
             (start...end).contains($0.time) && $0.kind.code == TraceKind.replyArrived.code && $0.subject == client

@@ -173,7 +173,7 @@ final class TransactionHistory {
             isolation == .snapshot ? .notIsolated : .notSerializable, of: [number],
             message: """
                 no \(order) explains what \(last.name) (\(last.client)) and the transactions that committed before it \
-                have read. The latest transactions are listed below, but the cause can be an earlier one.
+                have read. This report lists the latest transactions, but the cause can be an earlier one.
                 """,
             question: """
                 Does every put of a committed transaction take effect, and conflict with concurrent writers? Does a \

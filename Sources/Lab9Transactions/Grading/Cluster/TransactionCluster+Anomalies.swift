@@ -15,7 +15,8 @@ extension TransactionCluster {
         ])
     }
 
-    /// Two transactions put the same keys without reading them, in opposite orders.
+    /// Two transactions put the same keys without reading them, in opposite orders. From version 7 on, a transaction
+    /// that has read one key is then overtaken before it puts others.
     package func provokeDirtyWrites() async throws {
         for (round, commit) in [TransactionStep.commit, .startCommit, .startCommit].enumerated() {
             let keys = ["x", "y", "z"].map { "\($0)-blind\(round)" }

@@ -26,6 +26,7 @@ extension RunHistory {
             }
         }.filter { !$0.isRestoration }
         isDelayed = 2 * firstWrites.count(where: \.indexes.isEmpty) > firstWrites.count
+        stoppedServices = all.compactMap { StoppedService($0, in: self) }.sorted { $0.step.to.time < $1.step.to.time }
         columns = shards.map { ShardColumns(count: $0.numberOfShards, in: self) }
     }
 

@@ -24,6 +24,7 @@ package final class RunHistory: TraceListener {
     package private(set) var lastReply: VirtualTime = .zero
 
     private var stop: VirtualTime
+    private var stopsInStall: Bool = false
     private var sampler: Sampler = Sampler()
     private var logReader: LogReader = LogReader()
     private var inspectors: [Int: () -> (consensus: AnyObject, service: () -> Any)?] = [:]
@@ -32,7 +33,7 @@ package final class RunHistory: TraceListener {
     private var latestOperations: [Int: Int] = [:]
     private var operationCount: Int = 0
 
-    /// No fault of a test lasts longer, so the rest of a stall only repeats itself.
+    /// No fault lasts longer unless the test has extended its time limit, so the rest of a stall only repeats itself.
     private static let longestStall: Duration = .seconds(22)
 
     /// Call it before the cluster is created. Nil unless the run is recorded.
@@ -55,6 +56,7 @@ package final class RunHistory: TraceListener {
             let since = failure?.since, since + Self.longestStall * 1.5 < end
         {
             stop = since + Self.longestStall
+            stopsInStall = earlier == nil
         }
         if let steps = earlier?.stepsToNarrow {
             sampler = Sampler(narrowing: steps)
@@ -189,6 +191,7 @@ package final class RunHistory: TraceListener {
         }
         let hasEnded: Bool = world.simulator.ending != nil
         let isUrgent: Bool = sampler.plan == nil && isEvidencePending
+        let stop: VirtualTime = stopsInStall ? stop + world.simulator.addedTime : stop
         isCutShort = !hasEnded && world.now >= stop && !isUrgent
         let isLast: Bool = hasEnded || isCutShort
         // After a stall's last relevant event, the servers only repeat themselves.
@@ -240,6 +243,7 @@ package final class RunHistory: TraceListener {
     var tallies: Set<[String]> = []
     /// This rules out waiting requests and a leader's bookkeeping.
     var writtenByFollowers: Set<[String]> = []
+    var stoppedServices: [StoppedService] = []
     /// The steps that the diagnosis rests on, the most important first.
     var stepsToNarrow: [Transition] = []
 

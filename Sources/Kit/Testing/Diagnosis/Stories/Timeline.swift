@@ -82,7 +82,7 @@ struct Timeline {
         }
         guard step.indexes.isEmpty else {
             let verb: String =
-                history.isDelayed
+                history.isDelayed || history.stoppedServices.contains { $0.includes(step) }
                 ? "has committed" : step.to.isInterrupted ? "is applying" : step.isExact ? "applies" : "has applied"
             return "\(verb) \(step.indexes.count == 1 ? step.entries.first?.words ?? step.words : step.words)"
         }

@@ -27,7 +27,8 @@ extension LabTestCase {
         let returns = SearchTarget(ShardCluster<Solution>.self) { random in
             .init(groups: 2, servers: random.pick(1, 3, 3), maxRaftState: random.pick(1000, 3000), isTimed: true)
         } attack: {
-            try await $0.attackReturningShards()
+            // Only the adversary injects rare faults.
+            if $0.world.rareFault == nil { try await $0.attackReturningShards() } else { try await $0.attack() }
         }
         let targets: [SearchTarget] = revision.searchesReturningShards ? [target, target, returns] : [target]
         search(targets, steps: steps, points: points, file: file, line: line)
@@ -37,9 +38,11 @@ extension LabTestCase {
 extension ShardCluster {
     fileprivate func attack() async throws {
         let targets = groupNumbers.compactMap(target)
+        let shardMaster: Target = master.target
+        shardMaster.isConfigurationService = true
         // The shard master is attacked too, but less often than a group.
         let adversary = Adversary(
-            against: targets + targets + [master.target], within: FaultModel(.service), hasAdministration: true,
+            against: targets + targets + [shardMaster], within: FaultModel(.service), hasAdministration: true,
             in: world)
         let keys = ["0", "5", "9"]
         let workload = StoreWorkload(for: adversary, keys: keys, make: makeClient, restart: restart)

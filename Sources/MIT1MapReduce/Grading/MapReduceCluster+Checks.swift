@@ -29,6 +29,7 @@ extension MapReduceCluster {
 
     /// Like `finishJob`, while workers crash or stall in file operations. The faults last for three timeouts.
     func finishJobUnderAttack() async throws {
+        if world.rareFault == .longOutage { try await faults.stallAllWorkers() }
         faults.beginSearch()
         try await wait(for: .seconds(35)) { doneTime != nil }
         // A stalled worker can resume before or after the coordinator exits.

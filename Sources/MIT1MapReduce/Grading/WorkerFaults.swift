@@ -32,6 +32,7 @@ final class WorkerFaults: ArrivalGate, @unchecked Sendable {
     /// The stalled workers, each with the earliest time at which it resumes.
     private var stalled: [(machine: Int, until: VirtualTime)] = []
     private var repetitions: Int = 0
+    private var operationsBeforeOutage: Int = 0
 
     init(in world: World) { self.world = world }
 
@@ -84,8 +85,25 @@ final class WorkerFaults: ArrivalGate, @unchecked Sendable {
         self.plan = plan
     }
 
+    /// The long outage: all workers stall at one of the first file operations, so the job cannot be done yet.
+    func stallAllWorkers() async throws {
+        world.allowTimeForRareFault()
+        operationsBeforeOutage = 1 + world.random(below: 6)
+        defer { operationsBeforeOutage = 0 }
+        guard try await world.wait(within: .seconds(3), until: { operationsBeforeOutage == 0 }) else { return }
+        try await world.sleep(for: RareFault.outage)
+    }
+
+    private func countTowardsOutage() {
+        operationsBeforeOutage -= 1
+        guard operationsBeforeOutage == 0 else { return }
+        say("all workers stall for \(RareFault.outage.inSeconds) s")
+        for worker in workers { world.pause(worker, for: RareFault.outage) }
+    }
+
     /// - Parameter moment: where in the operation the machine is, such as "before it reads 'a'".
     func fileOperationWillProceed(on machine: Machine, _ moment: @autoclosure () -> String) {
+        if operationsBeforeOutage > 0, workers.contains(machine.number) { countTowardsOutage() }
         guard let plan, machine.isRunning, workers.contains(machine.number) else { return }
         // Resume stalled workers in the middle of another worker's file operation, to provoke races. A stall of random
         // length would rarely end in so short a window.

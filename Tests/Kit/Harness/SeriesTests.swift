@@ -62,6 +62,25 @@ final class SeriesTests: XCTestCase {
         XCTAssertLessThan(result.steps - result.steps / runs.count, 100)
     }
 
+    func testASeedHasItsRareFaultsBesidesItsOrdinaryRuns() {
+        final class Runs: @unchecked Sendable { var all: [(seed: UInt64, fault: RareFault?)] = [] }
+        func runs(of seed: UInt64, hasRareFaults: Bool) -> [(seed: UInt64, fault: RareFault?)] {
+            let runs = Runs()
+            let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(9)) {
+                runs.all.append(($0.world.seed, $0.world.rareFault))
+            }
+            _ = Series(steps: 10, retries: false, hasRareFaults: hasRareFaults) { _ in scenario }.run(seed: seed)
+            return runs.all
+        }
+        for seed: UInt64 in 1...100 {
+            let (plain, all) = (runs(of: seed, hasRareFaults: false), runs(of: seed, hasRareFaults: true))
+            XCTAssertEqual(all.prefix(plain.count).map(\.seed), plain.map(\.seed))
+            XCTAssertEqual(all.count { $0.fault == nil }, plain.count)
+            XCTAssert(all.contains { $0.fault == .lateLinks })
+            if seed % 4 == 1 { XCTAssert(all.contains { $0.fault == .longOutage }) }
+        }
+    }
+
     func testFailureInLaterRunFailsSeedAndIsReproducible() throws {
         let search = series(steps: 10_000) { world, _ in
             if world.seed > 1, world.random(below: 10) == 0 { throw LabFailure(.testError, message: "planted") }

@@ -47,6 +47,27 @@ final class TrafficTests: XCTestCase {
         XCTAssertEqual(network.traffic.bytesReceived, [0, 2])
     }
 
+    func testOnlyCallsThatWaitTogetherCountTowardsTheBacklog() throws {
+        let large = [UInt8](repeating: 0, count: 10_000_000)
+        for (count, arguments, text) in [(50_001, [], "over 50000 calls"), (51, large, "over 500 MB")] {
+            func send(waiting isWaiting: Bool) throws {
+                try Fixture.run { fixture in
+                    fixture.network.backlog = Backlog(in: fixture.simulator)
+                    for _ in 0..<count {
+                        let call = fixture.network.callFromElsewhere(
+                            fixture.client, to: 1, method: Ask.self, arguments: arguments, timeout: nil
+                        ) { _ in }
+                        if !isWaiting { call?.cancel() }
+                    }
+                }
+            }
+            try send(waiting: false)
+            XCTAssertThrowsError(try send(waiting: true)) {
+                XCTAssert(($0 as? SimulationFailure)?.message.contains(text) == true, "\($0)")
+            }
+        }
+    }
+
     /// Nobody receives a reply that comes after the time-out.
     func testALateReplyIsNotCounted() throws {
         let network = try Fixture.run { fixture in

@@ -44,6 +44,8 @@ package final class Adversary: @unchecked Sendable {
     /// For each server, the last term in which `askIfCandidate` sent it a client request.
     var candidacies: [Int: Int] = [:]
     var moveNumber: Int = 0
+    /// Whether arriving messages may start clients' requests.
+    var hasBackgroundLoad: Bool = true
     /// Whether the faults have ended.
     package private(set) var isOver: Bool = false
     private var waiting: (timer: Task<Void, Never>, isOver: () -> Bool)?
@@ -107,6 +109,7 @@ package final class Adversary: @unchecked Sendable {
             messages.copying = nil
             messages.meeting = nil
         }
+        if model.hasRareFaults, let fault = world.rareFault { return try await inject(fault) }
         // Some runs skip this fault-free start, so that faults also hit the very first election.
         if !model.separatesServers || dice.chance(0.5) { try await serve() }
         for _ in 0..<swarm.moveCount where hasTime { try await move() }
@@ -181,6 +184,7 @@ package final class Adversary: @unchecked Sendable {
         }
         if isWaking { return true }
         if !message.isReply { throttle(message.sender) }
+        guard hasBackgroundLoad else { return false }
         if model.asksCandidates, !message.isReply { askIfCandidate(message.sender) }
         if busyClients.count < 2, model.subject != .log || load < Self.maximumLoad, dice.chance(swarm.load) {
             load += 1

@@ -25,6 +25,8 @@ package struct FaultModel {
     package var asksCandidates: Bool = false
     /// Whether a run may end with two rivals that compete for the same voters. The members must be fixed.
     package var hasRivals: Bool = false
+    /// Whether a run may have a `RareFault`.
+    package var hasRareFaults: Bool = true
 
     package init(
         _ subject: Subject, crashes: Bool = true, separatesServers: Bool = true, clocks: Clocks = .slowFollowers
@@ -65,6 +67,8 @@ package final class Target {
     package var voters: ((_ index: Int) -> [Int])?
     /// Whether a set of running servers must make progress without the others. Nil if every majority must.
     package var mustProgress: ((_ indexes: [Int]) -> Bool)?
+    /// Whether it tells the other groups what to do, as a shard master does.
+    package var isConfigurationService: Bool = false
     /// Makes a server take a snapshot. Nil unless the test provides the service on top of the log.
     package var takeSnapshot: ((_ index: Int) -> Void)?
     /// Stops or resumes the regular snapshots of that service.

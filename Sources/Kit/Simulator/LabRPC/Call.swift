@@ -77,6 +77,8 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
     private var copiesUnderWay = 1
     /// Copies of the request that no handler has answered yet.
     var copiesUnanswered = 1
+    /// Counts the call until it is over.
+    var backlog: Backlog?
 
     private let isActorWaiting: Bool
     private var continuation: UnsafeContinuation<[UInt8]?, Never>?
@@ -118,6 +120,7 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
     /// Completes the call. Only the first completion has an effect.
     func end(_ reply: [UInt8]?) {
         isOver = true
+        backlog.take()?.remove(self)
         if let didEnd {
             self.didEnd = nil
             caller.release(self)
@@ -133,6 +136,7 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
     func cancel() {
         didEnd = nil
         isOver = true
+        backlog.take()?.remove(self)
         caller.release(self)
     }
 

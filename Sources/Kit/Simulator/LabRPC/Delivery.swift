@@ -80,6 +80,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         network.messageDidLeave(
             call.caller.number, LeavingMessage(call.method, arguments: call.arguments))
         network.traffic.count(callOf: call.method, by: call.caller.number, bytes: call.arguments.count)
+        network.backlog?.add(call)
         let from = call.caller.number
         let to = call.server
         let isLost = network.choices.chance(

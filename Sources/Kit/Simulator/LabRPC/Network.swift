@@ -56,6 +56,9 @@ public final class Network: @unchecked Sendable {
     /// Decides about messages as they arrive. Set it to nil after the run.
     package var gate: (any ArrivalGate)?
 
+    /// Nil if any number of calls may be waiting.
+    package var backlog: Backlog?
+
     /// Nil unless the test's arguments are checked.
     package weak var checker: (any ArgumentChecker)?
 

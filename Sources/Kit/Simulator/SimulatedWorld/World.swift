@@ -51,6 +51,10 @@ public final class World: @unchecked Sendable {
     /// For how many steps the scenario's seed goes on making runs, if the scenario has begun a search.
     package var searchSteps: Int = 0
 
+    /// The rare fault that this run should have, if it belongs to a lab's search.
+    package private(set) lazy var rareFault: RareFault? =
+        revision.hasRareFaults ? RareFault(seed: seed, choices: simulator.choices) : nil
+
     /// The number of servers that shrinking has removed from the test.
     package var serversLeftOut = 0
 
@@ -108,6 +112,7 @@ public final class World: @unchecked Sendable {
         recorder = isRecorded ? Recorder(of: simulator) : nil
         network = Network(simulator: simulator, conditions: faults.reliable)
         network.conditions.setUnreliable(isUnreliable)
+        if revision.limitsBacklog { network.backlog = Backlog(in: simulator) }
         messages = MessageControl(network: network)
         random = ChoiceStream(seed: seed, purpose: "test", in: choices)
         clockRates = ChoiceStream(seed: seed, purpose: "clocks", in: choices)

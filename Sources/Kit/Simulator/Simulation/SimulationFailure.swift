@@ -4,7 +4,7 @@ public struct SimulationFailure: Error, Equatable, Sendable {
     public enum Kind: String, Sendable {
         /// Code kept running at one virtual instant without sleeping.
         case livelock
-        /// The run exceeded its limit on steps.
+        /// The run exceeded its limit on steps, or on the calls that wait for a reply.
         case tooManySteps
         /// The run exceeded its limit on virtual time.
         case timeLimit
@@ -28,6 +28,13 @@ public struct SimulationFailure: Error, Equatable, Sendable {
     public let time: VirtualTime
     /// A description of the problem and how to fix it.
     public let message: String
+
+    package init(kind: Kind, machine: Int?, time: VirtualTime, message: String) {
+        self.kind = kind
+        self.machine = machine
+        self.time = time
+        self.message = message
+    }
 }
 
 extension SimulationFailure.Kind {

@@ -14,7 +14,7 @@ package enum Revision: Int, Comparable, Sendable {
     case fifth
     /// The extra tests run with their parts, and tests create their situations in designs other than the reference.
     case sixth
-    /// Tests of Labs 2 and 9 create more situations.
+    /// Tests of Labs 2 and 9 create more situations, searches have rare faults, and a storm of messages ends early.
     case seventh
 
     /// The default revision where there is no course file.
@@ -55,6 +55,10 @@ extension Revision {
     package var adaptsToDesigns: Bool { self >= .sixth }
     /// Whether crash points still apply after a scenario has ended all its rules for messages.
     package var protectsCrashPoints: Bool { self >= .seventh }
+    /// Whether rare runs of a lab's search have a long outage, or two links that are late at once.
+    package var hasRareFaults: Bool { self >= .seventh }
+    /// Whether a run ends when too many calls are waiting for a reply.
+    package var limitsBacklog: Bool { self >= .seventh }
     /// Whether the adversary also starts a client's operation at the instant at which a message arrives.
     package var startsOperationsAsMessagesArrive: Bool { self >= .second }
     /// Whether the adversary requires minimal quorums to make progress before it ends all faults.

@@ -31,8 +31,10 @@ extension CustomCluster {
         world.searchSteps = steps
         func newClient() -> Client { addClient(unusedClientName, of: servers, make: makeClient) }
 
-        let adversary: Adversary = Adversary(
-            against: groups.map { Target($0) }, within: FaultModel(.service, crashes: crashes), in: world)
+        var model: FaultModel = FaultModel(.service, crashes: crashes)
+        // A protocol of one's own may rightly let its state expire.
+        model.hasRareFaults = false
+        let adversary: Adversary = Adversary(against: groups.map { Target($0) }, within: model, in: world)
         let dice: Dice = adversary.dice
         let clients: ClientPool<Client> = ClientPool(of: dice.pick(2, 3, 6), for: adversary, make: newClient) {
             ($0.node.platform as? SimulatedPlatform)?.machine.number ?? MachineNames.tester

@@ -22,14 +22,17 @@ extension LabTestCase {
 
 extension TransactionCluster {
     fileprivate func attack(hasFailures: Bool) async throws {
-        if world.revision.putsArbitraryValues, world.random.chance(0.3) {
+        // Only the adversary injects rare faults.
+        let mayUseScript: Bool = world.revision.putsArbitraryValues && world.rareFault == nil
+        if mayUseScript, world.random.chance(0.3) {
             return try await useArbitraryValues(rounds: 8, hasFailures: hasFailures)
         }
-        if world.revision.putsArbitraryValues, world.random.chance(0.2) {
+        if mayUseScript, world.random.chance(0.2) {
             return try await overtakeTransactions(hasFailures: hasFailures)
         }
         // Half of the runs never partition the servers, so that more faults hit the clients' messages.
-        var model = FaultModel(.service, crashes: hasFailures, separatesServers: world.random(below: 2) == 0)
+        let separatesServers: Bool = world.random(below: 2) == 0 || world.rareFault == .longOutage
+        var model = FaultModel(.service, crashes: hasFailures, separatesServers: separatesServers)
         model.clientsBroadcast = true
         let adversary = Adversary(against: [Target(servers)], within: model, in: world)
         let dice = adversary.dice
@@ -54,6 +57,11 @@ extension TransactionCluster {
         try await adversary.run { [self] server, _ in
             pool.start(at: server) { [self] client in
                 await addJob(of: client).run { client in
+                    // Two late links matter only to a commit on all three servers.
+                    if world.rareFault == .lateLinks {
+                        _ = try await client.attempt { for key in Self.keys { try await client.append(key) } }
+                        return
+                    }
                     // Clients that keep working let the faults outlast a lock's lifetime.
                     repeat {
                         try await useLists(keys, by: client) { interrupt(client) }

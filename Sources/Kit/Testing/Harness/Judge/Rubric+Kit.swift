@@ -19,7 +19,11 @@ extension Rubric {
                 "A test ends within its time limit, which is two minutes of virtual time unless it sets another.",
                 kinds: [kind(.timeLimit), kind(.asleep)], isGeneral: true),
             Requirement(
-                "Kit.6", "Messages and timers do not multiply: a run takes at most a million steps.",
+                "Kit.6",
+                """
+                Messages and timers do not multiply: a run takes at most a million steps, and at most 50,000 calls \
+                with 500 MB of arguments wait for a reply at once.
+                """,
                 kinds: [kind(.tooManySteps)], isGeneral: true),
         ])
 

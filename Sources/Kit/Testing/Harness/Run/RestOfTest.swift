@@ -99,7 +99,7 @@ extension Series {
 
     /// The same runs with fewer invariants. The test's own expectations still apply.
     private func checking(_ checks: SafetyChecks) -> Series {
-        Series(steps: steps, retries: retries) { seed in
+        Series(steps: steps, retries: retries, hasRareFaults: hasRareFaults) { seed in
             var scenario: any Runnable = self.scenario(seed)
             scenario.checks = checks
             scenario.keepsExpectations = true

@@ -48,7 +48,9 @@ extension LabTestCase {
     package func search(_ targets: [SearchTarget], steps: Int, points: Int, file: StaticString, line: UInt) {
         guard let cluster = targets.last?.cluster else { return }
         grade(rubric: cluster.rubric, points: points, measuring: cluster, file: file, line: line) { judge in
-            Series(steps: steps, retries: false) { SearchTarget.scenario(among: targets, seed: $0, judge: judge) }
+            Series(steps: steps, retries: false, hasRareFaults: judge.revision.hasRareFaults) {
+                SearchTarget.scenario(among: targets, seed: $0, judge: judge)
+            }
         }
     }
 }

@@ -18,7 +18,8 @@ extension Scenario: Runnable {}
 /// The runs of a test for one seed.
 ///
 /// The first run uses that seed, and later runs use seeds derived from it. A search continues until its step budget is
-/// spent. A scripted test continues only if it has crash points, or has missed a `Mark`.
+/// spent, and its rare faults have occurred. A scripted test continues only if it has crash points, or has missed a
+/// `Mark`.
 package struct Series {
     /// The most runs in which a scripted test tries to reach its marks.
     private static let attempts: Int = 5
@@ -27,11 +28,15 @@ package struct Series {
     let steps: Int
     /// Whether a missed mark causes another run.
     let retries: Bool
+    let hasRareFaults: Bool
     /// The scenario for a run's own seed.
     package let scenario: (UInt64) -> any Runnable
 
-    package init(steps: Int = 0, retries: Bool, scenario: @escaping (UInt64) -> any Runnable) {
+    package init(
+        steps: Int = 0, retries: Bool, hasRareFaults: Bool = false, scenario: @escaping (UInt64) -> any Runnable
+    ) {
         self.steps = steps
+        self.hasRareFaults = hasRareFaults
         self.retries = retries
         self.scenario = scenario
     }
@@ -87,12 +92,22 @@ package struct Series {
         var seeds = SeededGenerator(seed: seed, purpose: "series")
         var count = 1
         let steps: Int = max(steps, result.searchSteps)
-        while result.failure == nil,
-            result.steps < steps || retries && count < Self.attempts && result.marks.values.contains(false)
-        {
-            let next = run(seeds.next(), isRecorded: false)
+        var missing: [RareFault] = hasRareFaults ? RareFault.due(in: seed, budget: steps) : []
+        var spent: Int = 0
+        func account(for run: RunResult) {
+            guard hasRareFaults, let fault = RareFault(seed: run.seed) else { return spent += run.steps }
+            missing.removeAll { $0 == fault }
+        }
+        account(for: result)
+        while result.failure == nil {
+            let isDue: Bool = spent < steps || retries && count < Self.attempts && result.marks.values.contains(false)
+            guard isDue || !missing.isEmpty else { break }
+            let own: UInt64 = seeds.next()
+            guard isDue || RareFault(seed: own).map(missing.contains) == true else { continue }
+            let next = run(own, isRecorded: false)
             if next.failure != nil { return isRecorded ? run(next.seed, isRecorded: true) : next }
             count += 1
+            account(for: next)
             result.addExcuse(of: next)
             result.addCoverage(of: next)
             if steps > 0 { result.verdict.statistics.add(next.statistics) }

@@ -12,4 +12,11 @@ extension Revision {
     var submitsAtElections: Bool { self >= .fifth }
     /// Whether every server gets a turn as the one that is down and needs a snapshot.
     var rotatesLaggingServer: Bool { self >= .fifth }
+    /// Whether the only server that can win is also left several terms behind.
+    var leavesServerTermsBehind: Bool { self >= .seventh }
+    /// Whether rivals also compete before any log has diverged, and get time for slow elections and repairs. Designs
+    /// with long timeouts or leases then reach Figure 8 too.
+    package var waitsForRivals: Bool { self >= .seventh }
+    /// Whether the commands of a search's flood are all short, so that no design comes near the limit on waiting calls.
+    var floodsWithShortCommands: Bool { self >= .seventh }
 }

@@ -204,11 +204,12 @@ package final class ClusterView {
 
     func logEnd(of server: Int) -> LogEnd { servers[server].state.logEnd }
 
-    /// The most entries of earlier terms that one of these servers lacks, compared with the most up-to-date log among
-    /// them. A leader that decrements `nextIndex` needs a round trip for each.
-    package func longestRepair(among servers: [Int]) -> Int {
+    /// The most entries that one of these servers lacks, compared with the most up-to-date log among them. A leader
+    /// that decrements `nextIndex` needs a round trip for each.
+    /// - Parameter includesOwnTerm: whether the entries of that log's current term count too.
+    package func longestRepair(among servers: [Int], includesOwnTerm: Bool) -> Int {
         guard let best = servers.max(by: { logEnd(of: $0) < logEnd(of: $1) }) else { return 0 }
-        let older = self.servers[best].logTerms.prefix { $0 < self.servers[best].state.term }
+        let older = self.servers[best].logTerms.prefix { includesOwnTerm || $0 < self.servers[best].state.term }
         return servers.map { server in older.indices.count { term(at: $0 + 1, on: server) != older[$0] } }.max() ?? 0
     }
 

@@ -16,7 +16,7 @@ final class ConsecutiveTerms: ChangeRule {
         let after = change.after
         if change.isRestart {
             restoredTerms[change.server] = after.role == .follower ? after.term : nil
-        } else if change.isElection, restoredTerms[change.server] == after.term {
+        } else if change.isElection, restoredTerms[change.server] == after.term, !cluster.isSoleVoter(change.server) {
             throw LabFailure(
                 .termSkipped, nodes: [change.server], term: after.term, section: "5.2",
                 message: """

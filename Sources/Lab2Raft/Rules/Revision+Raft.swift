@@ -8,6 +8,8 @@ extension Revision {
     package var excusesOutdatedCandidates: Bool { self >= .second }
     /// Whether repairing a log by one entry per round trip is a minor violation instead of a liveness failure.
     package var excusesRepairByOneEntry: Bool { self >= .second }
+    /// Whether that excuse also counts the leader's own entries, through which a leader that pipelines walks back too.
+    package var excusesRepairOfOwnEntries: Bool { self >= .seventh }
     /// Whether a few extra RPCs per command and heartbeat count only as a minor violation of the batching requirement.
     package var excusesRPCsForEachCommand: Bool { self >= .second }
     /// Whether a leader gets 650 ms instead of 400 to react to a stale refusal.

@@ -42,9 +42,11 @@ final class ConflictTests: LabTestCase {
     /// The only server that can win is in an older term than its voters. It must learn their term and win a later
     /// election.
     ///
-    /// The server with the longest log is first a deposed leader, and then a follower.
+    /// The server with the longest log is first a follower that is several terms behind. Then it is one term behind, as
+    /// a deposed leader and as a follower.
     func testTheLongestLogIsInAnOlderTerm() {
         raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
+            try await cluster.expectElectionFromSeveralTermsBehind()
             for (round, isLeader) in [true, false].enumerated() {
                 try await cluster.agree(on: "round \(round), all", servers: 5, retry: true)
                 let older = try await cluster.checkOneLeader()

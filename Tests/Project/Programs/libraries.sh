@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# libraries.sh [SEEDS]: real code judges the graders. etcd's Raft must be safe and live, and the two real bugs of
+# libraries.sh [SEEDS]: real code judges the graders. etcd's Raft must be safe and live, and the real bugs of
 # Canonical's must be reported.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -26,9 +26,10 @@ if command -v gcc >/dev/null && [ -f /usr/include/raft.h ]; then
     "$kit/Sources/Lab2Raft/Libraries/canonical/build.sh" "$folder/canonical"
     failures canonical Lab2 >found
     holds "Canonical's follower commits entries that it has not matched" grep -qx 'safety committedTooEarly' found
-    # That bug usually ends a run first. This is the run that libraries.md shows.
-    (unset LAB_SEEDS && LAB_SEED=0x12 failures canonical testFigure8) >found
+    failures canonical testOneLeaderAfterAnother >found
     holds "Canonical's leader commits an older term's entry" grep -qx 'safety committedOldTerm' found
+    failures 'canonical --pre-vote' testTheLongestLogIsInAnOlderTerm >found
+    holds "with PreVote, its elections deadlock" grep -qx 'liveness noLeader' found
 else
     echo "skipped: gcc or libraft-dev is not installed"
 fi

@@ -102,13 +102,27 @@ package final class LeaderChurn: @unchecked Sendable {
     private func elect(_ candidate: Int, without rival: Int?) async throws -> Bool {
         network.review { _ in .lost }
         excludedLeader = rival
-        return try await elect(candidate)
+        // With long timeouts, a voter may ignore candidates for seconds, and an old leader steps down as late.
+        return try await elect(candidate, patience: world.revision.waitsForRivals ? .seconds(8) : nil)
     }
 
     /// Lets a leader reach all servers except its rival, for a heartbeat and a few round trips.
     private func replicate(from leader: Int, without rival: Int?) async throws {
         let followers: [Int] = servers.filter { $0 != leader && $0 != rival }
-        try await lead(Links(hub: leader, receivers: followers, responders: followers), rounds: 18) { _ in }
+        let links: Links = Links(hub: leader, receivers: followers, responders: followers)
+        try await lead(links, rounds: 18) { _ in }
+        guard world.revision.waitsForRivals else { return }
+        // Some leaders retry only with their next heartbeat. The last rounds bring back the followers' replies.
+        var remaining: Int = 4
+        for _ in 0..<200 {
+            let own: RaftState = state(of: leader)
+            let lags: Bool = followers.map(state).contains {
+                ($0.lastTerm, $0.lastIndex) != (own.lastTerm, own.lastIndex)
+            }
+            remaining = lags ? 4 : remaining - 1
+            guard remaining > 0, own.role == .leader else { return }
+            try await network.pass { fate(of: $0, links) }
+        }
     }
 
     // MARK: - Elections
@@ -139,8 +153,9 @@ package final class LeaderChurn: @unchecked Sendable {
         }
     }
 
+    /// - Parameter patience: how long a second attempt may take, if it should be longer than usual.
     /// - Returns: whether the candidate won. If so, its first heartbeats have not arrived yet.
-    private func elect(_ candidate: Int) async throws -> Bool {
+    private func elect(_ candidate: Int, patience: Duration? = nil) async throws -> Bool {
         let canWin = canWin(candidate)
         // A candidate that cannot win asks every server, so that each has to reject it.
         let needed =
@@ -154,7 +169,7 @@ package final class LeaderChurn: @unchecked Sendable {
         }
         if hasWon || !canWin { return hasWon }
         // Retry with normal clocks, because with PreVote a voter may refuse until its own election timer expires.
-        return try await campaign(over: links, for: .milliseconds(1200), until: leads)
+        return try await campaign(over: links, for: patience ?? .milliseconds(1200), until: leads)
     }
 
     /// A candidate asks one server for its vote, and the reply does not arrive in time. The next candidate may then win

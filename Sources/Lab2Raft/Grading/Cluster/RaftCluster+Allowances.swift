@@ -53,14 +53,14 @@ extension RaftCluster {
     /// The paper and hashicorp/raft decrement `nextIndex`, which takes a round trip for each entry.
     private func excusesSlowRepair() throws -> Bool {
         guard world.revision.excusesRepairByOneEntry, let cluster = rules.monitor?.cluster else { return false }
-        let entries = cluster.longestRepair(among: connectedServers)
+        let entries = cluster.longestRepair(
+            among: connectedServers, includesOwnTerm: world.revision.excusesRepairOfOwnEntries)
         guard entries > 10 else { return false }
         try world.report(
             LabFailure(
                 .tooSlow, nodes: connectedServers, section: "5.3",
                 message: """
-                    a command was not applied in time, and a follower still lacks \(entries) entries of earlier terms. \
-                    \(situation)
+                    a command was not applied in time, and a follower still lacks \(entries) entries. \(situation)
                     """,
                 question: """
                     Does the leader step back one entry per round trip? It can skip a whole term (end of section 5.3).

@@ -115,9 +115,10 @@ extension RaftCluster {
                 count = flood
                 flood = 0
             }
+            let areShort: Bool = count > 5 && world.revision.floodsWithShortCommands
             for _ in 0..<count {
                 number += 1
-                let length = dice.chance(oddLengths.isEmpty ? 0 : 0.3) ? oddLengths.popLast() : nil
+                let length = dice.chance(oddLengths.isEmpty || areShort ? 0 : 0.3) ? oddLengths.popLast() : nil
                 _ = submit(length.map { String(repeating: "x", count: $0) } ?? "command \(number)", to: server)
             }
         }

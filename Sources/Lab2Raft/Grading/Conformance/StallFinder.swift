@@ -115,16 +115,21 @@ struct StallFinder {
         let start: VirtualTime = able.map { since($0) { $0.role != .leader } }.reduce(failure.since ?? .zero, max)
         let terms: Set<Int> = Set(
             group.histories[best].filter { $0.time >= start && $0.state.role == .candidate }.map(\.state.term))
+        // A server that asks for pre-votes begins no term, and need not report that it is a candidate.
+        let isAsking: Bool = !terms.isEmpty || group.channels[best].contains { $0.arrivals.last ?? .zero > start }
         let pairs: [(from: Int, to: Int)] = names.indices.filter { $0 != best }.map {
-            terms.isEmpty ? ($0, best) : (best, $0)
+            isAsking ? (best, $0) : ($0, best)
         }
         .filter { group.channels[$0.from][$0.to].arrivals.last ?? .zero > start }
         let refusal: (from: Int, to: Int)? = pairs.first {
             MessageFields(group.channels[$0.from][$0.to].lastReply?.reply ?? [], answering: .requestVote).flag != true
         }
+        let deeds: String =
+            terms.isEmpty && isAsking
+            ? "has sent requests, but has not become a candidate" : "has started \(counted(terms.count, "election"))"
         let fact: String = """
             none of \(able.map { names[$0] }.joined(separator: ", ")) has led. \(names[best]), whose log is at least \
-            as up-to-date as the others', has started \(counted(terms.count, "election"))
+            as up-to-date as the others', \(deeds)
             """
         return stall(of: best, since: start, fact, refusal ?? pairs.first)
     }

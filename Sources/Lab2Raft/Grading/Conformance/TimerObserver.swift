@@ -31,8 +31,9 @@ struct TimerObserver {
 
     private var now: VirtualTime { machine?.timeInRun ?? .zero }
 
-    /// Whether less than a usual election timeout has passed since it had a leader.
-    var mayHaveLeader: Bool { now - lastLeader < .seconds(1) }
+    /// Whether its election timeout may not have passed since it had a leader. The longest that the lab allows counts
+    /// only until the server shows a shorter one, by sending a request or voting.
+    var mayHaveLeader: Bool { now - lastLeader < (lastReset == lastLeader ? .milliseconds(2500) : .seconds(1)) }
 
     /// The server has had a reason to reset its election timer.
     mutating func reset() {

@@ -21,6 +21,11 @@ final class FirstStartTests: XCTestCase {
         XCTAssertNil(kind(unrecorded, servers: 1))
         XCTAssertNil(kind(early, servers: 1))
         XCTAssertNil(kind({ try $0.begin(0, .leader, term: 2, log: [1, 2], commit: 1) }, servers: 1))
+        let resumed: (inout Story) throws -> Void = {
+            try $0.step(0, term: 1, isRestart: true)
+            try $0.step(0, .leader, term: 1)
+        }
+        XCTAssertNil(kind(resumed, servers: 1))
         XCTAssertEqual(kind(unrecorded, servers: 2), "unelectedLeader")
         XCTAssertEqual(kind(early, servers: 2), "electionTooSoon")
     }

@@ -2,6 +2,7 @@ import LabKit
 
 /// Reads from a snapshot, and leaves the commit to the server of its first key.
 public actor Clerk: TransactionClerk {
+    /// The client's machine.
     public nonisolated let node: Node
     private let servers: [Peer]
     private let timestamps: TimestampService
@@ -10,12 +11,14 @@ public actor Clerk: TransactionClerk {
     private var reads: Set<String> = []
     private var writes: [String: String] = [:]
 
+    /// Creates a clerk.
     public init(node: Node, servers: [Peer], timestamps: TimestampService) {
         self.node = node
         self.servers = servers
         self.timestamps = timestamps
     }
 
+    /// Starts a transaction.
     public func begin(_ isolation: TransactionIsolation) async throws {
         self.isolation = isolation
         reads = []
@@ -23,6 +26,7 @@ public actor Clerk: TransactionClerk {
         start = try await timestamps.next()
     }
 
+    /// Reads from the snapshot, and waits while an older transaction holds the key.
     public func get(_ key: String) async throws -> String {
         if let own = writes[key] { return own }
         reads.insert(key)
@@ -33,10 +37,13 @@ public actor Clerk: TransactionClerk {
         }
     }
 
+    /// Buffers a write.
     public func put(_ key: String, _ value: String) async throws { writes[key] = value }
 
+    /// No server knows of the transaction yet, so there is nothing to undo.
     public func abort() async throws {}
 
+    /// Waits for the coordinator's decision.
     public func commit() async throws -> CommitResult {
         guard let first = writes.keys.min() else { return .committed }
         let keys: Set<String> = Set(writes.keys).union(isolation == .strictSerializable ? reads : [])

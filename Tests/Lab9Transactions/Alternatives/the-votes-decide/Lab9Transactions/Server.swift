@@ -17,6 +17,7 @@ public actor Server: TransactionServer {
     /// How long a server holds locks before it asks for the other votes.
     private static let patience: Duration = .milliseconds(500)
 
+    /// The server's machine.
     public nonisolated let node: Node
     private let servers: [Peer]
     private let me: Int
@@ -24,6 +25,7 @@ public actor Server: TransactionServer {
     private var state: State
     private var commits: [Int: Task<Decision, any Error>] = [:]
 
+    /// Creates a server from what is on its disk.
     public init(node: Node, servers: [Peer], me: Int, timestamps: TimestampService) {
         self.node = node
         self.servers = servers
@@ -32,6 +34,7 @@ public actor Server: TransactionServer {
         state = node.disk.load(State.self) ?? State()
     }
 
+    /// Registers the handlers, and recovers the transactions that hold locks.
     public func run() async throws {
         node.serve(ReadKey.self) { await self.read($0) }
         node.serve(Commit.self) { try? await self.coordinate($0.transaction) }

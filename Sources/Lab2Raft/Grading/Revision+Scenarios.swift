@@ -17,6 +17,6 @@ extension Revision {
     /// Whether rivals also compete before any log has diverged, and get time for slow elections and repairs. Designs
     /// with long timeouts or leases then reach Figure 8 too.
     package var waitsForRivals: Bool { self >= .seventh }
-    /// Whether the commands of a search's flood are all short, so that no design comes near the limit on waiting calls.
+    /// Whether a run with the largest flood has no long commands, which a leader may send again for each new one.
     var floodsWithShortCommands: Bool { self >= .seventh }
 }

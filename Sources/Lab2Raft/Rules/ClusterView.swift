@@ -206,11 +206,18 @@ package final class ClusterView {
 
     /// The most entries that one of these servers lacks, compared with the most up-to-date log among them. A leader
     /// that decrements `nextIndex` needs a round trip for each.
-    /// - Parameter includesOwnTerm: whether the entries of that log's current term count too.
+    /// - Parameter includesOwnTerm: whether the entries of that log's current term count too, for a server that
+    ///   differs before them. Any other lag needs no repair.
     package func longestRepair(among servers: [Int], includesOwnTerm: Bool) -> Int {
         guard let best = servers.max(by: { logEnd(of: $0) < logEnd(of: $1) }) else { return 0 }
-        let older = self.servers[best].logTerms.prefix { includesOwnTerm || $0 < self.servers[best].state.term }
-        return servers.map { server in older.indices.count { term(at: $0 + 1, on: server) != older[$0] } }.max() ?? 0
+        let all: [Int] = self.servers[best].logTerms
+        let older: Int = all.prefix { $0 < self.servers[best].state.term }.count
+        return servers.map { server -> Int in
+            let wrong: [Int] = all.indices.filter { term(at: $0 + 1, on: server) != all[$0] }
+            guard let first = wrong.first else { return 0 }
+            let needsRepair: Bool = first < older || term(at: first + 1, on: server) != nil
+            return includesOwnTerm && needsRepair ? wrong.count : wrong.count { $0 < older }
+        }.max() ?? 0
     }
 
     /// Records a server's new state.

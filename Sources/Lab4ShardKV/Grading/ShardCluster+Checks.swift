@@ -123,7 +123,7 @@ extension ShardCluster {
 
     // MARK: - Liveness
 
-    /// How long a client may wait while no group makes progress. No fault in a scenario lasts this long. Groups that
+    /// How long a client may wait while no group makes progress. Only a long outage lasts longer. Groups that
     /// keep applying configurations may be slow, but they are not stuck.
     private static var patience: Duration { .seconds(20) }
 

@@ -88,6 +88,7 @@ final class WorkerFaults: ArrivalGate, @unchecked Sendable {
     /// The long outage: all workers stall at one of the first file operations, so the job cannot be done yet.
     func stallAllWorkers() async throws {
         world.allowTimeForRareFault()
+        world.findings.circumstances.insert(.underAdversary)
         operationsBeforeOutage = 1 + world.random(below: 6)
         defer { operationsBeforeOutage = 0 }
         guard try await world.wait(within: .seconds(3), until: { operationsBeforeOutage == 0 }) else { return }

@@ -28,10 +28,11 @@ final class DiagnosisTests: XCTestCase {
     }
 
     private func scenario<Server, Clerk>(
-        maxRaftState: Int? = 1, _ body: @escaping @Sendable (KVCluster<Server, Clerk>) async throws -> Void
+        maxRaftState: Int? = 1, seconds: Int = 60,
+        _ body: @escaping @Sendable (KVCluster<Server, Clerk>) async throws -> Void
     ) -> Scenario<KVCluster<Server, Clerk>> {
         Scenario(
-            KVCluster.self, .init(servers: 3, maxRaftState: maxRaftState, isTimed: true), timeLimit: .seconds(60),
+            KVCluster.self, .init(servers: 3, maxRaftState: maxRaftState, isTimed: true), timeLimit: .seconds(seconds),
             body: body)
     }
 
@@ -136,7 +137,7 @@ final class DiagnosisTests: XCTestCase {
     }
 
     func testAServiceThatHasStoppedIsNamed() throws {
-        let chosen = scenario(maxRaftState: nil) { (cluster: Flat) in
+        let chosen = scenario(maxRaftState: nil, seconds: 25) { (cluster: Flat) in
             let client = cluster.makeClient()
             for number in 1...5 { try await client.append("k", "\(number)") }
             cluster.servers.group.crash(try await cluster.servers.waitForLeader(within: .seconds(5)))

@@ -144,7 +144,8 @@ actor FlatClerk: KeyValueClerk {
 
     private func send(_ key: String, _ suffix: String) async throws -> String {
         request = FlatRequest(client: request.client, seq: request.seq + 1, key: key, suffix: suffix)
-        let timeout: Duration = FlatStoreTrait.current == .ignoresTerm ? .seconds(10) : .milliseconds(100)
+        let isPatient = [.ignoresTerm, .stopsEverywhere, .stopsOnFollowers].contains(FlatStoreTrait.current)
+        let timeout: Duration = isPatient ? .seconds(10) : .milliseconds(100)
         while true {
             for server in servers {
                 if let value = await server.call(request, timeout: timeout)?.value { return value }

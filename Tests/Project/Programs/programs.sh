@@ -106,7 +106,7 @@ expect 1 votedForOutdated labs soak testRejoin --seeds 5
 holds "no stored file names the program" test -z "$(grep -rl raft.py .labs run.html run.jsonl)"
 
 # A message that names its request is a reply, also for the invariants.
-plant 'if message.term > self.term:' 'if message.term > self.term and not isinstance(message, RequestVoteReply):'
+plant 'if message.term > self.term:' 'if message.term > self.term and isinstance(message, (RequestVote, AppendEntries)):'
 expect 1 "termIgnored" labs test testRefusalsComeLate
 
 plant 'request.leader_commit, reply.request_index))' '0, reply.request_index))'

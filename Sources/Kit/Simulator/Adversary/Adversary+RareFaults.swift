@@ -4,7 +4,7 @@ import SimulatedWorld
 extension Adversary {
     /// An outage ends early after this many steps, so that servers which poll very often stay within the run's limit.
     private static let mostStepsOfOutage: Int = 400_000
-    /// Clients that use up this many steps have not backed off. They may be waiting for the test itself.
+    /// The wait for clients ends after this many steps of all machines, because they may be waiting for the test.
     private static let mostStepsOfReturn: Int = 10_000
     /// No further links are delayed after this many steps.
     private static let mostStepsOfLateLinks: Int = 5000
@@ -72,7 +72,7 @@ extension Adversary {
     /// Separates the groups, denies one group its quorum, or takes one server away.
     private func beginOutage() {
         let target: Target = target
-        let length: String = "for \(RareFault.outage.inSeconds) s"
+        let length: String = "for up to \(RareFault.outage.inSeconds) s"
         if targets.contains(where: \.isConfigurationService), dice.chance(0.7) {
             say("the groups cannot communicate with each other \(length)")
             let groups: [Target] = targets.filter { !$0.isConfigurationService }
@@ -82,7 +82,7 @@ extension Adversary {
             }
             return
         }
-        let isolated: [Int] = dice.chance(0.65) ? target.servers : [anyServer()]
+        let isolated: [Int] = dice.chance(0.8) ? target.servers : [anyServer()]
         if isolated.count == 1, model.crashes, dice.chance(0.4) {
             say("\(names(isolated)) is down \(length)")
             return target.stop(isolated[0])
@@ -129,7 +129,7 @@ extension Adversary {
             if passes[link] == -1 { held.append(sender) }
             return passes[link] < 0
         }
-        say("the requests of two machines to \(world.names[server]) will be late")
+        say("the requests of up to two machines to \(world.names[server]) will be late")
         messages.capture = (number, holds)
         defer { messages.capture = nil }
         for _ in 0..<dice.number(in: 1...2) { work(likelyServer(), .write) }

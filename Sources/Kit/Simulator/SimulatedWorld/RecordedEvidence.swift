@@ -5,6 +5,8 @@ package struct RecordedEvidence: Sendable, Equatable {
     package fileprivate(set) var operations: [Int] = []
     /// The keys, values, instances, slots or files that the failure is about, as the record writes them.
     package fileprivate(set) var subjects: [String] = []
+    /// A server that gave a named one its data. The report shows its variables too.
+    package var supplier: Int?
     /// For an invariant that a step has violated, that step's `CauseTracker.cause`.
     package internal(set) var cause: Int?
 }

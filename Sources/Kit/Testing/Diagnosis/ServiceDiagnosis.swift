@@ -27,7 +27,7 @@ package struct ServiceDiagnosis: Codable, Sendable {
         let focus: Focus = story?.focus ?? Focus()
         if let stopped = history.stoppedServices.first {
             // Its variables differ from the others' only because it lags.
-            var timeline: Timeline = Timeline("Where the service stopped:", focus, in: history)
+            var timeline: Timeline = Timeline("Where the service seems to stop:", focus, in: history)
             timeline.add(stopped.step, effect: "no change seen, then or later", nil)
             clues.insert(stopped.clue, at: 0)
             sections.insert(timeline.section, at: 0)

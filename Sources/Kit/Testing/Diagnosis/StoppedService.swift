@@ -44,7 +44,10 @@ struct StoppedService {
             committed up to entry \(last.index) by \(last.time), but none of the variables that followers write had \
             changed.
             """,
-            "Can the loop that executes entries return, throw an error, or wait for something that never comes?")
+            """
+            Can the loop that executes entries return, throw an error, or wait for something that never comes? If \
+            not, does it mistake new commands for duplicates?
+            """)
     }
 
     func includes(_ other: Transition) -> Bool { other.to.server === last.server && other.to.time >= step.to.time }

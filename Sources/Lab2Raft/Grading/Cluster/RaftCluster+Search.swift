@@ -105,6 +105,7 @@ extension RaftCluster {
         let hasSlowServices = dice.chance(0.4)
         var oddLengths = dice.chance(0.12) ? dice.sample(4, of: [0, 0, 0, 20_000, 40_000, 70_000]) : []
         var flood = dice.chance(0.04) ? dice.pick(80, 150, 1200) : 0
+        if flood > 150, world.revision.floodsWithShortCommands { oddLengths = [] }
         var number = 0
         return { [unowned self] server in
             if hasSlowServices, dice.chance(0.3) {
@@ -115,10 +116,9 @@ extension RaftCluster {
                 count = flood
                 flood = 0
             }
-            let areShort: Bool = count > 5 && world.revision.floodsWithShortCommands
             for _ in 0..<count {
                 number += 1
-                let length = dice.chance(oddLengths.isEmpty || areShort ? 0 : 0.3) ? oddLengths.popLast() : nil
+                let length = dice.chance(oddLengths.isEmpty ? 0 : 0.3) ? oddLengths.popLast() : nil
                 _ = submit(length.map { String(repeating: "x", count: $0) } ?? "command \(number)", to: server)
             }
         }

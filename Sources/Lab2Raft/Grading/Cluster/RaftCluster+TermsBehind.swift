@@ -11,7 +11,6 @@ extension RaftCluster {
     package func expectElectionFromSeveralTermsBehind() async throws {
         guard world.revision.leavesServerTermsBehind else { return }
         let isBehind: Mark = world.mark("the longest log is several terms behind")
-        let start: VirtualTime = world.now
         try await agree(on: "before the terms diverge", servers: size, retry: true)
         var leader: Int = try await checkOneLeader()
         let longest: Int = (leader + 1) % size
@@ -39,14 +38,17 @@ extension RaftCluster {
         }
         conditions.latency = latency
         heal()
-        world.simulator.extendTimeLimit(by: world.now - start)
     }
 
     /// Returns as soon as one of these servers wins an election, which outdated candidates may delay.
     private func waitForNewLeader(among servers: [Int]) async throws -> Int {
         let start: VirtualTime = world.now
-        let term: Int = servers.map { rules.lastSeen($0).term }.max() ?? 0
-        while world.now - start < Self.grace {
+        var newest: Int { servers.map { rules.lastSeen($0).term }.max() ?? 0 }
+        let term: Int = newest
+        // New terms show that the elections are unlucky, and not stuck.
+        var limit: Duration { Self.grace * (newest > term + 5 ? 3 : 1) }
+        world.simulator.extendTimeLimit(by: Self.grace * 3)
+        while world.now - start < limit {
             let winner: Int? = servers.first { status(of: $0).map { $0.isLeader && $0.term >= term } ?? false }
             if let winner { return winner }
             try await sleep(for: .milliseconds(8))
@@ -55,7 +57,7 @@ extension RaftCluster {
             .noLeader, nodes: servers, since: start, section: "5.1",
             message: """
                 \(names(servers)) are connected and a majority of \(size), but none of them won an election in \
-                \(Self.grace.inSeconds) s. \(situation)
+                \(limit.inSeconds) s. \(situation)
                 """,
             question: """
                 How does the server with the most up-to-date log learn the others' newer term? Does every refusal \

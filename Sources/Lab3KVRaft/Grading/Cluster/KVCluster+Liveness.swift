@@ -7,7 +7,7 @@ import Simulation
 // Liveness checks for clients that wait too long.
 
 extension KVCluster {
-    /// How long a client may wait. No fault in a scenario lasts this long.
+    /// How long a client may wait. Only a search's long outage lasts longer.
     static var patience: Duration { .seconds(20) }
 
     /// Returns the failure for a client that has waited too long, or nil if no client has.

@@ -62,15 +62,21 @@ extension ReadCluster {
         let isNew: Bool =
             newest.map { $0.lastTerm < $0.term && $0.term == server.flatMap(servers.inspect)?.term } == true
         // A follower is only as current as the read index that another server has given it.
-        let supplier: Int? = server.flatMap {
-            servers.inspect($0)?.role == .leader || ![.followerReadIndex, .followerLease].contains(reading.mode)
-                ? nil : answerer(of: $0, from: reading.start, to: end)
+        let supplier: Int? = server.flatMap { follower in
+            let sent: TraceEvent? = world.simulator.trace.events.last {
+                $0.kind.code == TraceKind.replySent.code && $0.subject == follower && $0.object == reading.machine
+                    && (reading.start...end).contains($0.time)
+            }
+            guard let sent, servers.inspect(follower)?.role == .follower,
+                [.followerReadIndex, .followerLease].contains(reading.mode)
+            else { return nil }
+            return answerer(of: follower, from: reading.start, to: sent.time)
         }
         let path: String =
             (server.map { ", after a reply from \(world.names[$0])" } ?? "")
             + (supplier.map { ", which had a reply from \(world.names[$0])" } ?? "")
         var failure = LabFailure(
-            .staleRead, nodes: [reading.machine] + [server, supplier].compactMap(\.self), section: "8",
+            .staleRead, nodes: [reading.machine] + [server].compactMap(\.self), section: "8",
             message: """
                 \(world.names[reading.machine])'s get of '\(reading.key)' \(reading.mode.words) began at \
                 \(reading.start), after the write of '\(expected)' had returned. It returned the stale value \
@@ -80,6 +86,7 @@ extension ReadCluster {
                 + reading.mode.question
         ).about([expected, reading.key])
         failure.lastEvent = reading.end
+        failure.evidence.supplier = supplier
         return failure
     }
 

@@ -13,12 +13,16 @@ struct ServerVariables: Sendable {
 
     /// Call it between two steps. Nil if none of the servers runs in this process.
     init?(about failure: LabFailure?, in world: World) {
-        let servers: [Int] = Self.servers(involvedIn: failure, in: world)
+        let supplier: [Int] = [failure?.evidence.supplier].compactMap(\.self)
+        let servers: [Int] = Self.servers(involvedIn: failure, in: world) + supplier
         let length: Int = min(PropertyDump.usualLength, Self.totalLength / max(1, min(servers.count, Self.mostServers)))
-        var lines: [String] = servers.prefix(Self.mostServers).flatMap {
+        let dumps: [[String]] = servers.prefix(Self.mostServers).map {
             Self.lines(
                 of: $0, index: failure?.index, subjects: failure?.evidence.subjects ?? [], length: length, in: world)
         }
+        // A short report has room for only the first lines, which must then show the supplier too.
+        let first: Int = supplier.isEmpty ? .max : 4
+        var lines: [String] = dumps.flatMap { $0.prefix(first) } + dumps.flatMap { $0.dropFirst(first) }
         guard !lines.isEmpty else { return nil }
         let others: [String] = servers.dropFirst(Self.mostServers).sorted().map { world.names[$0] }
         if !others.isEmpty { lines.append("Not shown: \(others.joined(separator: ", "))") }

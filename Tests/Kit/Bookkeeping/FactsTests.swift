@@ -100,7 +100,7 @@ final class FactsTests: ClassTestCase {
         assertProblem("has moved") { _ = try current() }
         try shell("rm term.csv a/term.csv")
         XCTAssertEqual(try values(of: "Lab2A")["al"], "20 of 30")
-        XCTAssert(try current().noteLines.contains { $0.hasPrefix("missing: ") })
+        XCTAssert(try current().generalNotices.contains { $0.kind == .missing })
     }
 
     func testUnusedAdjustmentsAreReported() throws {

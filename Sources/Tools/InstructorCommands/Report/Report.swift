@@ -13,7 +13,7 @@ func report(_ arguments: inout Arguments) throws {
     for sentence in grades.unreadable { note("note: \(sentence), so the page leaves it out") }
     guard !grades.assignments.flatMap(grades.records).isEmpty else {
         let remedy: String =
-            grades.retirementNotices.first.map { "(\($0))" } ?? grades.interruptionAdvice
+            grades.retirementNotices.first.map { "(\($0.line))" } ?? grades.interruptionAdvice
             ?? "Name the --to folder of labs grade --class."
         throw CommandError("\(folder) holds no grades. \(remedy)", status: 2)
     }

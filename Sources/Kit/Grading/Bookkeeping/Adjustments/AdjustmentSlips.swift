@@ -8,12 +8,14 @@ extension AssignmentGrades {
 
     /// A warning for each adjustment that is valid, but probably a mistake.
     /// - Parameter path: the adjustments file.
-    func slips(in path: String) -> [String] {
+    func slips(in path: String) -> [Notice] {
         listed.flatMap { grade in
             let rows: [Adjustments.Row] = adjustments[grade.student] ?? []
             return rows.compactMap { row in
                 slip(in: row, among: rows, of: grade).map {
-                    "check: \(path):\(row.line): \($0). It still applies to \(assignment.title) of \(grade.student)."
+                    Notice(
+                        .check,
+                        "\(path):\(row.line): \($0). It still applies to \(assignment.title) of \(grade.student).")
                 }
             }
         }

@@ -17,6 +17,7 @@ struct Adjustments {
 
         var isExtension: Bool { uniqueName == Change.extended(0).uniqueName }
         var time: Timestamp? { if case .submitted(let time) = self { time } else { nil } }
+        var isPoints: Bool { if case .points = self { true } else { false } }
         var isTime: Bool { time != nil }
         var replacesScore: Bool { if case .score = self { true } else { self == .excused } }
 
@@ -57,7 +58,7 @@ struct Adjustments {
         /// The rows whose students are only on other rosters.
         var absentRows: [Row] = []
         /// A line for each of them.
-        var report: [String] = []
+        var report: [Notice] = []
     }
 
     static let fileName: String = "adjustments.csv"
@@ -145,18 +146,19 @@ struct Adjustments {
 
     /// Says how dates were read, and which assignments have rows in this file but are not graded with it.
     /// - Parameter graded: all assignments of the folder.
-    func notices(for assignments: [Assignment], among graded: [Assignment]) -> [String] {
+    func notices(for assignments: [Assignment], among graded: [Assignment]) -> [Notice] {
         let titles = assignments.map(\.title).joined(separator: " and ") + (assignments.count == 1 ? " is" : " are")
         let unused = rows.filter { row in
             row.assignment.map { name in !assignments.contains { $0.isCalled(name) } } ?? false
         }
-        let lines: [String] = Dictionary(grouping: unused) { $0.assignment ?? "" }.sorted { $0.key < $1.key }.map {
+        let lines: [Notice] = Dictionary(grouping: unused) { $0.assignment ?? "" }.sorted { $0.key < $1.key }.map {
             name, rows in
             let start: String = "\(path):\(rows.map { "\($0.line)" }.joined(separator: ",")): it is for \(name)"
             let isAhead: Bool =
                 (LabName(name) != nil || name == Course.puzzlePart) && !graded.contains { $0.overlaps(name) }
             return isAhead
-                ? "note: \(start), which is not graded yet" : "unused: \(start), but \(titles) graded with this file"
+                ? Notice(.note, "\(start), which is not graded yet")
+                : Notice(.unused, "\(start), but \(titles) graded with this file")
         }
         return [dates.note].compactMap(\.self) + lines
     }

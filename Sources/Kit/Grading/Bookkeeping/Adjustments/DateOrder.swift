@@ -23,7 +23,7 @@ struct DateOrder {
     /// The first date that shows each order, with its line.
     private var dayFirst, monthFirst: String?
     /// Says which order is used; nil if no date depends on it.
-    private(set) var note: String?
+    private(set) var note: Notice?
 
     init(of table: CSVTable?, columns: [Int]) {
         var isNeeded: Bool = false
@@ -38,8 +38,10 @@ struct DateOrder {
         }
         guard let table, isNeeded, isSettled, let example = dayFirst ?? monthFirst else { return }
         note =
-            "note: the dates in \(table.path) are read with the \(dayFirst == nil ? "month" : "day") first, "
-            + "like \(example)"
+            Notice(
+                .note,
+                "the dates in \(table.path) are read with the \(dayFirst == nil ? "month" : "day") first, "
+                    + "like \(example)")
     }
 
     private var isSettled: Bool { (dayFirst == nil) != (monthFirst == nil) }

@@ -32,14 +32,16 @@ struct Premises: Codable {
     ///   - path: the adjustments file.
     ///   - last: the grades that were listed before.
     /// - Returns: a warning for each row that may be outdated.
-    mutating func check(_ grades: AssignmentGrades, from path: String, last: GradeList?) -> [String] {
-        var lines: [String] = []
+    mutating func check(_ grades: AssignmentGrades, from path: String, last: GradeList?) -> [Notice] {
+        var lines: [Notice] = []
         for grade in grades.listed {
             for row in grades.adjustments[grade.student] ?? [] {
-                let start: String = "check: \(path):\(row.line):"
                 let effect: String = "It still applies to \(grades.assignment.title) of \(grade.student)"
                 lines += Premise.allCases.compactMap { outdated($0, of: row, in: grade, last: last) }.map {
-                    "\(start) the row was written for \($0). \(effect): correct it, or edit its reason to keep it."
+                    Notice(
+                        .check,
+                        "\(path):\(row.line): the row was written for \($0). \(effect): "
+                            + "correct it, or edit its reason to keep it.")
                 }
             }
         }

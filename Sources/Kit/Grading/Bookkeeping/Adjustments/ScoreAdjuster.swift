@@ -18,9 +18,9 @@ struct ScoreAdjuster {
     /// Whether the grade depends on a deadline, but there is no time to compare with it.
     private(set) var lacksTime: Bool = false
     /// The line that reports late work to the instructor; nil if it was on time.
-    private(set) var lateLine: String?
+    private(set) var lateLine: Notice?
     /// A warning for each of the student's times that may not be the one that was meant.
-    private(set) var doubts: [String] = []
+    private(set) var doubts: [Notice] = []
     /// The inputs of the result other than the score. They are compared to explain why a grade changed.
     let inputs: [String: String]
     static let adjustmentsInput: String = "the adjustments"
@@ -85,11 +85,13 @@ struct ScoreAdjuster {
             let unknown =
                 "; its time is unknown, so no penalty is applied until \(Adjustments.fileName) gives one, "
                 + "with the kind submitted"
-            if isMarkedLate { lateLine = "late: \(student)" + (lacksTime ? unknown : "") }
+            if isMarkedLate {
+                lateLine = lacksTime ? Notice(.lateWithoutTime, student + unknown) : Notice(.late, student)
+            }
             return
         }
         doubts = (deadline == policy.deadline ? [time] : [time, deadline]).compactMap { $0.doubt(in: zone) }
-            .map { "check: \(student): \($0)" }
+            .map { Notice(.check, "\(student): \($0)") }
         guard let minutes = time.minutes(after: deadline, in: zone).map({ $0 - extraMinutes }) else {
             throw Problem(
                 "the time \(time) of \(student) cannot be compared with the deadline \(deadline), because "
@@ -98,12 +100,15 @@ struct ScoreAdjuster {
         if isMarkedLate, minutes <= 0, rows.contains(where: \.change.isTime),
             !rows.contains(where: \.change.isExtension)
         {
-            lateLine = "check: the course system calls \(student) late, but your time of \(time) is not. Yours counts."
+            lateLine = Notice(
+                .check, "the course system calls \(student) late, but your time of \(time) is not. Yours counts.")
         }
         guard minutes > policy.grace ?? 0 else { return }
         minutesLate = minutes
-        lateLine = "late: \(student), by \(LatePolicy.text(minutes: minutes))"
-        if let zone, time.isAcrossClockChange(from: deadline, in: zone) { lateLine? += " (the clocks have changed)" }
+        lateLine = Notice(.late, "\(student), by \(LatePolicy.text(minutes: minutes))")
+        if let zone, time.isAcrossClockChange(from: deadline, in: zone) {
+            lateLine?.text += " (the clocks have changed)"
+        }
     }
 
     var isOverLimit: Bool { minutesLate.map { $0 > policy.limit ?? .max } ?? false }

@@ -70,14 +70,15 @@ extension ClassGrades {
     private func withdrawExposedTests() throws {
         for (key, names) in folder.exposed.sorted(by: { $0.key < $1.key }) {
             guard let assignment = all.map(\.assignment).first(where: { $0.key == key }) else { continue }
-            folder.notices.append(
-                "check: earlier score sheets of \(assignment.title) showed hidden tests as public, and are now "
+            folder.notices.add(
+                .check,
+                "earlier score sheets of \(assignment.title) showed hidden tests as public, and are now "
                     + "corrected. If students have them, replace those tests.")
             if let file = folder.ownFile("feedback.zip"), let data = FileManager.default.contents(atPath: file),
                 [key, "earlier", nil].contains(folder.state.contents["feedback.zip"])
             {
                 let kept: String = try folder.archive(data, as: "feedback-with-hidden-tests", suffix: ".zip")
-                folder.notices.append("note: the earlier feedback.zip may show hidden tests, so it is now \(kept)")
+                folder.notices.add(.note, "the earlier feedback.zip may show hidden tests, so it is now \(kept)")
                 unlink(file)
             }
             for record in names.sorted().compactMap({ folder.record(of: $0, in: assignment) }) {
@@ -130,6 +131,6 @@ extension ClassGrades {
             let data = FileManager.default.contents(atPath: "\(folder.path)/\(name)\(suffix)"), data != new
         else { return }
         let kept = try folder.archive(data, as: "\(name)-\(earlier.prefix(200))", suffix: suffix)
-        folder.notices.append("note: the \(name) of \(earlier) is now \(kept)")
+        folder.notices.add(.note, "the \(name) of \(earlier) is now \(kept)")
     }
 }

@@ -6,7 +6,7 @@ extension ClassGrades {
     /// The output of a dry run. It throws the same errors as `publish`, except those that depend on test results.
     /// - Throws: `Problem` if the gradebook or the feedback could not be written.
     package func preview() throws -> [String] {
-        var lines = noteLines + changeLines("would change") + chosenGrades.flatMap(\.report)
+        var lines = generalNotices + changeNotices(.wouldChange) + chosenGrades.flatMap(\.report)
         if options.writesFeedbackArchive { _ = try chosenGrades.map(ClassExports.feedbackSystem) }
         var totals: [String] = []
         let view: GradebookView = try GradebookView(self)
@@ -17,47 +17,47 @@ extension ClassGrades {
                 totals += ["the grades go into \(column.column.shown)\(worth)", column.grades.match.summary]
             }
         }
-        return (totals + Urgency.arrange(lines.map { ($0, Urgency(of: $0)) })).map(\.capped)
+        return (totals + lines.arranged).map(\.capped)
     }
 
     /// The output of `labs report`, which stores no changes.
     package var pageNotices: [String] {
-        let changes: [String] = changeLines("changed")
+        let changes: [Notice] = changeNotices(.changed)
         let advice: String =
             "The page shows these changes. To write them into the sheets and the gradebook, run labs merge "
             + "\(folder.path) --to \(folder.path)"
-        return Urgency.arrange((changes + (changes.isEmpty ? [] : [advice]) + noteLines).map { ($0, Urgency(of: $0)) })
+        return (changes + (changes.isEmpty ? [] : [Notice(.advice, advice)]) + generalNotices).arranged.map(\.capped)
     }
 
     /// The output of `publish`. Call it after the files are written, because writing them can add notices.
     func summary(of exports: ClassExports) -> [String] {
-        let general: [String] =
-            noteLines + changeLines("changed") + (exports.gradebook?.report ?? []) + staleLines
+        var lines: [Notice] =
+            generalNotices + changeNotices(.changed) + (exports.gradebook?.report ?? []) + staleLines
             + exports.advice.warnings
-        var lines: [(text: String, urgency: Urgency)] = general.map { ($0, Urgency(of: $0)) }
         for grades in chosenGrades {
-            var own: [String] = grades.report + (exports.notices[grades.assignment.key] ?? [])
+            var own: [Notice] = grades.report + (exports.notices[grades.assignment.key] ?? [])
             let mixed: String = grades.records.mixedInputs.joined(separator: " and ")
-            if !mixed.isEmpty { own.append("mixed: the submissions were not graded alike; they differ in \(mixed)") }
+            if !mixed.isEmpty {
+                own.add(.mixed, "the submissions were not graded alike; they differ in \(mixed)")
+            }
             // The details of a whole term, or of grades that were listed before, would bury the rest.
             let showsDetails: Bool = chosen.count == 1 && (runsTests || changes[grades.assignment.key] == nil)
-            lines += own.map { (chosen.count > 1 ? "\($0) [\(grades.name)]" : $0, Urgency(of: $0)) }
-                .filter { showsDetails || $1 != .detail }
+            lines += own.filter { showsDetails || $0.kind.urgency != .detail }
+                .map { chosen.count > 1 ? $0.tagged(grades.name) : $0 }
         }
         // A hand-made gradebook also has the other assignments' columns, where a changed grade may not be entered.
         for grades in all where !isChosen(grades.assignment) {
             let key: String = grades.assignment.key
             guard changes[key]?.isEmpty == false || exports.advice.pending.contains(key) else { continue }
-            lines += (exports.notices[key] ?? []).filter { Urgency(of: $0) == .action }
-                .map { ("\($0) [\(grades.name)]", .action) }
+            lines += (exports.notices[key] ?? []).filter { $0.kind.urgency == .action }.map { $0.tagged(grades.name) }
         }
         if !options.isWholeClass {
-            lines.append(("shard: run labs merge on the folders of all shards before you use these results", .action))
+            lines.add(.shard, "run labs merge on the folders of all shards before you use these results")
         }
         let table: [String] =
             runsTests ? ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init) : []
-        let last: String? = exports.advice.lastLine(after: lines.map(\.text))
-        let rest: [String] = overview + Urgency.arrange(lines) + [last].compactMap(\.self)
+        let last: String? = exports.advice.lastLine(after: lines)
+        let rest: [String] = overview + lines.arranged + [last].compactMap(\.self)
         return table + rest.map { $0.capped.replacing("\n", with: " ") }
     }
 
@@ -76,15 +76,17 @@ extension ClassGrades {
     }
 
     /// A warning for each exported file that is out of date. `ImportAdvice` covers changes that the gradebook lacks.
-    private var staleLines: [String] {
-        var others: [String] = folder.retiredExports
+    private var staleLines: [Notice] {
+        var others: [Notice] = folder.retiredExports
         if changes.values.contains(where: { !$0.isEmpty }), let page = folder.ownFile("class.html") {
-            others.append("stale: \(page) lacks these changes; run labs report \(folder.path.shellQuoted)")
+            others.add(.stale, "\(page) lacks these changes; run labs report \(folder.path.shellQuoted)")
         }
         return others
             + all.map(\.assignment).filter { folder.state.stale?["feedback.zip"]?.contains($0.key) == true }.map {
-                "stale: \(folder.path)/feedback.zip lacks the changes of \($0.title); run labs merge with "
-                    + "--assignment \($0.key) and --feedback-archive"
+                Notice(
+                    .stale,
+                    "\(folder.path)/feedback.zip lacks the changes of \($0.title); run labs merge with "
+                        + "--assignment \($0.key) and --feedback-archive")
             }
     }
 }

@@ -20,7 +20,7 @@ package struct ClassGrades {
     /// The keys of the assignments that have an unfinished or missing shard.
     private(set) var unfinished: Set<String> = []
     /// A notice for each input that is unused or missing.
-    private(set) var notes: [String] = []
+    private(set) var notes: [Notice] = []
 
     /// Computes the grades from the folder's facts. Call `GradesFolder.adopt` first to apply `options` to them.
     /// - Parameter download: the submissions of the one chosen assignment, if its tests have not run yet.
@@ -67,8 +67,9 @@ package struct ClassGrades {
         all.sort { $0.assignment.key < $1.assignment.key }
         notes += folder.retirementNotices + overlaps + (download == nil ? folder.shardsWithoutRecords : [])
         if chosenGrades.contains(where: \.times.reliesOnCanvas) {
-            notes.append(
-                "note: work that Canvas did not mark LATE counts as on time, so check that the due date in Canvas "
+            notes.add(
+                .note,
+                "work that Canvas did not mark LATE counts as on time, so check that the due date in Canvas "
                     + "matches \(Course.fileName)")
         }
         notes += lateHours.notes + uncountedLateHours + unusedHiddenPoints + unreadAdjustments(besides: users.keys)
@@ -104,8 +105,9 @@ package struct ClassGrades {
         if isRelevant, grades.questions.isEmpty { notes += Loss.report(losses, in: grades) }
         let fallen: Int = changes[grades.assignment.key]?.count(where: \.falls) ?? 0
         guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
-        notes.append(
-            "check: \(counted(fallen, "grade")) of \(grades.name) fell because \(tests.joined(separator: " and ")) "
+        notes.add(
+            .check,
+            "\(counted(fallen, "grade")) of \(grades.name) fell because \(tests.joined(separator: " and ")) "
                 + "no longer \(tests.count == 1 ? "earns" : "earn") points. "
                 + "To lower nobody, make up each loss in \(Adjustments.fileName), with the kind points. Or keep "
                 + "the test, and give its points to those who failed it.")
@@ -126,17 +128,14 @@ package struct ClassGrades {
     func isChosen(_ assignment: Assignment) -> Bool { chosen.contains { $0.key == assignment.key } }
 
     /// A line for each changed grade.
-    package func changeLines(_ word: String) -> [String] {
+    func changeNotices(_ kind: Notice.Kind) -> [Notice] {
         all.flatMap { grades in
-            (changes[grades.assignment.key] ?? []).map { "\(word): \(grades.name) of \($0.student): \($0.text)".capped }
+            (changes[grades.assignment.key] ?? []).map { Notice(kind, "\(grades.name) of \($0.student): \($0.text)") }
         }
     }
 
     /// The folder's notices and `notes`, without duplicates.
-    package var noteLines: [String] {
-        var seen: Set<String> = []
-        return (folder.notices + notes).filter { seen.insert($0).inserted }.map(\.capped)
-    }
+    var generalNotices: [Notice] { (folder.notices + notes).distinct }
 
     // MARK: - Inputs
 
@@ -160,7 +159,7 @@ package struct ClassGrades {
         let stored: [Submitted] = folder.records(of: assignment).map(Submitted.init)
         // A shard's own folder is not expected to hold the rest of the class.
         guard options.isWholeClass || folder.facts(of: assignment).hasRoster else { return stored }
-        let (waiting, warnings): ([Submitted], [String]) = folder.backlog(of: assignment)
+        let (waiting, warnings): ([Submitted], [Notice]) = folder.backlog(of: assignment)
         notes += warnings
         if !warnings.isEmpty { unfinished.insert(assignment.key) }
         let names: Set<String> = Set(waiting.map(\.name))
@@ -186,7 +185,7 @@ package struct ClassGrades {
             if let own = folder.ownFile(name), isChosen(assignment),
                 Disk.resolved(Array(own.utf8)) != Disk.resolved(Array(path.utf8))
             {
-                notes.append("unused: \(own), because \(assignment.title) uses \(path)")
+                notes.add(.unused, "\(own), because \(assignment.title) uses \(path)")
             }
             return path
         }
@@ -216,25 +215,26 @@ package struct ClassGrades {
             course, for: assignment, records: submissions.compactMap(\.record), cap: cap, last: last)
         let isInCourse = course.format != nil && assignment.parts.allSatisfy(course.includes)
         if let last, last != rules, !isInCourse, options.testOptions == nil || !isChosen(assignment) {
-            notes.append("note: no course file here has \(assignment.title), so it keeps its points and its deadline")
+            notes.add(.note, "no course file here has \(assignment.title), so it keeps its points and its deadline")
             return last
         }
         if course.format == nil, last?.policy.deadline != nil {
-            notes.append(
-                "missing: there is no course file here, so \(assignment.title) loses its deadline and late penalties. "
+            notes.add(
+                .missing,
+                "there is no course file here, so \(assignment.title) loses its deadline and late penalties. "
                     + "To keep them, restore \(Course.fileName) and repeat this command.")
         }
         let others = course.latePolicies.filter { assignment.overlaps($0.key) && $0.value.deadline != nil }.keys
             .filter { !assignment.sections.contains($0) }.sorted().joined(separator: " and ")
         if !others.isEmpty, isChosen(assignment) {
-            let problem =
+            let (kind, problem): (Notice.Kind, String) =
                 rules.policy.deadline == nil
-                ? "no deadline: \(Course.fileName) has one for \(others), but not for \(assignment.title)"
-                : "unused: \(Course.fileName) has a deadline for \(others), but that of \(assignment.title) applies"
-            notes.append("\(problem). Grade them separately to apply it.")
+                ? (.noDeadline, "one for \(others), but not for \(assignment.title)")
+                : (.unused, "a deadline for \(others), but that of \(assignment.title) applies")
+            notes.add(kind, "\(Course.fileName) has \(problem). Grade them separately to apply it.")
         }
         notes += rules.policy.warnings(for: assignment.title, lateHours: rules.lateHours, zone: rules.zone)
-            .map { "check: \($0)" }
+            .map { Notice(.check, "\($0)") }
         return rules
     }
 
@@ -249,45 +249,51 @@ package struct ClassGrades {
             try Problem.check(unknown.sorted { $0.key < $1.key }.map(\.value))
         }
         for (assignment, rows) in zip(users, unmatchedRows) where isChosen(assignment) {
-            notes += rows.sorted { $0.key < $1.key }.map { "unused in \(assignment.title): \($0.value)" }
+            notes += rows.sorted { $0.key < $1.key }.map { Notice(.unused, $0.value, in: assignment.title) }
         }
     }
 
     /// A warning for each line below `[hidden points]` that fits no stored test, or several. `labs grade` checks these
     /// lines against the tests themselves.
-    private var unusedHiddenPoints: [String] {
+    private var unusedHiddenPoints: [Notice] {
         guard options.testOptions == nil, !options.course.absentTests.isEmpty else { return [] }
         let tests: [[TestName]] = all.map(\.records.testNames)
         return options.course.absentTests.compactMap { line in
             let keys: [Set<String>] = tests.map(line.keys)
             if let several = keys.first(where: { $0.count > 1 }) {
-                return "unused: several parts have a hidden test \(line.name). Write "
-                    + "\(several.sorted().joined(separator: " or ")) in \(Course.fileName)."
+                return Notice(
+                    .unused,
+                    "several parts have a hidden test \(line.name). Write "
+                        + "\(several.sorted().joined(separator: " or ")) in \(Course.fileName).")
             }
             guard keys.allSatisfy(\.isEmpty), line.folder(among: tests.flatMap(\.self)) == nil else { return nil }
             let names: [String] = tests.joined().map { line.name.contains("/") ? $0.key : String($0.method) }
-            return "unused: \(Course.fileName) names the hidden test \(line.name), which no stored grade has."
-                + "\(names.suggestion(for: line.name)) If it is new, grade its assignment again."
+            return Notice(
+                .unused,
+                "\(Course.fileName) names the hidden test \(line.name), which no stored grade has."
+                    + "\(names.suggestion(for: line.name)) If it is new, grade its assignment again.")
         }
     }
 
     /// A warning for each file in the folder that looks like the adjustments file, but is not read.
-    private func unreadAdjustments(besides used: some Sequence<String>) -> [String] {
+    private func unreadAdjustments(besides used: some Sequence<String>) -> [Notice] {
         let files: FileManager = .default
         let names: [String] = (try? files.contentsOfDirectory(atPath: folder.path)) ?? []
         return names.sorted().filter { name in
             name != Adjustments.fileName && name.lowercased().hasPrefix("adjustment") && !name.hasSuffix("~")
                 && !used.contains { files.contentsEqual(atPath: $0, andPath: "\(folder.path)/\(name)") }
         }.map {
-            "check: \(folder.path)/\($0) is not read. To apply it, save it as \(Adjustments.fileName), or pass it with "
-                + "--adjustments."
+            Notice(
+                .check,
+                "\(folder.path)/\($0) is not read. To apply it, save it as \(Adjustments.fileName), or pass it with "
+                    + "--adjustments.")
         }
     }
 
     /// A warning for each two assignments that grade the same part. One may be a checkpoint, or only a trial.
-    private var overlaps: [String] {
+    private var overlaps: [Notice] {
         all.indices.flatMap { index in
-            all[(index + 1)...].compactMap { second -> String? in
+            all[(index + 1)...].compactMap { second -> Notice? in
                 let first: AssignmentGrades = all[index]
                 let pair: [Assignment] = [first.assignment, second.assignment]
                 let shared: [String] = pair[0].parts(sharedWith: pair[1])
@@ -299,15 +305,17 @@ package struct ClassGrades {
                         first.rules.isDue(with: second.rules)
                         ? ". They have one deadline, so late hours are spent once" : " and spends late hours"
                 }
-                return "check: \(names[0]) and \(names[1]) both include \(shared.joined(separator: " and ")), and "
-                    + "\(effect). If one was only a trial, set isWithdrawn to true in "
-                    + "\(pair.map { folder.factsPath($0.key) }.joined(separator: " or ")), and run labs merge."
+                return Notice(
+                    .check,
+                    "\(names[0]) and \(names[1]) both include \(shared.joined(separator: " and ")), and "
+                        + "\(effect). If one was only a trial, set isWithdrawn to true in "
+                        + "\(pair.map { folder.factsPath($0.key) }.joined(separator: " or ")), and run labs merge.")
             }
         }
     }
 
     /// A warning for each earlier deadline whose grades are not in this folder.
-    private var uncountedLateHours: [String] {
+    private var uncountedLateHours: [Notice] {
         guard options.isWholeClass, !folder.path.isEmpty else { return [] }
         return options.course.latePolicies.sorted { $0.key < $1.key }.compactMap { name, policy in
             guard let deadline = policy.deadline, !all.contains(where: { $0.assignment.overlaps(name) }),
@@ -316,17 +324,20 @@ package struct ClassGrades {
                         && !$0.rules.isDue(before: deadline)
                 })
             else { return nil }
-            return "check: \(name) is due before \(later.assignment.title), but \(folder.path) has no grades of it, so "
-                + "its late hours are not counted. Grade or merge it into this folder."
+            return Notice(
+                .check,
+                "\(name) is due before \(later.assignment.title), but \(folder.path) has no grades of it, so "
+                    + "its late hours are not counted. Grade or merge it into this folder.")
         }
     }
 
     private mutating func noteWhatIsMissing(in grades: AssignmentGrades, isPending: Bool) {
         let title = grades.name
         let records = grades.records
-        let start = "stale: \(title) is from an earlier version, which did not store"
+        let start = "\(title) is from an earlier version, which did not store"
         if let earlier = grades.facts.earlier {
-            notes.append(
+            notes.add(
+                .stale,
                 "\(start) its \(earlier.needsRoster ? "roster" : "deadline"), so its results stay as they are. To "
                     + "apply changes, run labs merge with --assignment \(grades.assignment.key) and the "
                     + "\(earlier.needsRoster ? "--roster" : "course file") of that time.")
@@ -335,11 +346,13 @@ package struct ClassGrades {
         guard !isPending else { return }
         notes += TestSelection.warnings(about: grades, among: folder.assignments, options: options)
         if records.contains(where: { $0.usualPoints == nil }) {
-            notes.append("\(start) the tests' usual points, so a change of points applies only when you grade it again")
+            notes.add(
+                .stale,
+                "\(start) the tests' usual points, so a change of points applies only when you grade it again")
         } else if let sheet = records.first?.sheet, case let missing = grades.rules.testsMissing(from: sheet),
             !missing.isEmpty
         {
-            notes.append("stale: \(title) lacks \(counted(missing.count, "test")) of the course, so grade it again")
+            notes.add(.stale, "\(title) lacks \(counted(missing.count, "test")) of the course, so grade it again")
         }
     }
 }

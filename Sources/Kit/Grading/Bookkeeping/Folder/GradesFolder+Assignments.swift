@@ -195,26 +195,33 @@ extension GradesFolder {
     }
 
     /// A warning for each exported file that still holds their grades.
-    var retiredExports: [String] {
+    var retiredExports: [Notice] {
         retiredAssignments.flatMap { old in
             ["gradebook.csv", "feedback.zip"].filter {
                 state.contents[$0]?.split(separator: "-").contains(old.key[...]) == true
             }.compactMap(ownFile).map {
-                "stale: \($0) holds grades of \(old.key), which no longer count. Do not upload it, and remove those "
-                    + "grades from your course system if you already have."
+                Notice(
+                    .stale,
+                    "\($0) holds grades of \(old.key), which no longer count. Do not upload it, and remove those "
+                        + "grades from your course system if you already have.")
             }
         }
     }
 
     /// Says why each of them gives no grades, and how to change that.
-    package var retirementNotices: [String] {
+    package var retirementNotices: [Notice] {
         retiredAssignments.map { old in
-            if isUnfinished(old) { return "unfinished: \(old.key) gives no grades until you repeat its labs grade" }
-            guard facts[old.key]?.isWithdrawn != true, let new = successor(of: old, among: candidates) else {
-                return "withdrawn: \(old.key) gives no grades, because isWithdrawn is true in \(factsPath(old.key))"
+            if isUnfinished(old) {
+                return Notice(.unfinished, "\(old.key) gives no grades until you repeat its labs grade")
             }
-            return "superseded: \(new.title) is now \(new.key), so \(old.key) keeps its records but gives no grades. "
-                + "If both should count, grade \(new.title) with a --roster-column of its own."
+            guard facts[old.key]?.isWithdrawn != true, let new = successor(of: old, among: candidates) else {
+                return Notice(
+                    .withdrawn, "\(old.key) gives no grades, because isWithdrawn is true in \(factsPath(old.key))")
+            }
+            return Notice(
+                .superseded,
+                "\(new.title) is now \(new.key), so \(old.key) keeps its records but gives no grades. "
+                    + "If both should count, grade \(new.title) with a --roster-column of its own.")
         }
     }
 }

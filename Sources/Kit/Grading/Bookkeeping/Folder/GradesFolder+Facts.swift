@@ -99,8 +99,9 @@ extension GradesFolder {
             facts.earlier = nil
         } else if let old = facts.roster, try new.hasNews(since: Roster(old)) {
             facts.addJoiners(from: new)
-            notices.append(
-                "note: \(assignment.title) keeps the roster with which it was graded. To replace it, pass "
+            notices.add(
+                .note,
+                "\(assignment.title) keeps the roster with which it was graded. To replace it, pass "
                     + "--assignment \(assignment.key) with this --roster")
         }
         if options.sharesWithTeams, options.namesAssignment, new.kinds.contains(.team) {
@@ -109,8 +110,9 @@ extension GradesFolder {
             let moved = facts.currentTeams?.differences(from: new), let first = moved.first
         {
             let others: String = moved.count > 1 ? " and \(counted(moved.count - 1, "other student"))" : ""
-            notices.append(
-                "note: \(assignment.title) keeps its teams, although \(new.path) has another for "
+            notices.add(
+                .note,
+                "\(assignment.title) keeps its teams, although \(new.path) has another for "
                     + "\(new.shown([first]))\(others). If that roster is right for \(assignment.title), pass it to "
                     + "labs merge with --teams and --assignment \(assignment.key)")
         }
@@ -131,16 +133,17 @@ extension GradesFolder {
     /// Reports the stored options that still apply, so that one passed by mistake does not go unnoticed.
     private func noteOptions(keptIn kept: Facts, of assignment: Assignment, despite options: ClassOptions) {
         if kept.sharesWithTeams == true, !options.sharesWithTeams, kept.roster?.titles.contains("repository") != true {
-            notices.append(
-                "note: \(assignment.title) keeps --teams. To drop it, set sharesWithTeams to false in "
+            notices.add(
+                .note,
+                "\(assignment.title) keeps --teams. To drop it, set sharesWithTeams to false in "
                     + factsPath(assignment.key))
         }
         if let column = kept.column, options.column == nil {
-            notices.append("note: \(assignment.title) keeps --roster-column \(column.debugDescription)")
+            notices.add(.note, "\(assignment.title) keeps --roster-column \(column.debugDescription)")
         }
         let files = [(kept.matching, options.matching), (kept.adjustments, options.adjustments)]
         for case (let file?, nil) in files where facts[assignment.key] == nil {
-            notices.append("note: \(assignment.title) uses \(file.absolute), like the last assignment")
+            notices.add(.note, "\(assignment.title) uses \(file.absolute), like the last assignment")
         }
     }
 
@@ -157,15 +160,16 @@ extension GradesFolder {
         guard !FileManager.default.fileExists(atPath: place), let copy = ownFile(Self.copy(of: file)) else {
             return place
         }
-        notices.append("missing: \(file.absolute) is gone, so its copy \(copy) applies. Name it again with its option.")
+        notices.add(.missing, "\(file.absolute) is gone, so its copy \(copy) applies. Name it again with its option.")
         return copy
     }
 
     /// Like `locate(_:)`, for a file inside this folder; nil if it never existed.
     func locate(own name: String) -> String? {
         guard ownFile(name) == nil, let copy = ownFile(Self.copy(ofOwn: name)) else { return ownFile(name) }
-        notices.append(
-            "missing: \(path)/\(name) is gone, so its copy \(copy) applies. To drop its rows, leave only its header.")
+        notices.add(
+            .missing,
+            "\(path)/\(name) is gone, so its copy \(copy) applies. To drop its rows, leave only its header.")
         return copy
     }
 

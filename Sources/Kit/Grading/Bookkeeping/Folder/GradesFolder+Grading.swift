@@ -23,8 +23,9 @@ extension GradesFolder {
             basis: basis, title: assignment.title, format: format, checked: Date().timeIntervalSince1970)
         try keep(record, archiving: reusable?.lines != sheet.lines || reusable?.score != sheet.score)
         if let old, old.basis == nil {
-            notices.append(
-                "graded again: \(sheet.name), whose record is from an earlier version: \(old.sheet.score) then, "
+            notices.add(
+                .gradedAgain,
+                "\(sheet.name), whose record is from an earlier version: \(old.sheet.score) then, "
                     + "\(sheet.score) now")
         } else if let reason {
             regraded[reason, default: 0] += 1
@@ -56,8 +57,9 @@ extension GradesFolder {
                 let own = self.record(of: record.sheet.name, in: assignment)
                 let isOlder = own?.checked ?? 0 > record.checked ?? 0
                 if let own, own.sheet.score != record.sheet.score, isOlder {
-                    notices.append(
-                        "older: \(other.path) has \(record.sheet.score) for \(record.sheet.name), but the later "
+                    notices.add(
+                        .older,
+                        "\(other.path) has \(record.sheet.score) for \(record.sheet.name), but the later "
                             + "record with \(own.sheet.score) counts")
                 }
                 if isOlder { continue }

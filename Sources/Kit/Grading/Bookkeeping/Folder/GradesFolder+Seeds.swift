@@ -29,7 +29,7 @@ extension GradesFolder {
     }
 
     /// - Parameter isPending: whether the tests have yet to run.
-    func seedWarnings(about grades: AssignmentGrades, isPending: Bool) -> [String] {
+    func seedWarnings(about grades: AssignmentGrades, isPending: Bool) -> [Notice] {
         guard let revealed = state.revealed, grades.assignment.parts != [Course.puzzlePart] else { return [] }
         let records: [GradeRecord] = isPending ? [] : grades.records
         let file: String? = try? grades.facts.paths["--seeds-file"]?.first?.resolved(from: path)
@@ -40,8 +40,10 @@ extension GradesFolder {
             revealed[other.key]?.contains { seeds.contains($0.seed) || lists.contains($0.list) } == true
                 && hasWork(grades, laterThan: other, isPending: isPending)
         }.map {
-            "check: \(grades.name) uses seeds that the sheets of \(name(of: $0)) have shown. If students saw those "
-                + "before they submitted, grade \(grades.name) with a new --seeds-file."
+            Notice(
+                .check,
+                "\(grades.name) uses seeds that the sheets of \(name(of: $0)) have shown. If students saw those "
+                    + "before they submitted, grade \(grades.name) with a new --seeds-file.")
         }
     }
 

@@ -41,9 +41,9 @@ extension GradesFolder {
     }
 
     /// The submissions that wait to be graded, and a warning for each shard that has to run.
-    func backlog(of assignment: Assignment) -> (waiting: [Submitted], warnings: [String]) {
+    func backlog(of assignment: Assignment) -> (waiting: [Submitted], warnings: [Notice]) {
         var waiting: [Shard.Entry] = []
-        var warnings: [String] = []
+        var warnings: [Notice] = []
         var rest: [Shard] = shards[assignment.key] ?? []
         while let latest = rest.popLast() {
             let runs: [Shard] = rest.filter(latest.updates) + [latest]
@@ -58,8 +58,9 @@ extension GradesFolder {
                 let subject: String = latest.count == 1 ? "the grading" : "shard \(number) of \(latest.count)"
                 let finished: String = run?.entries == latest.entries ? "lacks records" : "ran before the class changed"
                 let state: String = run.map { $0.isFinished ? finished : "did not finish" } ?? "is missing"
-                warnings.append(
-                    "unfinished: \(subject) of \(name(of: assignment)) \(state)"
+                warnings.add(
+                    .unfinished,
+                    "\(subject) of \(name(of: assignment)) \(state)"
                         + (own.isEmpty ? "" : ", which leaves \(counted(own.count, "submission")) ungraded")
                         + ". Run its labs grade\(latest.count == 1 ? " again" : ", and merge its folder").")
             }
@@ -76,14 +77,16 @@ extension GradesFolder {
     }
 
     /// A warning for each assignment whose shards all stopped before their first record.
-    var shardsWithoutRecords: [String] {
+    var shardsWithoutRecords: [Notice] {
         // A command's key changes after the build if one of its parts has no tests.
         let begun: [Shard] = storedAssignments.flatMap { shards[$0.key] ?? [] }
         return shards.sorted { $0.key < $1.key }.filter { _, own in
             guard let last = own.last, !last.isFinished else { return false }
             return !begun.contains { $0.command == last.command && $0.checked >= last.checked }
         }.map {
-            "unfinished: nothing of \($0.key) is graded yet. Repeat its labs grade, or delete \(shardsPath($0.key))."
+            Notice(
+                .unfinished,
+                "nothing of \($0.key) is graded yet. Repeat its labs grade, or delete \(shardsPath($0.key)).")
         }
     }
 }

@@ -42,7 +42,7 @@ package final class GradesFolder {
     /// Set by `resolve`.
     var target: Target?
     /// Notices for the instructor, printed at the end of the run.
-    var notices: [String] = []
+    var notices: [Notice] = []
     /// How many submissions were graded again, for each reason.
     var regraded: [String: Int] = [:]
     /// The names of the submissions whose stored records call a hidden test public, by the assignment's key.
@@ -224,13 +224,14 @@ package final class GradesFolder {
             if let written {
                 let known = Set(CSV.rows(in: written))
                 notices += CSV.rows(in: found).filter { !known.contains($0) }.prefix(20).map {
-                    "edited: \(name).csv had the row \($0.joined(separator: ",").debugDescription)"
+                    Notice(.edited, "\(name).csv had the row \($0.joined(separator: ",").debugDescription)")
                 }
-                notices.append(
-                    "edited: \(name).csv is written anew by each run, so your copy is now \(kept). To change a "
+                notices.add(
+                    .edited,
+                    "\(name).csv is written anew by each run, so your copy is now \(kept). To change a "
                         + "grade, use \(Adjustments.fileName).")
             } else {
-                notices.append("note: the earlier \(name).csv is now \(kept)")
+                notices.add(.note, "the earlier \(name).csv is now \(kept)")
             }
         }
         for file in [target, copy] { try Self.write(Data(text.utf8), to: file) }
@@ -240,8 +241,8 @@ package final class GradesFolder {
     func retireTable(_ name: String) throws {
         guard let copy = ownFile("history/\(name).last") else { return }
         if let data = FileManager.default.contents(atPath: "\(path)/\(name).csv") {
-            notices.append(
-                "note: \(name).csv no longer applies, and is now \(try archive(data, as: name, suffix: ".csv"))")
+            notices.add(
+                .note, "\(name).csv no longer applies, and is now \(try archive(data, as: name, suffix: ".csv"))")
         }
         for file in ["\(path)/\(name).csv", copy] { unlink(file) }
     }

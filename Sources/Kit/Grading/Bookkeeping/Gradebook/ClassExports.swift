@@ -11,7 +11,7 @@ struct ClassExports {
     /// The contents of `feedback.zip`; nil unless it was requested.
     private(set) var feedback: Data?
     /// Notices for the instructor, by assignment key.
-    private(set) var notices: [String: [String]]
+    private(set) var notices: [String: [Notice]]
 
     /// - Throws: `Problem` if the gradebook or the feedback cannot be made.
     init(_ all: ClassGrades) throws {
@@ -27,9 +27,11 @@ struct ClassExports {
             let system: CourseSystem = try Self.feedbackSystem(of: grades)
             let made = try FeedbackArchive.make(for: system, sheets: grades.records.map(\.sheet), match: grades.match)
             feedback = made.archive
-            let advice: String =
-                "feedback: \(all.folder.path)/feedback.zip has \(counted(made.count, "sheet")); upload it to "
-                + system.name
+            let advice: Notice =
+                Notice(
+                    .feedback,
+                    "\(all.folder.path)/feedback.zip has \(counted(made.count, "sheet")); upload it to "
+                        + system.name)
             notices[grades.assignment.key, default: []].insert(contentsOf: made.report + [advice], at: 0)
         }
     }

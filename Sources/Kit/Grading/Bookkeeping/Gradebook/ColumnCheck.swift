@@ -15,8 +15,8 @@ struct ColumnCheck {
     /// Whether the instructor has asked for another column than before.
     private var isNewRequest: Bool { column.record.isChosen && last?.hasSameRequest(as: column.record) != true }
 
-    var report: [String] {
-        let start: String = "column: \(own.grades.name) goes into \(column.shown)"
+    var report: [Notice] {
+        let start: String = "\(own.grades.name) goes into \(column.shown)"
         let remedy: String = "Pass --roster-column with the right title."
         var lines: [String] = []
         if let last, hasMoved {
@@ -38,7 +38,7 @@ struct ColumnCheck {
                     + (isUnclear
                         ? " If \(cell ?? "") is right, put 0 into the empty cells of the other assignments." : ""))
         }
-        return lines
+        return lines.map { Notice(.column, $0) }
     }
 
     /// What to remember. A move that the instructor did not ask for stays open until it has been imported.

@@ -18,11 +18,11 @@ enum FeedbackArchive {
 
     /// - Returns: the archive, and a line for each sheet that is not in it.
     static func make(for system: CourseSystem, sheets: [ScoreSheet], match: RosterMatch) throws
-        -> (archive: Data, count: Int, report: [String])
+        -> (archive: Data, count: Int, report: [Notice])
     {
         let byName = Dictionary(sheets.map { ($0.name, $0) }) { first, _ in first }
         var files: [String: Data] = [:]
-        var report: Set<String> = []
+        var report: Set<Notice> = []
         var numbers: [String: Set<String>] = [:]
         for (index, own) in match.submissions {
             guard let number = match.roster.students[index].value(.canvas) else { continue }
@@ -31,11 +31,11 @@ enum FeedbackArchive {
         for (index, own) in match.submissions {
             let student = match.roster.students[index]
             guard own.count == 1, var sheet = byName[own[0].name] else {
-                report.insert("no feedback: \(student.shown) has several submissions")
+                report.insert(Notice(.noFeedback, "\(student.shown) has several submissions"))
                 continue
             }
             if own[0].isWaiting {
-                report.insert("no feedback: \(student.shown) is not graded yet")
+                report.insert(Notice(.noFeedback, "\(student.shown) is not graded yet"))
             } else if system == .moodle {
                 // Each team member gets a copy, because Moodle treats the number in a file name as a participant ID,
                 // never as a group ID.
@@ -48,8 +48,10 @@ enum FeedbackArchive {
                 numbers[sheet.name]?.contains(Roster.normalized(uploader)) == false
             {
                 report.insert(
-                    "no feedback: Canvas would return \(sheet.name.debugDescription) to the student who uploaded it, "
-                        + "but it counts for \(student.shown)")
+                    Notice(
+                        .noFeedback,
+                        "Canvas would return \(sheet.name.debugDescription) to the student who uploaded it, "
+                            + "but it counts for \(student.shown)"))
             } else if let upload = own[0].author.upload {
                 // Canvas names the feedback file after the student's upload, so feedback on a zip archive must be
                 // zipped too.
@@ -60,7 +62,7 @@ enum FeedbackArchive {
                     files[upload + ".txt"] = text
                 }
             } else {
-                report.insert("no feedback: \(sheet.name.debugDescription) is not a file that Canvas named")
+                report.insert(Notice(.noFeedback, "\(sheet.name.debugDescription) is not a file that Canvas named"))
             }
         }
         return (ZipWriter.archive(of: files), files.count, report.sorted())

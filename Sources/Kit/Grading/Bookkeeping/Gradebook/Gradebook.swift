@@ -16,7 +16,9 @@ struct Gradebook {
     /// A changed grade that the file cannot enter.
     struct Gap {
         let column: Column
-        let student, grade: String
+        let student: String
+        /// Nil if the grade is withdrawn.
+        let grade: String?
         /// Whether `--overwrite` would enter it.
         let isProtected: Bool
     }
@@ -24,7 +26,7 @@ struct Gradebook {
     let columns: [Column]
     private(set) var gaps: [Gap] = []
     /// Warnings for the instructor, except those about individual cells.
-    private(set) var report: [String] = []
+    private(set) var report: [Notice] = []
     /// The column that each assignment's facts should remember, by its key.
     private(set) var records: [String: GradeColumn.Record] = [:]
     let roster: Roster
@@ -50,20 +52,24 @@ struct Gradebook {
                 own.match.roster.system == .plain && last?.system == .plain
                 ? last ?? own.match.roster : own.match.roster
             if roster.system != .plain { chosen = [own] }
-            report = ["roster: the stored copy of \(roster.path) is used. If the gradebook has changed, pass --roster."]
+            report = [
+                Notice(
+                    .roster, "the stored copy of \(roster.path) is used. If the gradebook has changed, pass --roster.")
+            ]
         }
         // Only a hand-made roster also gets the other assignments' grades. An import into a course system must not
         // change them.
         let others = roster.system == .plain ? grades.all.filter { !grades.isChosen($0.assignment) } : []
         for other in others where !other.facts.hasRoster {
-            report.append("left out: \(other.assignment.title) has no roster; run labs merge with --roster to add one")
+            report.add(.leftOut, "\(other.assignment.title) has no roster; run labs merge with --roster to add one")
         }
         var columns: [Column] = []
         for own in chosen + others.filter(\.facts.hasRoster).reversed() {
             let column: GradeColumn = try GradeColumn(in: roster, for: own)
             if let owner = columns.first(where: { $0.column.title == column.title }) {
-                report.append(
-                    "left out: \(own.name), because \(owner.grades.name) has \(column.shown). Give it a "
+                report.add(
+                    .leftOut,
+                    "\(own.name), because \(owner.grades.name) has \(column.shown). Give it a "
                         + "--roster-column of its own.")
             } else {
                 columns.append(Column(grades: own, column: column))
@@ -93,16 +99,16 @@ struct Gradebook {
     }
 
     /// The warnings of a dry run about a column.
-    func preview(_ own: Column, log: ExportLog, overwrites: Bool) -> [String] {
+    func preview(_ own: Column, log: ExportLog, overwrites: Bool) -> [Notice] {
         var log = log
         log.apply(renaming, in: own.column.name)
         let match = own.grades.match
-        let kept = match.submissions.keys.sorted().compactMap { index -> String? in
+        let kept = match.submissions.keys.sorted().compactMap { index -> Notice? in
             guard let student = row(of: index, in: own.grades).map({ roster.students[$0] }) else { return nil }
             guard let cell = log[student.shown, in: own.column.name]?.cell, let text = cell.text,
                 !cell.mayBeReplaced(overwriting: overwrites)
             else { return nil }
-            return "kept: \(student.shown) has \(text) in the gradebook, which labs did not write"
+            return Notice(.kept, "\(student.shown) has \(text) in the gradebook, which labs did not write")
         }
         return report + kept
     }
@@ -110,8 +116,8 @@ struct Gradebook {
     /// Enters the grades.
     /// - Parameter overwriting: the assignments in which numbers that somebody else entered are replaced.
     /// - Returns: the lines about each column, by the assignment's key.
-    mutating func fill(log: inout ExportLog, overwriting: [Assignment]) throws -> [String: [String]] {
-        var lines: [String: [String]] = [:]
+    mutating func fill(log: inout ExportLog, overwriting: [Assignment]) throws -> [String: [Notice]] {
+        var lines: [String: [Notice]] = [:]
         for own in columns {
             let assignment = own.grades.assignment
             let maxima = own.grades.maxima
@@ -133,9 +139,9 @@ struct Gradebook {
                 let students: [Roster.Student] = absent.map { own.grades.match.roster.students[$0] }
                 let names: String = students.map(\.shown).joined(separator: "; ")
                 // If most are absent, the roster is more likely to be the wrong one.
-                let label: String =
-                    absent.count <= outcomes.count && students.allSatisfy(roster.lacks) ? "dropped" : "left out"
-                report.append("\(label): \(roster.path) has no row for the \(own.grades.name) of \(names)")
+                let kind: Notice.Kind =
+                    absent.count <= outcomes.count && students.allSatisfy(roster.lacks) ? .dropped : .leftOut
+                report.add(kind, "\(roster.path) has no row for the \(own.grades.name) of \(names)")
             }
             log.apply(renaming, in: own.column.name)
             let match: RosterMatch = own.grades.match

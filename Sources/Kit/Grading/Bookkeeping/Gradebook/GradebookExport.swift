@@ -13,12 +13,9 @@ struct GradebookExport {
         var protected: Set<Int> = []
         /// What the course system holds in the cells that get no grade.
         var kept: [Int: String] = [:]
-        /// The changed grades that the file cannot enter.
-        var gaps: [Int: String] = [:]
+        /// The changed grades that the file cannot enter; nil for one that is withdrawn.
+        var gaps: [Int: String?] = [:]
     }
-
-    /// The gap of a withdrawn grade.
-    static let noGrade: String = "no grade"
 
     private let roster: Roster
     private(set) var columns: [Filled] = []
@@ -42,9 +39,9 @@ struct GradebookExport {
     mutating func fill(
         _ column: GradeColumn, with outcomes: [Int: Outcome], ungraded: Set<Int>, maximum: Int, log: inout ExportLog,
         overwrites: Bool
-    ) -> [String] {
+    ) -> [Notice] {
         var filled = Filled(column: column, maximum: maximum)
-        var report = [String]()
+        var report: [Notice] = []
         let scale = maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1
         for (index, student) in roster.students.enumerated() {
             let entry: ExportLog.Entry = log[student.shown, in: column.name] ?? ExportLog.Entry()
@@ -56,17 +53,17 @@ struct GradebookExport {
                 // A course system ignores an empty cell, but the instructor's own table is replaced as a whole.
                 if cell.isOwn, roster.system == .plain, ungraded.contains(index) || column.index == nil {
                     filled.kept[index] = nil
-                    report.append("replaced: \(student.shown): \(old) will become no grade")
+                    report.add(.replaced, "\(student.shown): \(old) will become no grade")
                     continue
                 }
-                if ungraded.contains(index), cell.isOwn || hasChanged { filled.gaps[index] = Self.noGrade }
+                if ungraded.contains(index), cell.isOwn || hasChanged { filled.gaps[index] = .some(nil) }
                 if cell.isOwn {
                     let remedy: String =
                         ungraded.contains(index)
                         ? "to keep it, set a score in \(Adjustments.fileName)"
                         : "grade the whole class with this roster"
-                    report.append(
-                        "stale: \(student.shown) has \(old) from an earlier import, but no grade now; \(remedy)")
+                    report.add(
+                        .stale, "\(student.shown) has \(old) from an earlier import, but no grade now; \(remedy)")
                 }
                 continue
             }
@@ -74,10 +71,11 @@ struct GradebookExport {
                 if hasChanged { lacksExcuse = true }
                 // An empty cell shows no wrong grade, so the rest of the class need not wait for it.
                 if hasChanged, cell.text != nil { filled.gaps[index] = "excused" }
-                let start: String =
+                let remedy: String = "\(roster.system.name) cannot import that, so enter it there"
+                report.append(
                     hasChanged && cell.text == nil
-                    ? "by hand: \(student.shown) is excused" : "excused: \(student.shown)"
-                report.append("\(start); \(roster.system.name) cannot import that, so enter it there")
+                        ? Notice(.byHand, "\(student.shown) is excused; \(remedy)")
+                        : Notice(.excused, "\(student.shown); \(remedy)"))
                 continue
             }
             let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
@@ -86,23 +84,24 @@ struct GradebookExport {
                     if cell.isNumber { filled.protected.insert(index) }
                     if hasChanged { filled.gaps[index] = new }
                     let remedy = cell.isNumber ? "pass --overwrite" : "clear the cell"
-                    report.append(
-                        "kept: \(student.shown) has \(old) in the gradebook, which labs did not write; to accept it, "
+                    report.add(
+                        .kept,
+                        "\(student.shown) has \(old) in the gradebook, which labs did not write; to accept it, "
                             + "give that grade in \(Adjustments.fileName); to enter \(new), \(remedy)")
                     continue
                 }
                 if column.index != nil || cell.isManual {
-                    report.append("replaced: \(student.shown): \(old) will become \(new)")
+                    report.add(.replaced, "\(student.shown): \(old) will become \(new)")
                 }
             }
             filled.cells[index] = new
             log.add(new, of: student.shown, in: column.name)
         }
         if let worth = column.worth, scale != 1, !filled.cells.isEmpty {
-            report.append("scaled: \(maximum) points here are \(decimalText(worth)) in the gradebook")
+            report.add(.scaled, "\(maximum) points here are \(decimalText(worth)) in the gradebook")
         }
         if roster.system == .blackboard, column.index == nil {
-            report.append("new column: Blackboard imports it as text worth 0 points, so create it there first")
+            report.add(.newColumn, "Blackboard imports it as text worth 0 points, so create it there first")
         }
         columns.append(filled)
         return report

@@ -5,7 +5,7 @@ struct GradebookView {
     private(set) var log: ExportLog
     /// The keys of the assignments whose exported grades the roster lacks.
     private(set) var unimported: Set<String> = []
-    private(set) var report: [String] = []
+    private(set) var report: [Notice] = []
     /// Nil if the command has no roster.
     private let age: RosterHistory.Age?
     /// The stored rosters that may be newer than an assignment's own, beginning with those passed last.
@@ -30,8 +30,9 @@ struct GradebookView {
         rosters = folder.earlierRosters + [folder.state.roster].compactMap(\.self) + all.all.flatMap(\.facts.allRosters)
         let newest: Roster? = try all.options.roster ?? folder.state.roster.map(Roster.init)
         if age == .unknown, let newest {
-            report.append(
-                "note: \(newest.path) equals a stored roster of unknown age, so it counts as old. If it is new, "
+            report.add(
+                .note,
+                "\(newest.path) equals a stored roster of unknown age, so it counts as old. If it is new, "
                     + "export it once more.")
         }
         for grades in all.all where grades.facts.hasRoster {
@@ -112,8 +113,9 @@ struct GradebookView {
             isEmpty = isEmpty && cell.text == nil
             guard let known = log[student.shown, in: column.name] else { continue }
             if age == .doubtful, known.cell.isManual, let edit = known.cell.text, edit != cell.text {
-                report.append(
-                    "check: \(roster.path) may be an old export. It lacks the \(edit) that somebody entered for "
+                report.add(
+                    .check,
+                    "\(roster.path) may be an old export. It lacks the \(edit) that somebody entered for "
                         + "\(grades.name) of \(student.shown). If the gradebook still has that, pass a new export "
                         + "before you import.")
             }
@@ -126,8 +128,9 @@ struct GradebookView {
         }
         // Nobody clears a whole column by hand.
         guard !behind.isEmpty, !isEmpty else { return }
-        report.append(
-            "check: \(roster.path) lacks \(counted(behind.count, "exported grade")) of \(grades.name), which its next "
+        report.add(
+            .check,
+            "\(roster.path) lacks \(counted(behind.count, "exported grade")) of \(grades.name), which its next "
                 + "import enters. If somebody undid one on purpose, first record that in \(Adjustments.fileName): "
                 + roster.shown(behind))
     }

@@ -6,7 +6,7 @@ struct ImportAdvice {
     /// The keys of the assignments that have grades whose import has not been advised yet.
     private(set) var pending: [String] = []
     /// Warnings about the grades that the file or the course system lacks.
-    private(set) var warnings: [String] = []
+    private(set) var warnings: [Notice] = []
     /// Nil if there is nothing to say about a gradebook.
     private var conclusion: String?
     /// Ends the conclusion if the file can be imported.
@@ -33,7 +33,7 @@ struct ImportAdvice {
         func lack(_ own: AssignmentGrades) -> String {
             "\(file) lacks the changes of \(own.name); run \(command(for: own))"
         }
-        warnings = missing.map { "stale: \(lack($0))" } + view.report
+        warnings = missing.map { Notice(.stale, "\(lack($0))") } + view.report
         // The next command replaces the file, so its own columns stay pending unless it is imported now.
         pending = due.map(\.assignment.key)
         let start: String = gradebook.map { "\($0.summary); " } ?? ""
@@ -66,9 +66,10 @@ struct ImportAdvice {
     }
 
     /// The command's last line, which follows these.
-    func lastLine(after lines: [String]) -> String? {
+    func lastLine(after notices: [Notice]) -> String? {
         guard let conclusion, let instruction else { return conclusion }
-        let labels: String = Urgency.doubts(among: lines).map { "\"\($0)\"" }.joined(separator: " and ")
+        let labels: String = Notice.Kind.doubts.filter(notices.map(\.kind).contains).map { "\"\($0.label)\"" }.joined(
+            separator: " and ")
         return conclusion + (labels.isEmpty ? "" : "check each line \(labels) above before you ") + instruction
     }
 
@@ -99,12 +100,13 @@ struct ImportAdvice {
         for gap in gradebook.gaps {
             log[gap.student, in: gap.column.column.name]?.change = .requested
             let remedy: String =
-                gap.grade == GradebookExport.noGrade
+                gap.grade == nil
                 ? "Clear the cell there, or keep the grade with a score in \(Adjustments.fileName)."
                 : "If the gradebook should show that, change it there."
-            warnings.append(
-                "by hand: the file cannot set \(gap.column.grades.name) of \(gap.student) to \(gap.grade). "
-                    + remedy)
+            warnings.add(
+                .byHand,
+                "the file cannot set \(gap.column.grades.name) of \(gap.student) to "
+                    + "\(gap.grade ?? "no grade"). \(remedy)")
         }
         // With --assignment, today's roster would replace the one with which the work was graded.
         let needsAssignment: Bool = gradebook.roster.system == .moodle || !grades.all.allSatisfy(\.facts.hasRoster)

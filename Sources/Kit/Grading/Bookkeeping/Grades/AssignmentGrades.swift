@@ -23,7 +23,7 @@ struct AssignmentGrades {
     /// The late hours spent on this assignment and on those with earlier deadlines.
     private(set) var lateHours: LateHoursLedger
     /// Warnings for the instructor.
-    private(set) var report: [String] = []
+    private(set) var report: [Notice] = []
     /// The sheets by submission name, with the current points and each student's adjusted result.
     private var sheets: [String: ScoreSheet] = [:]
     /// Each team's name and a digest of its members, by its name.
@@ -72,7 +72,7 @@ struct AssignmentGrades {
             let ids: [String] = members.map { $0.lastingIDs.map(\.text).min() ?? $0.shown }.sorted()
             teams[name] = "\(name):\(crc32(ids.joined(separator: "\n").utf8))"
         }
-        var results: [String] = []
+        var results: [Notice] = []
         self.lateHours.begin(assignment, roster: match.roster, rules: rules)
         for student in match.roster.students.indices {
             results += try grade(student, rows: found.rows[student] ?? [], maximum: maximum)
@@ -81,9 +81,9 @@ struct AssignmentGrades {
     }
 
     /// What the instructor must decide before these grades are imported.
-    var questions: [String] {
+    var questions: [Notice] {
         match.departures.questions(about: match, sharesWithTeams: facts.sharesWithTeams == true)
-            .map { "undecided: \(name): \($0)" }
+            .map { Notice(.undecided, "\(name): \($0)") }
     }
 
     /// The records as reports show them.
@@ -115,7 +115,7 @@ struct AssignmentGrades {
     /// Computes one student's grade. Only a fully graded submission counts, so a refused one never gets an automatic
     /// zero.
     /// - Returns: the lines that report the result.
-    private mutating func grade(_ index: Int, rows: [Adjustments.Row], maximum: Int) throws -> [String] {
+    private mutating func grade(_ index: Int, rows: [Adjustments.Row], maximum: Int) throws -> [Notice] {
         let student = match.roster.students[index].shown
         let own = match.submissions[index] ?? []
         guard !own.isEmpty || !rows.isEmpty || facts.earlier != nil else { return [] }
@@ -163,17 +163,19 @@ struct AssignmentGrades {
                 match.roster.students[index], outcome: outcomes[index], of: own,
                 sheet: agree || ungraded != nil ? sheet : nil,
                 maximum: maximum, inputs: inputs))
-        var lines: [String] = []
+        var lines: [Notice] = []
         if own.contains(where: \.isWaiting) {
-            lines.append("not graded yet: \(student)")
+            lines.add(.notGradedYet, "\(student)")
         } else if facts.hasRoster, outcomes[index] == nil, !isPending, index != match.roster.testStudent, let sheet {
             let duplicates = "the duplicates have different scores, so remove all but one"
-            lines.append("no grade: \(student): \(ungraded == nil ? duplicates : sheet.status.rawValue)")
+            lines.add(.noGrade, "\(student): \(ungraded == nil ? duplicates : sheet.status.rawValue)")
         }
         guard !all[0].steps.isEmpty else { return lines }
         let steps = all[0].steps.map { $0.line() }.joined(separator: "; ")
         let left: String = all[0].lateHours.map { "; \(counted($0.left, "late hour")) left" } ?? ""
-        if !isPending { return lines + ["adjusted: \(student): \(steps); result: \(all[0].resultText)\(left)"] }
-        return ["adjusted: \(student): \(all[0].steps.compactMap(\.reason).joined(separator: "; "))\(left)"]
+        let isUnapplied: Bool = all[0].result == nil && !all[0].isExcused && rows.contains { $0.change.isPoints }
+        let result: String = "\(student): \(steps); result: \(all[0].resultText)\(left)"
+        if !isPending { return lines + [Notice(isUnapplied ? .unapplied : .adjusted, result)] }
+        return [Notice(.adjusted, "\(student): \(all[0].steps.compactMap(\.reason).joined(separator: "; "))\(left)")]
     }
 }

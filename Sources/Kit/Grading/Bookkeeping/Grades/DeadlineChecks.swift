@@ -13,7 +13,7 @@ struct DeadlineChecks {
     private let standingExtensions: [Int: Adjustments.Row]
     /// By the submission's name.
     private var teams: [String: [Member]] = [:]
-    private var lines: [String] = []
+    private var lines: [Notice] = []
 
     init(_ match: RosterMatch, rules: CourseRules, standingExtensions: [Int: Adjustments.Row]) {
         self.match = match
@@ -21,7 +21,7 @@ struct DeadlineChecks {
         self.standingExtensions = standingExtensions
     }
 
-    var report: [String] { lines + teams.values.flatMap(differences).sorted() }
+    var report: [Notice] { lines + teams.values.flatMap(differences).sorted() }
 
     mutating func add(_ submission: Submitted, of student: Int, rows: [Adjustments.Row], adjuster: ScoreAdjuster) throws
     {
@@ -36,8 +36,8 @@ struct DeadlineChecks {
         if adjuster.isOverLimit { try checkAttempts(of: student, rows: rows) }
     }
 
-    private func differences(in team: [Member]) -> [String] {
-        let start: String = "check: the teammates \(match.roster.shown(team.map(\.student))) have different"
+    private func differences(in team: [Member]) -> [Notice] {
+        let start: String = "the teammates \(match.roster.shown(team.map(\.student))) have different"
         var lines: [String] = []
         if Set(team.map(\.extensionMinutes)).count > 1, !team.allSatisfy(\.hasOwnExtension) {
             lines.append(
@@ -49,7 +49,7 @@ struct DeadlineChecks {
                 "\(start) times for one submission. Keep one of them in \(Adjustments.fileName). To spare a "
                     + "member the penalty, give an extension.")
         }
-        return lines
+        return lines.map { Notice(.check, $0) }
     }
 
     private mutating func checkStandingExtension(of member: Member) {
@@ -59,8 +59,9 @@ struct DeadlineChecks {
                 lateHours: nil),
             standing.extensionMinutes > member.extensionMinutes
         else { return }
-        lines.append(
-            "check: the team's extension overrides the longer one of \(match.roster.shown([member.student])) in line "
+        lines.add(
+            .check,
+            "the team's extension overrides the longer one of \(match.roster.shown([member.student])) in line "
                 + "\(row.line) of \(Adjustments.fileName). To choose, give that student a row for this assignment.")
     }
 
@@ -82,8 +83,9 @@ struct DeadlineChecks {
             match.roster.table == nil
             ? "remove \(later) from the class folder and grade again"
             : "give \(later) to nobody in \(MatchingFile.name)"
-        lines.append(
-            "check: the last attempt of \(name) is past the late limit and earns nothing, but it replaces "
+        lines.add(
+            .check,
+            "the last attempt of \(name) is past the late limit and earns nothing, but it replaces "
                 + "\(attempts[accepted].name.debugDescription). To count that one, \(remedy). To keep the zero, "
                 + "set a score of 0 in \(Adjustments.fileName).")
     }

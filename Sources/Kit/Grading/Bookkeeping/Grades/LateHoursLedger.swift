@@ -40,7 +40,7 @@ struct LateHoursLedger {
     /// The students who have spent hours, but could not be found on the current roster.
     private var missing: [String] = []
     /// Warnings for the instructor.
-    private(set) var notes: [String] = []
+    private(set) var notes: [Notice] = []
 
     var isEmpty: Bool { assignments.isEmpty }
 
@@ -92,8 +92,9 @@ struct LateHoursLedger {
         accounts[index].covered[assignment.key] = hours + balance(of: student).prepaid
         guard hours > 0, index >= firstNew, !missing.isEmpty else { return }
         let others: String = missing.prefix(3).joined(separator: " or ") + (missing.count > 3 ? " or another" : "")
-        notes.append(
-            "check: \(accounts[index].student.shown) is new in \(assignment.title), and starts with all late hours. If "
+        notes.add(
+            .check,
+            "\(accounts[index].student.shown) is new in \(assignment.title), and starts with all late hours. If "
                 + "this is \(others), grade the assignments with rosters that share a column of IDs.")
     }
 

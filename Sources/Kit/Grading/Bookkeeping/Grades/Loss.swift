@@ -30,15 +30,17 @@ struct Loss: Codable {
     }
 
     /// A line for each cause.
-    static func report(_ losses: [Loss], in grades: AssignmentGrades) -> [String] {
+    static func report(_ losses: [Loss], in grades: AssignmentGrades) -> [Notice] {
         let known: [Loss] = losses.filter { $0.current(in: grades)?.isPending != true }
         return Dictionary(grouping: known, by: \.cause).sorted { $0.key < $1.key }.map { cause, own in
             let items: [String] = own.prefix(shownCount).map {
                 "\($0.grade.student) from \($0.grade.value ?? "") to \($0.current(in: grades)?.value ?? "no grade")"
             }
             let rest: String = own.count > shownCount ? "; and of \(own.count - shownCount) more" : ""
-            return "fell: \(grades.name) of \(items.joined(separator: "; of "))\(rest), because \(cause). No new run, "
-                + "adjustment or change of points explains that, so undo it unless you intend it."
+            return Notice(
+                .fell,
+                "\(grades.name) of \(items.joined(separator: "; of "))\(rest), because \(cause). No new run, "
+                    + "adjustment or change of points explains that, so undo it unless you intend it.")
         }
     }
 

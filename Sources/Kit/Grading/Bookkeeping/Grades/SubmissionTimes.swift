@@ -17,7 +17,7 @@ struct SubmissionTimes {
     private let dates: DateOrder
     /// The times that the adjustments give to each submission, through any student for whom it counts.
     private var givenTimes: [String: [Timestamp]] = [:]
-    private var lines: [String] = []
+    private var lines: [Notice] = []
     private var withoutTime: Set<Int> = []
     private var overridesRoster: Bool = false
 
@@ -49,25 +49,30 @@ struct SubmissionTimes {
     }
 
     /// Warnings for the instructor.
-    var report: [String] {
-        var seen: Set<String> = []
-        let doubt: String =
-            "check: the exports disagree about unchanged work, so the earlier time counts. If an earlier export was "
-            + "wrong, repeat this command with --reset-times. If the work was only handed in again, do nothing, or "
-            + "settle its time in \(Adjustments.fileName), with the kind submitted."
-        let distinct: [String] = (lines + checks.report).filter { seen.insert($0).inserted }
-        return distinct + (overridesRoster ? [doubt] : []) + (withoutTime.isEmpty ? [] : [missingTimes])
+    var report: [Notice] {
+        let doubt: Notice =
+            Notice(
+                .check,
+                "the exports disagree about unchanged work, so the earlier time counts. If an earlier export was "
+                    + "wrong, repeat this command with --reset-times. If the work was only handed in again, do "
+                    + "nothing, or settle its time in \(Adjustments.fileName), with the kind submitted.")
+        return (lines + checks.report).distinct + (overridesRoster ? [doubt] : [])
+            + (withoutTime.isEmpty ? [] : [missingTimes])
     }
 
     /// A missing time needs attention only where times are usually given.
-    private var missingTimes: String {
+    private var missingTimes: Notice {
         let remedy: String = "in \(Adjustments.fileName), with the kind submitted"
         guard timeColumn != nil || match.submissions.values.joined().contains(where: { $0.author.time != nil }) else {
-            return "note: the download does not say when \(counted(withoutTime.count, "student")) submitted, so their "
-                + "work counts as on time. Give the time of late work \(remedy)."
+            return Notice(
+                .note,
+                "the download does not say when \(counted(withoutTime.count, "student")) submitted, so their "
+                    + "work counts as on time. Give the time of late work \(remedy).")
         }
-        return "no time: the deadline is not applied until you give a time \(remedy), for "
-            + match.roster.shown(withoutTime.sorted())
+        return Notice(
+            .noTime,
+            "the deadline is not applied until you give a time \(remedy), for "
+                + match.roster.shown(withoutTime.sorted()))
     }
 
     /// - Parameter rows: the student's adjustments, which win over the roster.
@@ -90,7 +95,7 @@ struct SubmissionTimes {
         if !rows.contains(where: \.change.isExtension) {
             rows += try granted(to: student, status: status, time: time)
         } else if rules.policy.deadline == nil {
-            lines.append("unused: \(student.shown) has an extension, but \(Course.fileName) sets no deadline")
+            lines.add(.unused, "\(student.shown) has an extension, but \(Course.fileName) sets no deadline")
         }
         let isMarkedLate = submission?.author.isLate == true || status.split(separator: " ").contains("late")
         let adjuster = try ScoreAdjuster(
@@ -137,7 +142,9 @@ struct SubmissionTimes {
         {
             // This time predates the change to the sources, so do not store it for the new version.
             let advice = "pass a newer --roster, or give its time in \(Adjustments.fileName), with the kind submitted"
-            if isNeeded { lines.append("old time: the work of \(author.shown) has changed since \(shown); \(advice)") }
+            if isNeeded {
+                lines.add(.oldTime, "the work of \(author.shown) has changed since \(shown); \(advice)")
+            }
         } else if let shown {
             receipts[submission.name, default: []].append(
                 Facts.Receipt(source: submission.source, authors: authors.map(\.shown), time: shown))
@@ -145,8 +152,9 @@ struct SubmissionTimes {
         guard let time = earliest(times + known.map(\.time)) else { return nil }
         if isNeeded, time != shown {
             overridesRoster = true
-            lines.append(
-                "note: the work of \(author.shown) has not changed since \(time), although the roster shows "
+            lines.add(
+                .note,
+                "the work of \(author.shown) has not changed since \(time), although the roster shows "
                     + (shown?.description ?? "no time"))
         }
         return time
@@ -170,7 +178,7 @@ struct SubmissionTimes {
         let cell = stated ? String(until) : dueColumn.map { student.cells[$0] } ?? ""
         guard let date = try timestamp(cell, of: student, isNeeded: true), isAfter(date, deadline) else { return [] }
         guard stated || hasOverrides else {
-            lines.append("unused: the roster's due date is \(date), but the deadline in \(Course.fileName) applies")
+            lines.add(.unused, "the roster's due date is \(date), but the deadline in \(Course.fileName) applies")
             return []
         }
         return [.init(line: 0, student: "", assignment: nil, change: .extendedTo(date), reason: "granted in Moodle")]

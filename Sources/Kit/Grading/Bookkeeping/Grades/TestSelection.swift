@@ -20,7 +20,7 @@ struct TestSelection: Codable, Equatable {
     }
 
     /// A warning for each setting that a new grading would follow, but the stored results do not.
-    static func warnings(about grades: AssignmentGrades, among all: [Assignment], options: ClassOptions) -> [String] {
+    static func warnings(about grades: AssignmentGrades, among all: [Assignment], options: ClassOptions) -> [Notice] {
         let records: [GradeRecord] = grades.records
         let assignment: Assignment = grades.assignment
         guard let now = TestSelection(options), let sheet = records.first?.sheet,
@@ -58,6 +58,6 @@ struct TestSelection: Codable, Equatable {
         let added: [String] = Set(now.tests).subtracting(then?.tests ?? []).subtracting(records.testNames.map(\.key))
             .filter { key in assignment.parts.contains { key.hasPrefix("\($0)/") } }.sorted()
         if !added.isEmpty { lines.append("lacks \(added.joined(separator: " and ")), so grade it again") }
-        return lines.map { "stale: \(grades.name) \($0)" }
+        return lines.map { Notice(.stale, "\(grades.name) \($0)") }
     }
 }

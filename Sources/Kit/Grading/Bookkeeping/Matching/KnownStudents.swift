@@ -47,19 +47,20 @@ struct KnownStudents {
     func notice(
         ofAbsent text: String, at place: String, from roster: Roster, of assignment: Assignment,
         row: Adjustments.Row? = nil
-    ) -> String? {
+    ) -> Notice? {
         guard roster.table != nil, roster.candidates(for: text).isEmpty else { return nil }
         let students: [Roster.Student] = everybody.candidates(for: text).map { everybody.students[$0] }
         guard !students.isEmpty, students.allSatisfy(roster.lacks) else { return nil }
         if let latest, !students.allSatisfy(latest.lacks) {
             // A late joiner's row for all assignments is not meant for the earlier ones.
-            let label: String = row != nil && row?.assignment == nil ? "note" : "unused"
-            return
-                "\(label): \(place)\(text.debugDescription) is not on the roster of \(assignment.title). To apply "
-                + "the row, run labs merge with --assignment \(assignment.key) and a newer --roster."
+            let kind: Notice.Kind = row != nil && row?.assignment == nil ? .note : .unused
+            return Notice(
+                kind,
+                "\(place)\(text.debugDescription) is not on the roster of \(assignment.title). To apply "
+                    + "the row, run labs merge with --assignment \(assignment.key) and a newer --roster.")
         }
         let effect: String = row?.change.isTime == true ? "counts only for any teammates" : "is unused"
-        return "dropped: \(place)\(text.debugDescription) is no longer on the roster, so the row \(effect)"
+        return Notice(.dropped, "\(place)\(text.debugDescription) is no longer on the roster, so the row \(effect)")
     }
 }
 

@@ -5,15 +5,8 @@ import GradePolicy
 struct Matcher {
     /// The result of looking up one author in the roster.
     struct Match {
-        /// The kind of match. Its raw value begins a line in the report.
-        enum Status: String {
-            case matched, team, corrected, ambiguous, conflict
-            case byName = "matched by name only"
-            case byWords = "matched by words in its name"
-            case unknown = "not on the roster"
-        }
-
-        var status: Status
+        /// One of `matched`, `team`, `corrected`, `byName`, `byWords`, `ambiguous`, `conflict` and `unknown`.
+        var status: Notice.Kind
         /// The roster indices of the students who get the grade or, if the match is in doubt, of the possible authors.
         var candidates: [Int] = []
         var evidence: String

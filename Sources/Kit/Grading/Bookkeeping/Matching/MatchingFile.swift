@@ -45,21 +45,21 @@ struct MatchingFile {
     /// The students that the instructor named for submissions, and a line for each correction that has no effect.
     /// - Throws: `Problem` listing every row that cannot be resolved.
     func corrections(of assignment: Assignment, among all: [Submitted], in roster: Roster, known: KnownStudents) throws
-        -> (students: [String: [Int]], report: [String])
+        -> (students: [String: [Int]], report: [Notice])
     {
         let names = Names(all)
         var students: [String: [Int]] = [:]
-        var report: [String] = []
+        var report: [Notice] = []
         var mistakes: [String] = []
         for row in rows where row.isCorrection && row.belongs(to: assignment) {
             let place = "\(path):\(row.line): "
             guard let name = names[row.submission] else {
-                report.append("unused: \(place)there is no submission \(row.submission.debugDescription)")
+                report.add(.unused, "\(place)there is no submission \(row.submission.debugDescription)")
                 continue
             }
             do {
                 let named = row.student.letters == "nobody" ? [] : row.student.split(separator: ";").map(\.trimmed)
-                let absences: [String?] = named.map {
+                let absences: [Notice?] = named.map {
                     known.notice(ofAbsent: $0, at: place, from: roster, of: assignment)
                 }
                 report += absences.compactMap(\.self)
@@ -78,9 +78,10 @@ struct MatchingFile {
     }
 
     /// A line for each correction that belongs to none of these assignments.
-    func unused(by assignments: [Assignment]) -> [String] {
+    func unused(by assignments: [Assignment]) -> [Notice] {
         rows.filter { $0.isCorrection && !assignments.contains(where: $0.belongs) }.map {
-            "unused: \(path):\($0.line): no assignment \($0.assignment.debugDescription) is graded with this file"
+            Notice(
+                .unused, "\(path):\($0.line): no assignment \($0.assignment.debugDescription) is graded with this file")
         }
     }
 
@@ -107,7 +108,7 @@ struct MatchingFile {
             return Row(
                 assignment: sharesTitle ? assignment.key : assignment.title, submission: submission.name,
                 student: correction ?? proposed, proposed: correction == proposed ? old?.proposed ?? "" : proposed,
-                evidence: matches.map { "\($0.status.rawValue): \($0.evidence)" }.joined(separator: "; ").capped,
+                evidence: matches.map { "\($0.status.label): \($0.evidence)" }.joined(separator: "; ").capped,
                 others: old?.others ?? otherTitles.map { _ in "" })
         }
     }

@@ -2,7 +2,7 @@
 struct RepeatedRows {
     private(set) var table: CSVTable
     /// A line for each row that contradicts an earlier one of the same student. Both stay.
-    private(set) var report: [String] = []
+    private(set) var report: [Notice] = []
 
     /// - Parameter ids: the columns that hold IDs.
     init(_ original: CSVTable, ids: [Int]) {
@@ -21,8 +21,9 @@ struct RepeatedRows {
                 !ids.contains($0) && !row.cells[$0].isEmpty && row.cells[$0] != first.cells[$0]
             }
             if let column = different.first(where: { !first.cells[$0].isEmpty && original.titles[$0] != "section" }) {
-                report.append(
-                    "check: lines \(first.line) and \(row.line) of \(original.path) have the same IDs, but differ in "
+                report.add(
+                    .check,
+                    "lines \(first.line) and \(row.line) of \(original.path) have the same IDs, but differ in "
                         + "\(original.header[column].debugDescription). Correct or delete one of them.")
                 rows.append(row)
                 continue

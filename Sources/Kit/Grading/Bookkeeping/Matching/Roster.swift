@@ -45,7 +45,7 @@ package struct Roster {
     /// When its file was saved, in seconds since 1970; nil for a stored copy.
     private(set) var modificationTime: Double?
     /// A line for each row that names no student.
-    private(set) var report: [String] = []
+    private(set) var report: [Notice] = []
     private(set) var system: CourseSystem = .plain
     private(set) var students: [Student] = []
     /// Canvas's row of maximum points.
@@ -169,7 +169,9 @@ package struct Roster {
         let name = values.first { $0.0 == .name }?.1 ?? "\(first) \(last)".trimmed
         // Skip rows without a student, such as Canvas's row of posting policies.
         if ids.isEmpty, name.isEmpty {
-            if system != .canvas { report.append("unused: \(path):\(row.line): the row has neither an ID nor a name") }
+            if system != .canvas {
+                report.add(.unused, "\(path):\(row.line): the row has neither an ID nor a name")
+            }
             return
         }
         let id = ids.first.map { $0.trimmingPrefix("#") }

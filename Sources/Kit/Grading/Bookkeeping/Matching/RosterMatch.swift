@@ -15,7 +15,7 @@ struct RosterMatch {
     /// Why a submission counts for nobody, by its name. One whose author is not known has no entry.
     private(set) var exclusions: [String: String] = [:]
     /// Warnings for the instructor.
-    private(set) var report: [String] = []
+    private(set) var report: [Notice] = []
     private(set) var departures: Departures = Departures()
     /// The possible authors of the submissions whose match is in doubt.
     private var doubted: Set<Int> = []
@@ -36,7 +36,7 @@ struct RosterMatch {
         doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
         var found: [Int: [Submitted]] = [:]
         departures = Departures(dropped, among: all, title: title)
-        var lines: [Matcher.Match.Status: [String]] = [:]
+        var lines: [Notice.Kind: [Notice]] = [:]
         for submission in all {
             let corrected = corrections[submission.name].map {
                 [Matcher.Match(status: .corrected, candidates: $0, evidence: "")]
@@ -48,8 +48,8 @@ struct RosterMatch {
             if sharesWithTeams, corrected == nil {
                 let all = Set(students + students.flatMap(teammates)).sorted()
                 if all.count > Set(students).count {
-                    lines[.team, default: []].append(
-                        "team: \(submission.name.debugDescription) counts for \(roster.shown(all))")
+                    lines[.team, default: []].add(
+                        .team, "\(submission.name.debugDescription) counts for \(roster.shown(all))")
                 }
                 students = all
             }
@@ -59,12 +59,14 @@ struct RosterMatch {
                 isUnknown: own.allSatisfy { $0.status == .unknown })
             for (position, match) in own.enumerated() where match.status != .matched {
                 if match.status == .unknown, let author = departures.author(of: submission.name, at: position) {
-                    report.append(
-                        "dropped: \(author.shown) is no longer on the roster, and gets no grade for "
+                    report.add(
+                        .dropped,
+                        "\(author.shown) is no longer on the roster, and gets no grade for "
                             + submission.name.debugDescription)
                     continue
                 }
-                lines[match.status, default: []].append(line(for: match, of: submission.name, isOneOf: own.count))
+                lines[match.status, default: []].add(
+                    match.status, text(for: match, of: submission.name, isOneOf: own.count))
                 if match.students.isEmpty { doubted.formUnion(match.candidates) }
             }
         }
@@ -75,9 +77,9 @@ struct RosterMatch {
         for (status, own) in lines {
             // Summarise routine matches when there are many, so that they do not bury the ones that need attention.
             let isRoutine = [.byName, .byWords, .team].contains(status) && own.count > 10
-            let shown: [String] =
-                isRoutine ? ["\(status.rawValue): \(own.count) submissions; see \(MatchingFile.name)"] : own
-            report += status == .byName && hasOnlyNames ? shown.map { "note: \($0)" } : shown
+            let shown: [Notice] =
+                isRoutine ? [Notice(status, "\(own.count) submissions; see \(MatchingFile.name)")] : own
+            report += status == .byName && hasOnlyNames ? shown.map { Notice(.note, $0.line) } : shown
         }
         if roster.kinds.contains(.repository), lines[.byWords] != nil,
             all.allSatisfy({ roster.find($0.name, as: [.repository]).isEmpty })
@@ -85,15 +87,18 @@ struct RosterMatch {
             // An assignment keeps its teams' repositories, so they need not be this roster's.
             report.append(
                 roster.kinds.contains(.team)
-                    ? "check: no submission is a repository of the teams of \(title). If they came from another "
-                        + "assignment's export, pass the right one to labs merge with --teams, --assignment and "
-                        + "--reset-times."
-                    : "check: no submission is a repository of \(roster.path). Is it another assignment's export?")
+                    ? Notice(
+                        .check,
+                        "no submission is a repository of the teams of \(title). If they came from another "
+                            + "assignment's export, pass the right one to labs merge with --teams, --assignment and "
+                            + "--reset-times.")
+                    : Notice(
+                        .check, "no submission is a repository of \(roster.path). Is it another assignment's export?"))
         }
         choose(among: found)
         report.sort()
         if found.isEmpty, !all.isEmpty, corrections.isEmpty {
-            report.append("nobody matches: \(matcher.likelyCause(authors: all.map(\.author)))")
+            report.add(.nobodyMatches, "\(matcher.likelyCause(authors: all.map(\.author)))")
         }
     }
 
@@ -163,33 +168,33 @@ struct RosterMatch {
         roster.students[student].value(.team).map { roster.team($0).members } ?? []
     }
 
-    private func line(for match: Matcher.Match, of submission: String, isOneOf count: Int) -> String {
-        let start = "\(match.status.rawValue): \(submission.debugDescription)"
+    private func text(for match: Matcher.Match, of submission: String, isOneOf count: Int) -> String {
+        let start: String = submission.debugDescription
         let students = match.candidates.isEmpty ? "nobody" : roster.shown(match.candidates)
         return switch match.status {
-        case .matched, .byName, .byWords: "\(start) is \(students)"
         case .team, .corrected: "\(start) counts for \(students)"
         case .ambiguous, .conflict: "\(start) gives no grade: \(match.evidence)"
         case .unknown: count == 1 ? start : "\(start), for one member: \(match.evidence)"
+        default: "\(start) is \(students)"
         }
     }
 
     /// A line for each student without a submission, unless an adjustment has given them a grade.
-    func absences(besides graded: some Sequence<Int>) -> [String] {
+    func absences(besides graded: some Sequence<Int>) -> [Notice] {
         guard roster.table != nil else { return [] }
         return Set(roster.students.indices).subtracting(submissions.keys).subtracting(graded)
             .filter { $0 != roster.testStudent }.map(absence).sorted()
     }
 
-    private func absence(of student: Int) -> String {
+    private func absence(of student: Int) -> Notice {
         let shown = roster.students[student].shown
         if doubted.contains(student) {
-            return "unclear: \(shown) may have a submission; settle it in \(MatchingFile.name)"
+            return Notice(.unclear, "\(shown) may have a submission; settle it in \(MatchingFile.name)")
         }
         guard let mate = teammates(of: student).first(where: { submissions[$0] != nil }) else {
-            return "no submission: \(shown)"
+            return Notice(.noSubmission, "\(shown)")
         }
-        return "no submission: \(shown); with --teams, that of \(roster.shown([mate])) would count"
+        return Notice(.noSubmission, "\(shown); with --teams, that of \(roster.shown([mate])) would count")
     }
 
     /// A student's last attempt, or all submissions if their order is unknown.
@@ -207,9 +212,10 @@ struct RosterMatch {
             guard own.count > 1 else { continue }
             attempts[student] = own.sorted { ($0.author.attempt ?? "") < ($1.author.attempt ?? "") }
             let names = own.map(\.name.debugDescription).joined(separator: " and ")
+            let start: String = "\(roster.shown([student])) submitted \(names)"
             report.append(
-                "duplicate: \(roster.shown([student])) submitted \(names)"
-                    + (submissions[student]?.count == 1 ? "; the last attempt counts" : ""))
+                submissions[student]?.count == 1
+                    ? Notice(.laterAttempt, "\(start); the last attempt counts") : Notice(.duplicate, start))
         }
         for name in Set(found.values.joined().map(\.name)).subtracting(submissions.values.joined().map(\.name)) {
             exclusions[name] = "a later attempt replaced it"

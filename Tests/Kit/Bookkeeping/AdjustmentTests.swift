@@ -53,11 +53,13 @@ final class AdjustmentTests: ClassTestCase {
         XCTAssertFalse(output.contains { $0.hasPrefix("check:") }, "\(output)")
     }
 
-    func testAnExtensionCannotEndBeforeTheDeadline() throws {
+    func testTheDeadlineAppliesIfAnExtensionEndsBeforeIt() throws {
         try useRoster(users)
         try useCourse(course)
         try adjust("jo,Lab2A,extension,2026-02-10,illness")
-        assertProblem("ends before the deadline") { try grade(attempts(["jo": "08-12-00-00"])) }
+        try grade(attempts(["jo": "08-12-00-00"]))
+        assertNeedsAttention("ends before the deadline")
+        XCTAssertEqual(try results(), ["Jo": "30"])
     }
 
     func testLatePolicyAppliesPenaltyGraceAndLimit() throws {

@@ -49,7 +49,8 @@ final class AttentionTests: ClassTestCase {
         try put("Grades/matching.csv", "submission,student\n\(names[1]),nobody\n\(names[2]),nobody")
         try grade()
         XCTAssertEqual(try results(), ["jo": "30"])
-        XCTAssertEqual(attention, [])
+        assertNeedsAttention("rose: Lab2A of jo from 0 of 30 to 30 of 30, because matching.csv changed")
+        assertDidNotSay("to nobody")
     }
 
     func testATeamWithDifferentDeadlines() throws {
@@ -121,12 +122,13 @@ final class AttentionTests: ClassTestCase {
             "Lab2A_jo_attempt_2027-02-07-10-00-00_a.zip": "30", "Lab2A_al_attempt_2027-02-09-10-00-00_a.zip": "30",
         ])
         let row: String = "jo,2A,submitted,2027-02-09,mail"
-        try adjust(row)
+        let edited: String = "al,2A,submitted,2027-02-09,mail"
+        try adjust(row, edited)
         try merge([], to: grades)
         XCTAssertEqual(try results(), ["jo": "27", "al": "27"])
         assertDidNotSay("fell:")
         try useCourse(course.replacing("2 days", with: "3 days"))
-        try adjust(row, "al,2A,points,-1,style")
+        try adjust(row, edited, "al,2A,points,-1,style")
         try merge([], to: grades)
         XCTAssertEqual(try results(), ["jo": "27", "al": "26"])
         assertDidNotSay("fell:")

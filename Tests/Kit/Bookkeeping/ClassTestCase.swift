@@ -66,6 +66,7 @@ class ClassTestCase: FolderTestCase {
         var options = options
         options.testOptions = options.testOptions ?? [:]
         options.isWholeClass = shard.count == 1
+        options.download = Roster(classroomIn: "\(folder)/Class")
         if shard.count > 1 { options.roster = nil }
         let all = try list.entries.map { Submitted($0, source: try source(of: $0)) }
         let given = Shard(shard.number, of: shard.count, in: all, command: command ?? [part])
@@ -105,7 +106,8 @@ class ClassTestCase: FolderTestCase {
 
     private func source(of entry: ClassList.Entry) throws -> String {
         let top = entry.uploads.map { Disk.name($0.path) }[0]
-        let file = FileManager.default.subpaths(atPath: top)?.first.map { "\(top)/\($0)" } ?? top
+        let file =
+            FileManager.default.subpaths(atPath: top)?.first { !$0.hasPrefix(".git") }.map { "\(top)/\($0)" } ?? top
         return try String(contentsOfFile: file, encoding: .utf8)
     }
 

@@ -31,32 +31,56 @@ final class ColumnTests: ClassTestCase {
         }
     }
 
-    func testAMoveNeedsAttentionUntilItIsImportedOrAskedFor() throws {
+    func testNoOtherColumnIsUsedUntilItIsNamed() throws {
         try use("Lab 2A (5)")
         try assertGoes(into: "Lab 2A (5)", isDoubted: false)
-        try use("Lab 2A (6)")
-        for _ in 1...2 { try assertGoes(into: "Lab 2A (6)", isDoubted: true) }
-        try use("Lab 2A (6)", cells: "60")
-        try assertGoes(into: "Lab 2A (6)", isDoubted: false)
-        try use("Old (6)", "Lab2A (7)", cells: "60")
-        try assertGoes(into: "Old (6)", isDoubted: true)
+        for cells in ["", "60"] {
+            try use("Lab 2A (6)", cells: cells)
+            try assertGoes(into: "Lab 2A (5)", isDoubted: true)
+            assertSaid("is not ready; name the column")
+        }
         options.column = "Lab2A"
-        for isDoubted in [true, false] { try assertGoes(into: "Lab2A (7)", isDoubted: isDoubted) }
+        try assertGoes(into: "Lab 2A (6)", isDoubted: false)
+        try use("Lab 2A (6)", "Election (7)", cells: "60")
+        options.column = "Election"
+        for isDoubted in [true, false] { try assertGoes(into: "Election (7)", isDoubted: isDoubted) }
+    }
+
+    func testEqualCellsSayNothingAboutAColumn() throws {
+        for cells in [",", "60,60"] {
+            try use("Lab 2A (5)", "Quiz (6)", cells: cells)
+            try assertGoes(into: "Lab 2A (5)", isDoubted: false)
+        }
+    }
+
+    func testColumnsThatCanvasDoesNotFill() throws {
+        let cases = [
+            ("Lab 2A: Final Grade (5)", "60", "", "which Canvas does not import"),
+            ("Lab 2A (5)", "0.00", "", "which is worth 0 points"), ("Lab 2A (5)", "60", "N/A", "until you assign"),
+        ]
+        for (title, worth, cell, warning) in cases {
+            try shell("rm -rf Grades")
+            try useRoster("Student,ID,Section,\(title)\nPoints Possible,,,\(worth)\nJo,12,A,\(cell)\nAl,13,A,")
+            try grade(["jo_12_1_a.zip": "30", "al_13_1_a.zip": "30"])
+            assertNeedsAttention(warning)
+            assertSaid("; check each line")
+            XCTAssertEqual(try lines("Grades/gradebook.csv")[1], "Points Possible,,,\(worth.prefix { $0 != "." })")
+        }
     }
 
     func testAMoveFromAColumnWithoutANumber() throws {
-        let cases: [(chosen: String?, before: String, after: String, isDoubted: Bool)] = [
-            (nil, "Lab2A", "Election", true), ("Raft", "Raft", "Election", true),
-            (nil, "Lab 2A: Election", "Lab 2A: Election,Lab 2A", true), (nil, "Name,Lab2A", "Name", false),
+        let cases: [(chosen: String?, before: String, after: String)] = [
+            (nil, "Lab2A", "Election"), ("Raft", "Raft", "Election"),
+            (nil, "Lab 2A: Election", "Lab 2A: Election,Lab 2A"), (nil, "Name,Lab2A", "Name"),
         ]
-        for (chosen, before, after, isDoubted) in cases {
+        for (chosen, before, after) in cases {
             try shell("rm -rf Grades")
             for titles in [before, after, after] {
                 try useRoster("Username,\(titles)\njo,\n")
                 options.column = titles == before ? chosen : nil
                 try grade(["jo/a": "30"])
             }
-            XCTAssertEqual(attention.contains { $0.contains("before. Pass --roster-column") }, isDoubted, after)
+            assertNeedsAttention("column:")
             options.column = chosen ?? "Lab 2A"
             for _ in 1...2 { try grade() }
             XCTAssertEqual(attention, [], after)
@@ -78,13 +102,6 @@ final class ColumnTests: ClassTestCase {
         try use("Lab 2B (5)", "Lab 2A (6)", cells: "60")
         part = "Lab2B"
         assertProblem("holds the grades of Lab2A") { try preview() }
-    }
-
-    func testANewColumnThatWasRenamedBeforeTheNextExport() throws {
-        try use("Quiz (4)")
-        try assertGoes(into: "Lab2A", isDoubted: false)
-        try use("Election (5)", cells: "30")
-        try assertGoes(into: "Lab2A", isDoubted: true)
     }
 
     func testAnOlderFolderKeepsItsColumn() throws {
@@ -114,7 +131,7 @@ final class ColumnTests: ClassTestCase {
     func testAKnownMaximumOutlastsADamagedRow() throws {
         try use("Quiz (4)", "Lab 2A (5)")
         try grade(["jo_12_1_a.zip": "30"])
-        for row in ["60,0", ",10"] {
+        for row in ["60,", ",10"] {
             try useRoster("Student,ID,Section,Quiz (4),Lab 2A (5)\nPoints Possible,,,\(row)\nJo,12,A,,")
             try assertGoes(into: "Lab 2A (5)", isDoubted: true)
             XCTAssertEqual(try lines("Grades/gradebook.csv").dropFirst(), ["Points Possible,,,60", "Jo,12,A,60"])

@@ -36,7 +36,7 @@ final class FactsTests: ClassTestCase {
         assertNeedsAttention("the exports disagree about unchanged work")
         options.sharesWithTeams = true
         try merge([], to: grades, assignment: "Lab2A")
-        assertSaid("changed: Lab2A of ed: 22 of 30, adjusted to 19 -> 30 of 30 (the roster, the teams or the matching")
+        assertSaid("changed: Lab2A of ed: 22 of 30, adjusted to 19 -> 30 of 30 (the teams changed)")
         assertSaid("note: the work of jo has not changed since 2027-02-01 10:00")
     }
 

@@ -53,6 +53,7 @@ final class GradebookTests: ClassTestCase {
         XCTAssertEqual(
             try export("Username,\(title),Quiz Points Grade,End-of-Line Indicator\n#jo,,4,#\n", ["jo/a": "22"]),
             ["Username,\(title),End-of-Line Indicator", "#jo,73.33,#"])
+        try shell("rm -r Grades")
         XCTAssertEqual(
             try export("Username,End-of-Line Indicator\n#jo,#\n", ["jo/a": "22"]),
             ["Username,Lab2A Points Grade,End-of-Line Indicator", "#jo,22,#"])
@@ -64,7 +65,20 @@ final class GradebookTests: ClassTestCase {
         assertSaid("kept: Doe, Jo (12) has EX", "kept: Roe, Al (13) has 26", "to enter 22, pass --overwrite")
         options.overwrites = true
         XCTAssertEqual(try export(roster, all).dropFirst(2).map { $0.suffix(9) }, ["aroe,A,22", "epoe,A,30"])
-        assertSaid("kept: Doe, Jo (12) has EX", "replaced: Roe, Al (13): 26 will become 22")
+        assertSaid("kept: Doe, Jo (12) has EX", "lowered: Roe, Al (13) has 26 in the gradebook, which will become 22")
+    }
+
+    func testAWaivedPenaltyIsNotImportedAgainInSilence() throws {
+        _ = try export(canvas(), all)
+        try adjust("jdoe,Lab2A,points,-6,late")
+        _ = try export(canvas(["30", "22", "30"]), all)
+        assertSaid("; import ")
+        // Either the instructor has restored the 30, or has forgotten that import.
+        for _ in 1...2 {
+            _ = try export(canvas(["30.00", "22", "30"]), all)
+            assertNeedsAttention("lowered: Doe, Jo (12) has 30 in the gradebook, which will become 24")
+            assertDidNotSay("; import ")
+        }
     }
 
     func testPreviouslyExportedGradeIsReplaced() throws {
@@ -142,7 +156,8 @@ final class GradebookTests: ClassTestCase {
             "Username,Lab2A Points Grade <Numeric MaxPoints:60>,End-of-Line Indicator\n#jdoe,,#", canvas(),
         ]
         func cells(_ rows: [[String]]) throws -> [[String]] {
-            try export(CSV.text(of: rows), ["jdoe/a": "22"]).map {
+            defer { try? shell("rm -r Grades") }
+            return try export(CSV.text(of: rows), ["jdoe/a": "22"]).map {
                 $0.lowercased().components(separatedBy: ",").sorted()
             }
         }

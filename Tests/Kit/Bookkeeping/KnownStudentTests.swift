@@ -4,7 +4,7 @@ import XCTest
 
 /// Students who leave, join or change their names.
 final class KnownStudentTests: ClassTestCase {
-    func testADroppedStudentsRowsAreNotesInEveryLaterCommand() throws {
+    func testADroppedStudentsRowsAreNotedOnce() throws {
         try useRoster(canvas())
         try adjust("aroe,Lab2A,points,-1,style", "Al Roe,all,points,-1,style")
         try put("Grades/matching.csv", "submission,student\nx,aroe;epoe")
@@ -12,10 +12,10 @@ final class KnownStudentTests: ClassTestCase {
         try useRoster(canvas().replacing("Roe, Al", with: "Roe, Max"))
         try grade()
         try useRoster(canvas().replacing(/"Roe.*\n/, with: ""))
-        for (sources, out) in [([], grades), ([], grades), ([grades], "\(folder)/Merged")] {
+        for (sources, out, count) in [([], grades, 4), ([], grades, 0), ([grades], "\(folder)/Merged", 4)] {
             try merge(sources, to: out)
             XCTAssertEqual(attention, [])
-            XCTAssertEqual(output.count { $0.hasPrefix("dropped: ") }, 4)
+            XCTAssertEqual(output.count { $0.hasPrefix("dropped: ") }, count)
             assertSaid("2 of 2 students", "; import")
         }
         try adjust("aro,Lab2A,points,-1,style")

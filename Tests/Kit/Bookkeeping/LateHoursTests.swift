@@ -30,6 +30,28 @@ final class LateHoursTests: ClassTestCase {
         assertSaid("late, but your time of 2027-02-07 13:00 is not")
     }
 
+    func testOneStudentCanGetMoreHours() throws {
+        try useCourse(course)
+        try grade("Lab2A", at: ["jo": "12 12:00", "al": "12 12:00"])
+        try adjust("jo,all,late hours,2 days,accommodation")
+        try merge([], to: grades)
+        XCTAssertEqual(try results(), ["jo": "30", "al": "27"])
+        XCTAssertEqual(try table(), ["student,Lab2A,used,left", "al,72,72,0", "jo,96,96,24"])
+        XCTAssertEqual(attention, [])
+        XCTAssert(try text("Grades/reports/jo.txt").contains("24 of 120 left"))
+        try adjust("jo,Lab2A,late hours,48,accommodation")
+        assertProblem("Write all as the assignment") { try merge([], to: grades) }
+    }
+
+    func testAFallInALaterLabNamesTheRowThatSpentTheHours() throws {
+        try useCourse(course)
+        try grade("Lab2A", at: ["jo": "08 12:00"])
+        try grade("Lab2B", at: ["jo": "24 12:00"])
+        try adjust("jo,Lab2A,submitted,2027-02-11 12:00,mail")
+        try merge([], to: grades)
+        assertNeedsAttention("after line 2 of the adjustments for Lab2A")
+    }
+
     func testHoursAreSpentBeforeAnyPenalty() throws {
         try useCourse(course)
         try grade("Lab2A", at: ["jo": "10 14:00", "al": "08 12:01", "ed": "11 12:00"])

@@ -49,7 +49,7 @@ final class LatePenaltyTests: ClassTestCase {
                 try ["09 14:00", "09 14:01"].map { try result(at: $0, "late-penalty = 10%", row) }, ["22", "19"])
         }
         XCTAssertEqual(try result(at: "08 12:00", "late-penalty = 10%", "extension,2027-02-08 12:00"), "22")
-        assertProblem("ends before the deadline") { _ = try result(at: "08 12:00", "", "extension,2027-02-08 11:59") }
+        XCTAssertEqual(try result(at: "08 12:00", "late-penalty = 10%", "extension,2027-02-08 11:59"), "22")
     }
 
     func testThePenaltyStopsAtZeroBeforePointsAreAdded() throws {

@@ -131,7 +131,7 @@ final class MatchingTests: ClassTestCase {
         try check(plain, ["jo+13/a": "22"], gives: ["Jo": "22", "Al": "22"])
         try check(plain, ["jo+max/a": "22"], gives: [:], saying: "no student has the ID \"max\"")
         try check(plain + "14,Jo Doe,\n", ["Jo Doe/a": "30"], gives: [:], saying: "ambiguous:")
-        try check(plain, ["12/a": "30", "jo/a": "22"], gives: ["Jo": "30 and 22"], saying: "remove all but one")
+        try check(plain, ["12/a": "30", "jo/a": "22"], gives: ["Jo": "30 and 22"], saying: "Give all but one")
         try check("Matrikel;Name\n12;Doe\n", ["12/a": "30"], gives: [:], saying: "no ID column was recognised")
     }
 

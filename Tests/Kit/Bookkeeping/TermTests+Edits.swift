@@ -147,7 +147,8 @@ extension TermTests {
             }
             lastLines.append(last)
             if last.contains(" import \(grades)") {
-                XCTAssertEqual(last.contains("; import "), !attention.contains { $0.contains(/^(kept|column):/) }, last)
+                let isDoubted = attention.contains { $0.contains(/^(kept|column|fell|rose|lowered):/) }
+                XCTAssertEqual(last.contains("; import "), !isDoubted, last)
                 XCTAssertEqual(last.contains("undoes edits"), options.roster == nil || book.isRepeating, last)
                 book.enter(CSV.rows(in: Data(try text("Grades/gradebook.csv").utf8)))
             }

@@ -30,6 +30,7 @@ extension TermTests {
             var canvas = Canvas()
             var downloads: [String: [String: String]] = [:]
             var rows: [String] = []
+            var notes = 0
             var matching: String = "assignment,submission,student\n"
             for step in 0..<8 {
                 let place = "seed \(seed), step \(step)"
@@ -60,7 +61,8 @@ extension TermTests {
                     try merge([], to: grades)
                 }
                 XCTAssertEqual(attention, [], place)
-                XCTAssertEqual(output.count { $0.contains("did not mark LATE") }, 1, place)
+                notes += output.count { $0.contains("did not mark LATE") }
+                XCTAssertEqual(notes, downloads.count, place)
                 XCTAssertFalse(try text("Grades/late-hours.csv").contains("(99)"), place)
                 assertDidNotSay("the gradebook of Lab2A-Lab2B")
                 commands += try followLastLines(into: &canvas, place)

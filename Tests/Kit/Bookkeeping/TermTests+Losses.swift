@@ -41,22 +41,24 @@ extension TermTests {
         }
     }
 
-    func testNoGradeFallsMovesOrGoesMissingInSilence() throws {
+    func testNoGradeFallsRisesMovesOrGoesMissingInSilence() throws {
         var labels: Set<String> = []
         for seed: UInt64 in 1...sampleSize(4, of: 40) {
             state = seed
             try shell("rm -rf Grades")
             var term = Term()
             for step in 0..<12 {
-                try play(&term, step: step, "seed \(seed), step \(step)")
-                labels.formUnion(output.map { String($0.prefix { $0 != ":" }) })
+                let lines = try play(&term, step: step, "seed \(seed), step \(step)")
+                labels.formUnion(lines.map { String($0.prefix { $0 != ":" }) })
                 try catchUp(&term, "seed \(seed), step \(step)")
             }
         }
-        XCTAssertEqual(Set(["fell", "column", "kept", "dropped"]).subtracting(labels), [], "No term reached these.")
+        XCTAssertEqual(
+            Set(["fell", "column", "kept", "dropped"]).subtracting(labels), [], "No term reached these.")
     }
 
-    private func play(_ term: inout Term, step: Int, _ place: String) throws {
+    /// - Returns: the output of all its commands.
+    private func play(_ term: inout Term, step: Int, _ place: String) throws -> [String] {
         let before = term
         let lab = step < 3 ? "Lab2A" : pick(["Lab2A", "Lab2B"])
         let isNew = term.graded[lab] == nil
@@ -83,6 +85,11 @@ extension TermTests {
         let fallen = term.teams.keys.filter { id in
             term.earned(by: id, in: lab) ?? -1 < before.earned(by: id, in: lab) ?? -1 && term.expected(lab)[id] != "EX"
         }
+        let risen = term.teams.keys.filter { id in
+            term.earned(by: id, in: lab) ?? -1 > before.earned(by: id, in: lab) ?? .max
+                && term.expected(lab)[id] != "EX"
+        }
+        var lines: [String] = []
         // To repeat a command settles nothing.
         for _ in 1...pick([1, 2]) {
             if command == "grade" {
@@ -93,12 +100,17 @@ extension TermTests {
             }
             let context = "\(place), \(command): \(output)"
             func said(_ label: String) -> String { attention.filter { $0.hasPrefix(label) }.joined() }
-            XCTAssertEqual(
-                term.teams.keys.filter { said("fell:").contains("(10\($0))") }.sorted(), fallen.sorted(), context)
+            for (label, students) in [("fell:", fallen), ("rose:", risen)] {
+                XCTAssertEqual(
+                    Set(term.teams.keys.filter { said(label).contains("(10\($0))") }), Set(students), context)
+            }
             XCTAssertEqual(said("column:") != "", isDamaged, context)
             XCTAssertEqual(said("kept:") != "", isFilled, context)
-            XCTAssertEqual(output.last?.contains("; import "), fallen.isEmpty && !isDamaged && !isFilled, context)
+            XCTAssertEqual(
+                output.last?.contains("; import "), (fallen + risen).isEmpty && !isDamaged && !isFilled, context)
+            lines += output
         }
+        return lines
     }
 
     private func export(_ term: Term, hasTeams: Bool, isDamaged: Bool = false) throws {

@@ -110,7 +110,12 @@ final class TermTests: ClassTestCase {
             return (cell ?? "") == (change[8] == "no grade" ? "" : change[8])
         }
         let last: String = output.last ?? ""
-        guard last.contains("import \(grades)") == isComplete, last.contains("run labs merge") != isComplete else {
+        let isDisputed: Bool = attention.contains { $0.hasPrefix("duplicate:") }
+        guard last.contains("is not ready") == isDisputed else { throw Mismatch(description: "\(output)") }
+        guard
+            isDisputed
+                || last.contains("import \(grades)") == isComplete && last.contains("run labs merge") != isComplete
+        else {
             throw Mismatch(description: "\(last), with \(changes) and \(file)")
         }
     }

@@ -41,7 +41,7 @@ struct AllowList {
             "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
             "Sources/Kit/Testing/Harness/*.docc/*.md",
         ]
-        + ["api", "class-page", "grading", "hidden-tests", "scenarios", "teaching"].map {
+        + ["api", "class-page", "grading", "grading-reference", "hidden-tests", "scenarios", "teaching"].map {
             "Sources/Docs/\($0).md"
         }
     /// The folders of a lab that hold code for students.

@@ -110,7 +110,10 @@ struct GradeOptions {
         for folder in hidden where !FileManager.default.fileExists(atPath: folder) {
             throw CommandError("--hidden \(folder): there is no such folder.", status: 2)
         }
-        if case .all(_, _, let shard) = subject { forClass.isWholeClass = shard.count == 1 }
+        if case .all(let directory, _, let shard) = subject {
+            forClass.isWholeClass = shard.count == 1
+            forClass.download = Roster(classroomIn: directory)
+        }
         try Self.checkForWholeClass(forClass, subject)
         forClass.course = .current
         forClass.testOptions = given.values

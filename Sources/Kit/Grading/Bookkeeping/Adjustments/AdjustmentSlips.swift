@@ -32,7 +32,7 @@ extension AssignmentGrades {
             {
                 return "the row repeats line \(first.line), so its points count twice"
             }
-            guard let maximum = grade.maximum, let result = grade.result else { return nil }
+            guard let maximum = grade.maximum, let result = grade.values.result else { return nil }
             if -points > maximum { return "the row takes away more than the maximum of \(decimalText(maximum))" }
             guard points > 0, result > maximum else { return nil }
             return "the result of \(decimalText(result)) is above the maximum of \(decimalText(maximum))"
@@ -43,7 +43,7 @@ extension AssignmentGrades {
             else { return nil }
             return "\(time) is \(abs(minutes) / (24 * 60)) days \(minutes < 0 ? "before" : "after") the deadline"
                 + (row.hasAmbiguousDate ? ", so day and month may be swapped. Write it as year-month-day" : "")
-        case .extended, .excused: return nil
+        case .extended, .excused, .lateHours: return nil
         }
     }
 }

@@ -4,6 +4,16 @@ import KitSupport
 
 /// The instructor's file of extensions, excuses and changes of points. `labs` never writes it.
 struct Adjustments {
+    enum Kind: String, Codable {
+        case `extension`, submitted, score, points, excused
+        case lateHours = "late hours"
+
+        var replacesScore: Bool { self == .score || self == .excused }
+        var concernsLateness: Bool { !replacesScore && self != .points }
+        /// Whether a student can have at most one.
+        var isUnique: Bool { self != .points && self != .excused }
+    }
+
     enum Change: Equatable {
         /// The deadline moves by this many minutes.
         case extended(Int)
@@ -14,22 +24,25 @@ struct Adjustments {
         case points(Double)
         /// Replaces the earned score and the late penalty.
         case score(Double)
+        /// Added to the budget for the term.
+        case lateHours(Int)
 
-        var isExtension: Bool { uniqueName == Change.extended(0).uniqueName }
-        var time: Timestamp? { if case .submitted(let time) = self { time } else { nil } }
-        var isPoints: Bool { if case .points = self { true } else { false } }
-        var isTime: Bool { time != nil }
-        var replacesScore: Bool { if case .score = self { true } else { self == .excused } }
-
-        /// The name of this kind of change if a student can have at most one; nil if several are allowed.
-        var uniqueName: String? {
+        var kind: Kind {
             switch self {
-            case .extended, .extendedTo: "an extension"
-            case .submitted: "a submission time"
-            case .score: "a score"
-            case .excused, .points: nil
+            case .extended, .extendedTo: .extension
+            case .submitted: .submitted
+            case .excused: .excused
+            case .points: .points
+            case .score: .score
+            case .lateHours: .lateHours
             }
         }
+
+        var isExtension: Bool { kind == .extension }
+        var isTime: Bool { kind == .submitted }
+        var replacesScore: Bool { kind.replacesScore }
+        var time: Timestamp? { if case .submitted(let time) = self { time } else { nil } }
+        var hours: Int? { if case .lateHours(let hours) = self { hours } else { nil } }
     }
 
     struct Row {
@@ -51,8 +64,9 @@ struct Adjustments {
     struct Selection {
         /// By the student's index in the roster.
         var rows: [Int: [Row]] = [:]
-        /// Each student's own extension for all assignments, even if another row overrides it.
-        var standingExtensions: [Int: Row] = [:]
+        /// The same, with the rows that others override.
+        var allRows: [Int: [Row]] = [:]
+
         /// An error message, by line, for each row that applies to all assignments and names an unknown student.
         var unmatchedRows: [Int: String] = [:]
         /// The rows whose students are only on other rosters.
@@ -88,6 +102,9 @@ struct Adjustments {
             do {
                 let assignment = try Self.assignment(cells[1], among: names, others: others)
                 let change = try self.change(cells[2], cells[3])
+                if change.kind == .lateHours, assignment != nil {
+                    throw Problem("late hours are for the whole term. Write all as the assignment.")
+                }
                 if cells[0].isEmpty { throw Problem("the student is missing. Write an ID or a name.") }
                 if cells[4].isEmpty { throw Problem("the reason is missing. The student will see it.") }
                 rows.append(
@@ -137,10 +154,15 @@ struct Adjustments {
         case "score":
             guard let number, !isNegative else { throw mistake("Write the points that the student gets, such as 24.") }
             return .score(number)
+        case "latehours":
+            guard let minutes = LatePolicy.minutes(value) ?? LatePolicy.minutes(value + "h"), minutes % 60 == 0 else {
+                throw mistake("Write the whole hours to add, such as 24 or 2 days.")
+            }
+            return .lateHours(minutes / 60)
         default:
             throw Problem(
                 "\(kind.debugDescription) is not a kind of adjustment. Write extension, submitted, excused, "
-                    + "points or score.")
+                    + "points, score or late hours.")
         }
     }
 
@@ -173,17 +195,18 @@ struct Adjustments {
             do {
                 let rank: Int = Self.rank(of: row, in: roster)
                 for student in try roster.students(called: known.label(for: row.student, in: roster)) {
-                    if let name = row.change.uniqueName,
-                        let other = found[student]?.first(where: { $0.row.change.uniqueName == name && $0.rank == rank }
-                        )?.row
+                    let kind: Kind = row.change.kind
+                    if kind.isUnique,
+                        let other = found[student]?.first(where: { $0.row.change.kind == kind && $0.rank == rank })
                     {
+                        let name: String =
+                            [.extension: "an extension", .submitted: "a submission time", .score: "a score"][kind]
+                            ?? kind.rawValue
                         mistakes.append(
-                            place + "line \(other.line) already gives \(roster.shown([student])) \(name). Keep one.")
+                            place + "line \(other.row.line) already gives \(roster.shown([student])) \(name). Keep one."
+                        )
                     }
                     found[student, default: []].append((row, rank))
-                    if row.change.isExtension, row.assignment == nil, row.isPersonal(in: roster) {
-                        selection.standingExtensions[student] = row
-                    }
                 }
             } catch {
                 if let notice = known.notice(ofAbsent: row.student, at: place, from: roster, of: assignment, row: row) {
@@ -197,10 +220,10 @@ struct Adjustments {
             }
         }
         try Problem.check(mistakes)
+        selection.allRows = found.mapValues { $0.map(\.row) }
         selection.rows = found.mapValues { own in
-            own.filter { row, rank in
-                !own.contains { $0.row.change.uniqueName == row.change.uniqueName && $0.rank > rank }
-            }.map(\.row)
+            own.filter { row, rank in !own.contains { $0.row.change.kind == row.change.kind && $0.rank > rank } }.map(
+                \.row)
         }
         return selection
     }

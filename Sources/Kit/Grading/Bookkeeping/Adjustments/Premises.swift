@@ -67,7 +67,7 @@ struct Premises: Codable {
     {
         guard let list, list.premises == nil else { return nil }
         return list.grades.first {
-            $0.student == student && $0.inputs[ScoreAdjuster.adjustmentsInput]?.contains("\(row.change)") == true
+            $0.student == student && $0.values.rows.contains { $0.value == "\(row.change)" }
         }
     }
 }

@@ -5,7 +5,7 @@ import Grading
 /// Applies the deadline and the adjustments to one student's submission.
 struct ScoreAdjuster {
     private let student: String
-    private let rows: [Adjustments.Row]
+    let rows: [Adjustments.Row]
     private let policy: LatePolicy
     /// The extension and the submission time, which change no points by themselves.
     private var steps: [Outcome.Step] = []
@@ -43,11 +43,11 @@ struct ScoreAdjuster {
         self.policy = policy
         self.lateHours = lateHours
         let terms = [policy.deadline?.description, policy.penalty?.description, zone?.identifier]
+        let budget: String = lateHours.map { ", \($0.hours.budget - $0.extra) late hours" } ?? ""
         var inputs: [String: String] = [
             Self.adjustmentsInput: rows.filter { !$0.isTeammatesTime }.map { "\($0.change)" }.joined(separator: ", "),
-            Self.policyInput: (terms + [policy.grace, policy.limit].map { $0?.description })
-                .map { $0 ?? "-" }.joined(separator: ", ") + (lateHours.map { ", \($0.hours.budget) late hours" } ?? "")
-                ,
+            Self.policyInput: (terms + [policy.grace, policy.limit].map { $0?.description }).map { $0 ?? "-" }.joined(
+                separator: ", ") + budget,
         ]
         inputs[Self.teamTimeInput] = rows.first(where: \.isTeammatesTime)?.change.time?.description
         inputs[Self.timeInput] = time?.description
@@ -64,16 +64,21 @@ struct ScoreAdjuster {
                 steps.append(.init(text: "Extension of \(LatePolicy.text(minutes: minutes))", reason: row.reason))
             case .extendedTo(let date):
                 if let usual = policy.deadline, date.minutes(after: usual, in: zone) ?? 0 < 0 {
-                    throw Problem(
-                        "the extension of \(student) until \(date) ends before the deadline \(usual). "
-                            + "Correct line \(row.line) of the adjustments"
-                            + (row.assignment == nil ? ": name one assignment, or give a length of time." : "."))
+                    doubts.add(
+                        .check,
+                        "the extension of \(student) until \(date) ends before the deadline \(usual), so the "
+                            + "deadline applies. Correct or delete line \(row.line) of the adjustments.")
+                    continue
                 }
                 deadline = date
                 steps.append(.init(text: "Extension until \(date)", reason: row.reason))
             case .submitted(let date):
                 time = date
                 steps.append(.init(text: "Submitted on \(date)", reason: row.reason))
+            case .lateHours(let hours) where lateHours != nil:
+                steps.append(.init(text: "\(counted(hours, "more late hour")) for the term", reason: row.reason))
+            case .lateHours:
+                doubts.add(.unused, "\(student) has more late hours, but \(Course.fileName) sets no late-hours")
             case .excused, .points, .score: break
             }
         }
@@ -81,7 +86,9 @@ struct ScoreAdjuster {
             extensionMinutes = extraMinutes + (deadline?.minutes(after: usual, in: zone ?? .gmt) ?? 0)
         }
         guard let deadline, let time else {
-            lacksTime = deadline != nil && !rows.contains(where: \.change.replacesScore)
+            lacksTime =
+                deadline != nil && (policy.penalty != nil || policy.limit != nil)
+                && !rows.contains(where: \.change.replacesScore)
             let unknown =
                 "; its time is unknown, so no penalty is applied until \(Adjustments.fileName) gives one, "
                 + "with the kind submitted"
@@ -90,7 +97,7 @@ struct ScoreAdjuster {
             }
             return
         }
-        doubts = (deadline == policy.deadline ? [time] : [time, deadline]).compactMap { $0.doubt(in: zone) }
+        doubts += (deadline == policy.deadline ? [time] : [time, deadline]).compactMap { $0.doubt(in: zone) }
             .map { Notice(.check, "\(student): \($0)") }
         guard let minutes = time.minutes(after: deadline, in: zone).map({ $0 - extraMinutes }) else {
             throw Problem(

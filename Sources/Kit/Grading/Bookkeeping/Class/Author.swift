@@ -42,6 +42,8 @@ package struct Author: Codable, Equatable, Sendable {
     var assignment: String?
     /// The name of one submitted file in a Canvas download. Canvas uses this name to route feedback to the student.
     var upload: String?
+    /// The commit that the clone was at; nil if the submission is no clone, and in older records.
+    var commit: String?
 
     /// A key that all attempts of a student or team share; nil if the download is anonymous.
     var identity: String? {

@@ -55,6 +55,8 @@ package struct ClassList {
                 skipped.append("\(name.debugDescription) is hidden, or was made by a file manager.")
             } else if own.contains(Disk.resolved(path)) {
                 skipped.append("\(name.debugDescription) is named by an option of this command.")
+            } else if name == ClassroomExport.fileName, Roster(classroomIn: directory) != nil {
+                skipped.append("\(name.debugDescription) is Classroom 50's list, which gives the times and the groups.")
             } else if Disk.status(of: path + "/\(GradescopeMetadata.fileName)".utf8) != nil, name.hasSuffix("_export") {
                 throw Refusal("\(directory)/\(name)", "is a whole Gradescope export: name that folder with --class.")
             } else if Disk.isFolder(path), Self.isBlank(path) {
@@ -148,6 +150,7 @@ package struct ClassList {
 
     private static func author(of group: [Item]) -> Author {
         var author = group[0].parsed.author
+        author.commit = GitHead.commit(of: group[0].path)
         author.upload = group.compactMap(\.parsed.author.upload).min()
         guard let receipt = group.first(where: \.parsed.isReceipt), let stem = author.students.first?.first?.text,
             Disk.status(of: receipt.path).map({ $0.st_mode & S_IFMT == S_IFREG }) == true,

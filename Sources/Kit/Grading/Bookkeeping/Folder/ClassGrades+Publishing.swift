@@ -19,7 +19,9 @@ extension ClassGrades {
     package func publish() throws -> [String] {
         let exports: ClassExports = try ClassExports(self)
         try store(exports)
-        return summary(of: exports)
+        let lines: [String] = summary(of: exports)
+        try folder.save()
+        return lines
     }
 
     private func store(_ exports: ClassExports) throws {
@@ -33,7 +35,7 @@ extension ClassGrades {
         } else {
             try folder.writeTable(lateHours.csv, as: LateHoursLedger.tableName)
         }
-        if let gradebook = exports.gradebook {
+        if let gradebook = exports.gradebook, !gradebook.columns.isEmpty {
             for (key, column) in gradebook.records { folder.facts[key]?.lastColumn = column }
             let held: [Assignment] = gradebook.columns.map(\.grades.assignment).filter(isChosen)
             try setAside("gradebook", ".csv", for: Data(gradebook.csv.utf8), of: held)
@@ -45,7 +47,6 @@ extension ClassGrades {
         }
         folder.state.stale = staleExports(after: exports)
         try logChanges()
-        try folder.save()
     }
 
     private func writeReports() throws {
@@ -78,7 +79,7 @@ extension ClassGrades {
                 [key, "earlier", nil].contains(folder.state.contents["feedback.zip"])
             {
                 let kept: String = try folder.archive(data, as: "feedback-with-hidden-tests", suffix: ".zip")
-                folder.notices.add(.note, "the earlier feedback.zip may show hidden tests, so it is now \(kept)")
+                folder.notices.add(.archived, "the earlier feedback.zip may show hidden tests, so it is now \(kept)")
                 unlink(file)
             }
             for record in names.sorted().compactMap({ folder.record(of: $0, in: assignment) }) {
@@ -131,6 +132,6 @@ extension ClassGrades {
             let data = FileManager.default.contents(atPath: "\(folder.path)/\(name)\(suffix)"), data != new
         else { return }
         let kept = try folder.archive(data, as: "\(name)-\(earlier.prefix(200))", suffix: suffix)
-        folder.notices.add(.note, "the \(name) of \(earlier) is now \(kept)")
+        folder.notices.add(.archived, "the \(name) of \(earlier) is now \(kept)")
     }
 }

@@ -6,11 +6,13 @@ extension ClassGrades {
     /// The output of a dry run. It throws the same errors as `publish`, except those that depend on test results.
     /// - Throws: `Problem` if the gradebook or the feedback could not be written.
     package func preview() throws -> [String] {
-        var lines = generalNotices + changeNotices(.wouldChange) + chosenGrades.flatMap(\.report)
+        var lines: [Notice] =
+            unseen(generalNotices) + changeNotices(.wouldChange) + chosenGrades.flatMap { unseen($0.report, of: $0) }
         if options.writesFeedbackArchive { _ = try chosenGrades.map(ClassExports.feedbackSystem) }
         var totals: [String] = []
         let view: GradebookView = try GradebookView(self)
         if let gradebook = try Gradebook(self, view: view) {
+            lines += unseen(gradebook.report)
             for column in gradebook.columns where isChosen(column.grades.assignment) {
                 lines += gradebook.preview(column, log: view.log, overwrites: options.overwrites)
                 let worth: String = column.column.worth.map { ", which is worth \(decimalText($0)) points" } ?? ""
@@ -26,14 +28,16 @@ extension ClassGrades {
         let advice: String =
             "The page shows these changes. To write them into the sheets and the gradebook, run labs merge "
             + "\(folder.path) --to \(folder.path)"
-        return (changes + (changes.isEmpty ? [] : [Notice(.advice, advice)]) + generalNotices).arranged.map(\.capped)
+        return (changes + (changes.isEmpty ? [] : [Notice(.advice, advice)]) + unseen(generalNotices)).arranged.map(
+            \.capped)
     }
 
     /// The output of `publish`. Call it after the files are written, because writing them can add notices.
     func summary(of exports: ClassExports) -> [String] {
         var lines: [Notice] =
-            generalNotices + changeNotices(.changed) + (exports.gradebook?.report ?? []) + staleLines
-            + exports.advice.warnings
+            unseen(
+                generalNotices + changeNotices(.changed) + (exports.gradebook?.report ?? []) + staleLines
+                    + exports.advice.warnings)
         for grades in chosenGrades {
             var own: [Notice] = grades.report + (exports.notices[grades.assignment.key] ?? [])
             let mixed: String = grades.records.mixedInputs.joined(separator: " and ")
@@ -42,7 +46,7 @@ extension ClassGrades {
             }
             // The details of a whole term, or of grades that were listed before, would bury the rest.
             let showsDetails: Bool = chosen.count == 1 && (runsTests || changes[grades.assignment.key] == nil)
-            lines += own.filter { showsDetails || $0.kind.urgency != .detail }
+            lines += unseen(own, of: grades).filter { showsDetails || $0.kind.urgency != .detail }
                 .map { chosen.count > 1 ? $0.tagged(grades.name) : $0 }
         }
         // A hand-made gradebook also has the other assignments' columns, where a changed grade may not be entered.
@@ -59,6 +63,14 @@ extension ClassGrades {
         let last: String? = exports.advice.lastLine(after: lines)
         let rest: [String] = overview + lines.arranged + [last].compactMap(\.self)
         return table + rest.map { $0.capped.replacing("\n", with: " ") }
+    }
+
+    /// Leaves out the notes that an earlier command has shown, and remembers the others.
+    private func unseen(_ notices: [Notice], of grades: AssignmentGrades? = nil) -> [Notice] {
+        var seen: Set<Int> = Set(folder.state.notes ?? [])
+        defer { folder.state.notes = seen.sorted() }
+        let key: String = grades?.assignment.key ?? ""
+        return notices.filter { $0.kind.urgency != .note || seen.insert(crc32((key + $0.line).utf8)).inserted }
     }
 
     private var runsTests: Bool { options.testOptions != nil }

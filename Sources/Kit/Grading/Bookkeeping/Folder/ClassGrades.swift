@@ -21,6 +21,8 @@ package struct ClassGrades {
     private(set) var unfinished: Set<String> = []
     /// A notice for each input that is unused or missing.
     private(set) var notes: [Notice] = []
+    /// Names each student's new rows that can change the late hours which are left for later assignments.
+    private var newTimes: [String: String] = [:]
 
     /// Computes the grades from the folder's facts. Call `GradesFolder.adopt` first to apply `options` to them.
     /// - Parameter download: the submissions of the one chosen assignment, if its tests have not run yet.
@@ -66,12 +68,7 @@ package struct ClassGrades {
         }
         all.sort { $0.assignment.key < $1.assignment.key }
         notes += folder.retirementNotices + overlaps + (download == nil ? folder.shardsWithoutRecords : [])
-        if chosenGrades.contains(where: \.times.reliesOnCanvas) {
-            notes.add(
-                .note,
-                "work that Canvas did not mark LATE counts as on time, so check that the due date in Canvas "
-                    + "matches \(Course.fileName)")
-        }
+
         notes += lateHours.notes + uncountedLateHours + unusedHiddenPoints + unreadAdjustments(besides: users.keys)
         for (path, users) in users.sorted(by: { $0.key < $1.key }) {
             notes += adjustments[path]?.notices(for: users, among: assignments) ?? []
@@ -94,15 +91,15 @@ package struct ClassGrades {
         changes[grades.assignment.key] = last.map {
             list.changes(since: $0, cause: isRestored ? "the assignment is no longer superseded" : nil)
         }
-        let losses: [Loss] = losses(in: grades, since: last)
-        list.losses = losses.isEmpty || !list.hasRoster ? nil : losses
+        let surprises: [Surprise] = surprises(in: grades, as: list, since: last)
+        list.losses = surprises.isEmpty || !list.hasRoster ? nil : surprises
         lists[grades.assignment.key] = list
         notes += grades.questions
         // A hand-made gradebook has every assignment's column.
         let isRelevant: Bool =
             isChosen(grades.assignment) || grades.match.roster.system == .plain
             || changes[grades.assignment.key]?.isEmpty == false
-        if isRelevant, grades.questions.isEmpty { notes += Loss.report(losses, in: grades) }
+        if isRelevant, grades.questions.isEmpty { notes += Surprise.report(surprises, in: grades) }
         let fallen: Int = changes[grades.assignment.key]?.count(where: \.falls) ?? 0
         guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
         notes.add(
@@ -113,14 +110,22 @@ package struct ClassGrades {
                 + "the test, and give its points to those who failed it.")
     }
 
-    private func losses(in grades: AssignmentGrades, since last: GradeList?) -> [Loss] {
+    private mutating func surprises(in grades: AssignmentGrades, as list: GradeList, since last: GradeList?)
+        -> [Surprise]
+    {
         // A shard loses submissions to the others.
         guard let last, options.isWholeClass else { return [] }
         var history: RosterHistory? = folder.state.exports.rosters
         let isFresh: Bool = last.losses != nil && options.roster.flatMap { history?.add($0) }?.isFresh == true
-        return Loss.all(
-            in: grades, after: changes[grades.assignment.key] ?? [], earlier: last.losses ?? [],
-            gradebook: isFresh ? options.roster : nil)
+        var all: [Surprise] = Surprise.all(in: grades, as: list, since: last, gradebook: isFresh ? options.roster : nil)
+        for (index, own) in all.enumerated() { all[index].cause += newTimes[own.grade.student] ?? "" }
+        for grade in list.grades where grades.rules.lateHours != nil && !grade.values.rows.isEmpty {
+            for row in grade.rows(addedTo: last.grades.first { $0.student == grade.student })
+            where row.kind != .points && row.line > 0 {
+                newTimes[grade.student, default: ""] += ", after line \(row.line) of the adjustments for \(grades.name)"
+            }
+        }
+        return all
     }
 
     var chosenGrades: [AssignmentGrades] { all.filter { isChosen($0.assignment) } }

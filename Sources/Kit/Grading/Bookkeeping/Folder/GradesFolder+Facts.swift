@@ -45,7 +45,9 @@ extension GradesFolder {
         var facts = facts(of: assignment)
         // A later export may be another assignment's, whose groups mean nothing here.
         let shares: Bool = options.sharesWithTeams || !facts.hasRoster && options.roster?.sharesWithTeams == true
+        facts.download = options.download?.table ?? facts.download
         try adoptRoster(of: options, into: &facts, of: assignment, isAlone: count == 1)
+        if facts.teams == nil, facts.download != nil { facts.teams = try facts.students().flatMap(Teams.init) }
         // Discard the legacy grades once they can be recomputed. Late penalties, which are the steps without a reason,
         // need the course file for that.
         if let earlier = facts.earlier, !earlier.needsRoster,
@@ -92,7 +94,7 @@ extension GradesFolder {
     )
         throws
     {
-        guard let new = options.roster else { return }
+        guard let new = options.roster?.joined(with: facts.download) else { return }
         // Times differ between assignments, so a command for several assignments keeps their stored rosters.
         if isAlone || !facts.hasRoster {
             facts.setRoster(new.table)
@@ -112,7 +114,7 @@ extension GradesFolder {
             let others: String = moved.count > 1 ? " and \(counted(moved.count - 1, "other student"))" : ""
             notices.add(
                 .note,
-                "\(assignment.title) keeps its teams, although \(new.path) has another for "
+                "\(assignment.title) keeps its teams, although the new roster has another for "
                     + "\(new.shown([first]))\(others). If that roster is right for \(assignment.title), pass it to "
                     + "labs merge with --teams and --assignment \(assignment.key)")
         }
@@ -121,9 +123,9 @@ extension GradesFolder {
     /// Older folders do not say into which column they have exported, so this finds it in their stored rosters.
     func recallColumns() {
         for assignment in assignments where state.lists[assignment.key] != nil {
-            guard let own = facts[assignment.key], own.lastColumn == nil, let roster = try? own.students() else {
-                continue
-            }
+            guard let own = facts[assignment.key], own.lastColumn == nil, let roster = try? own.students(),
+                !roster.listsRepositories
+            else { continue }
             let column: GradeColumn? = try? GradeColumn(
                 in: roster, facts: own, assignment: name(of: assignment), allowsSubtitle: false)
             facts[assignment.key]?.lastColumn = column?.record

@@ -103,6 +103,7 @@ extension GradesFolder {
         merged.teams = merged.roster == own.roster ? own.teams : own.currentTeams ?? theirs.teams
         if merged.currentTeams == nil { merged.teams = theirs.currentTeams }
         merged.setRoster(merged.roster, remembering: rest.allRosters)
+        merged.download = merged.download ?? rest.download
         merged.lastColumn = own.lastColumn ?? theirs.lastColumn
         merged.column = merged.column ?? rest.column
         merged.sharesWithTeams = merged.sharesWithTeams == true || rest.sharesWithTeams == true

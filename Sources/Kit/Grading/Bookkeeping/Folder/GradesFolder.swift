@@ -21,6 +21,8 @@ package final class GradesFolder {
         var stale: [String: [String]]?
         /// The seeds that sheets have shown, by the assignment's key. Nil if there are none.
         var revealed: [String: [RevealedSeed]]?
+        /// Digests of the notes that have been shown. Nil in older folders.
+        var notes: [Int]?
     }
 
     private struct Stored {
@@ -231,7 +233,7 @@ package final class GradesFolder {
                     "\(name).csv is written anew by each run, so your copy is now \(kept). To change a "
                         + "grade, use \(Adjustments.fileName).")
             } else {
-                notices.add(.note, "the earlier \(name).csv is now \(kept)")
+                notices.add(.archived, "the earlier \(name).csv is now \(kept)")
             }
         }
         for file in [target, copy] { try Self.write(Data(text.utf8), to: file) }
@@ -242,7 +244,7 @@ package final class GradesFolder {
         guard let copy = ownFile("history/\(name).last") else { return }
         if let data = FileManager.default.contents(atPath: "\(path)/\(name).csv") {
             notices.add(
-                .note, "\(name).csv no longer applies, and is now \(try archive(data, as: name, suffix: ".csv"))")
+                .archived, "\(name).csv no longer applies, and is now \(try archive(data, as: name, suffix: ".csv"))")
         }
         for file in ["\(path)/\(name).csv", copy] { unlink(file) }
     }

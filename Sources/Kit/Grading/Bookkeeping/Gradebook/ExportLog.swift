@@ -11,6 +11,8 @@ struct ExportLog: Codable {
         var cell: GradeColumn.Cell = GradeColumn.Cell()
         /// Set while a change of the grade has not reached the course system.
         var change: Change?
+        /// True if the cell is not what an advised import should have made it.
+        var isBehind: Bool?
     }
 
     /// Nil in older folders.

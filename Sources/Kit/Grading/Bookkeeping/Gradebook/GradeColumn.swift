@@ -31,14 +31,11 @@ struct GradeColumn {
         var worth: Double?
         /// Whether the roster had it.
         var exists: Bool = false
+        /// Whether the roster said that it is worth 0 points. Nil in older records.
+        var isWorthless: Bool?
 
         func hasSameRequest(as other: Record) -> Bool { wanted == other.wanted && isChosen == other.isChosen }
 
-        func isIn(_ roster: Roster) -> Bool {
-            roster.header.contains {
-                $0 == title || number != nil && GradeColumn.number(in: $0, from: roster.system) == number
-            }
-        }
     }
 
     /// What course systems put into a cell that has no grade, normalised by `letters`.
@@ -73,7 +70,8 @@ struct GradeColumn {
         let number: String? = known?.number
         let letters: String = Self.name(wanted)
         let tests: [(String) -> Bool] = [
-            { number != nil && Self.number(in: $0, from: roster.system) == number }, { $0 == wanted },
+            { number != nil && Self.number(in: $0, from: roster.system) == number },
+            { known?.exists == true && $0 == known?.title }, { $0 == wanted },
             { Self.name($0) == letters },
         ]
         var matches: [Int] = []
@@ -93,9 +91,7 @@ struct GradeColumn {
         try self.init(in: roster, at: index, request: request, last: facts.lastColumn)
     }
 
-    init(in roster: Roster, at index: Int?, request: Record = Record(wanted: "", isChosen: false), last: Record? = nil)
-        throws
-    {
+    private init(in roster: Roster, at index: Int?, request: Record, last: Record?) throws {
         self.index = index
         system = roster.system
         let wanted: String = request.wanted
@@ -107,7 +103,8 @@ struct GradeColumn {
         lacksWorth = index.map { Self.isDamaged($0, in: roster, worth: worth, before: same?.worth) } == true
         record = Record(
             wanted: wanted, isChosen: request.isChosen, title: title, name: same?.name ?? Self.name(wanted),
-            number: number, worth: lacksWorth ? same?.worth : worth, exists: index != nil)
+            number: number, worth: lacksWorth || worth == 0 ? same?.worth : worth, exists: index != nil,
+            isWorthless: worth == 0)
         if let display = title.firstMatch(of: /\[Total Pts:[^\]]*[0-9] ([A-Za-z][^\]]*)\]/.ignoresCase())?.1,
             display.letters != "score"
         {
@@ -118,11 +115,9 @@ struct GradeColumn {
     }
 
     /// Whether grades that went into that column would now go elsewhere.
-    func differs(from last: Record, in roster: Roster) -> Bool {
+    func differs(from last: Record) -> Bool {
         if let number = last.number, record.number != nil { return number != record.number }
-        if last.exists, title != last.title, last.isIn(roster) { return true }
-        // An export of repositories never has a column for grades.
-        return name != last.name || last.exists && index == nil && !roster.kinds.contains(.repository)
+        return name != last.name || last.exists && (index == nil || Self.name(title) != Self.name(last.title))
     }
 
     func cell(of student: Roster.Student, log: inout ExportLog) -> Cell {
@@ -174,7 +169,7 @@ struct GradeColumn {
         guard roster.system == .canvas else { return false }
         guard let row = roster.pointsPossible, !row[column].isEmpty else { return true }
         guard let before, worth != before else { return false }
-        return worth == nil || zip(roster.header, row).contains { $1.isEmpty && number(in: $0, from: .canvas) != nil }
+        return zip(roster.header, row).contains { $1.isEmpty && number(in: $0, from: .canvas) != nil }
     }
 
     private static func worth(of column: Int, in roster: Roster) throws -> Double? {
@@ -197,7 +192,7 @@ struct GradeColumn {
                     + "\(text.debugDescription), which is ambiguous or not a number of points: export the roster "
                     + "again, or choose another column with --roster-column.")
         }
-        return worth > 0 ? worth : nil
+        return worth
     }
 
     /// Reads `100`, `100.00`, `100,00`, `1,000.00` and Blackboard's `22.00000`.

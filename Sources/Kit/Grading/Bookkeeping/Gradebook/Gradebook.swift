@@ -29,12 +29,16 @@ struct Gradebook {
     private(set) var report: [Notice] = []
     /// The column that each assignment's facts should remember, by its key.
     private(set) var records: [String: GradeColumn.Record] = [:]
+    /// Whether a chosen assignment is left out until the instructor names its column.
+    private(set) var lacksColumn: Bool = false
     let roster: Roster
     private let renaming: Renaming
     private(set) var export: GradebookExport
 
     var csv: String { export.csv }
-    var summary: String { export.summary + (roster.system == .moodle ? " of \(columns[0].grades.name)" : "") }
+    var summary: String {
+        export.summary + (roster.system == .moodle ? columns.map { " of \($0.grades.name)" }.joined() : "")
+    }
 
     /// - Returns: nil if no chosen assignment has a roster.
     /// - Throws: `Problem` if a column is not clear.
@@ -63,39 +67,38 @@ struct Gradebook {
         for other in others where !other.facts.hasRoster {
             report.add(.leftOut, "\(other.assignment.title) has no roster; run labs merge with --roster to add one")
         }
+        let all: [Column] = grades.all.compactMap { [roster] in
+            try? Column(grades: $0, column: GradeColumn(in: roster, for: $0))
+        }
         var columns: [Column] = []
-        for own in chosen + others.filter(\.facts.hasRoster).reversed() {
-            let column: GradeColumn = try GradeColumn(in: roster, for: own)
-            if let owner = columns.first(where: { $0.column.title == column.title }) {
+        for next in chosen + others.filter(\.facts.hasRoster).reversed() {
+            let own: Column = Column(grades: next, column: try GradeColumn(in: roster, for: next))
+            let isChosen: Bool = grades.isChosen(next.assignment)
+            let check: ColumnCheck = ColumnCheck(
+                own: own, roster: roster, isNamed: grades.options.column != nil && isChosen)
+            if let owner = columns.first(where: { $0.column.title == own.column.title }) {
                 report.add(
                     .leftOut,
-                    "\(own.name), because \(owner.grades.name) has \(column.shown). Give it a "
+                    "\(next.name), because \(owner.grades.name) has \(own.column.shown). Give it a "
                         + "--roster-column of its own.")
+            } else if !own.isEstablished, !own.column.record.isChosen,
+                let owner = all.first(where: { $0.isEstablished && $0.column.index == own.column.index })
+            {
+                throw Problem(
+                    "\(roster.path): \(own.column.shown) holds the grades of \(owner.grades.name). Pass "
+                        + "--roster-column with the title of the column for \(next.name).")
+            } else if let question = check.question {
+                report.append(question)
+                lacksColumn = lacksColumn || isChosen
             } else {
-                columns.append(Column(grades: own, column: column))
+                report += check.report(taken: Set(all.compactMap(\.column.index)))
+                records[next.assignment.key] = check.record
+                columns.append(own)
             }
         }
         self.columns = columns.sorted { $0.grades.assignment.key < $1.grades.assignment.key }
         renaming = Renaming(to: roster, from: view.rosters)
         export = GradebookExport(roster)
-        let all: [Column] = grades.all.compactMap { [roster] in
-            try? Column(grades: $0, column: GradeColumn(in: roster, for: $0))
-        }
-        let taken: Set<Int> = Set(all.compactMap(\.column.index))
-        for own in self.columns {
-            if !own.isEstablished, !own.column.record.isChosen,
-                let owner = all.first(where: { $0.isEstablished && $0.column.index == own.column.index })
-            {
-                throw Problem(
-                    "\(roster.path): \(own.column.shown) holds the grades of \(owner.grades.name). Pass "
-                        + "--roster-column with the title of the column for \(own.grades.name).")
-            }
-            let isNamed: Bool = grades.options.column != nil && grades.isChosen(own.grades.assignment)
-            let check: ColumnCheck = ColumnCheck(
-                own: own, roster: roster, taken: taken, log: view.log, isNamed: isNamed)
-            report += check.report
-            records[own.grades.assignment.key] = check.record
-        }
     }
 
     /// The warnings of a dry run about a column.
@@ -103,14 +106,14 @@ struct Gradebook {
         var log = log
         log.apply(renaming, in: own.column.name)
         let match = own.grades.match
-        let kept = match.submissions.keys.sorted().compactMap { index -> Notice? in
+        return match.submissions.keys.sorted().compactMap { index -> Notice? in
             guard let student = row(of: index, in: own.grades).map({ roster.students[$0] }) else { return nil }
             guard let cell = log[student.shown, in: own.column.name]?.cell, let text = cell.text,
                 !cell.mayBeReplaced(overwriting: overwrites)
             else { return nil }
             return Notice(.kept, "\(student.shown) has \(text) in the gradebook, which labs did not write")
         }
-        return report + kept
+
     }
 
     /// Enters the grades.
@@ -141,15 +144,20 @@ struct Gradebook {
                 // If most are absent, the roster is more likely to be the wrong one.
                 let kind: Notice.Kind =
                     absent.count <= outcomes.count && students.allSatisfy(roster.lacks) ? .dropped : .leftOut
-                report.add(kind, "\(roster.path) has no row for the \(own.grades.name) of \(names)")
+                report.add(
+                    kind,
+                    "\(kind == .dropped ? "the roster" : roster.path) has no row for the \(own.grades.name) of \(names)"
+                )
             }
             log.apply(renaming, in: own.column.name)
             let match: RosterMatch = own.grades.match
             let ungraded: [Int] = match.roster.students.indices.filter {
-                own.grades.outcomes[$0] == nil && match.submissions[$0]?.contains(where: \.isWaiting) != true
+                own.grades.outcomes[$0] == nil && !own.grades.disputed.contains($0)
+                    && match.submissions[$0]?.contains(where: \.isWaiting) != true
             }
             lines[assignment.key] = export.fill(
                 own.column, with: outcomes, ungraded: Set(ungraded.compactMap { row(of: $0, in: own.grades) }),
+                disputed: Set(own.grades.disputed.compactMap { row(of: $0, in: own.grades) }),
                 maximum: maxima.first ?? 0, log: &log, overwrites: overwriting.contains(assignment))
             // A student without a row has probably left, so one request is enough.
             for outcome in absent.compactMap({ own.grades.outcomes[$0] })

@@ -11,6 +11,8 @@ struct GradebookExport {
         var cells: [Int: String] = [:]
         /// The students whose cells `--overwrite` would fill.
         var protected: Set<Int> = []
+        /// The students whose cells somebody may have raised on purpose. Only a new roster settles that.
+        var lowered: Set<Int> = []
         /// What the course system holds in the cells that get no grade.
         var kept: [Int: String] = [:]
         /// The changed grades that the file cannot enter; nil for one that is withdrawn.
@@ -33,11 +35,13 @@ struct GradebookExport {
     /// - Parameters:
     ///   - outcomes: by the index on the roster.
     ///   - ungraded: the students who have no grade, and wait for none.
+    ///   - disputed: the students who wait for the choice of a submission.
     ///   - maximum: what the assignment is worth here.
     ///   - overwrites: whether numbers that somebody else entered are replaced.
     /// - Returns: warnings for the instructor.
     mutating func fill(
-        _ column: GradeColumn, with outcomes: [Int: Outcome], ungraded: Set<Int>, maximum: Int, log: inout ExportLog,
+        _ column: GradeColumn, with outcomes: [Int: Outcome], ungraded: Set<Int>, disputed: Set<Int>, maximum: Int,
+        log: inout ExportLog,
         overwrites: Bool
     ) -> [Notice] {
         var filled = Filled(column: column, maximum: maximum)
@@ -56,6 +60,7 @@ struct GradebookExport {
                     report.add(.replaced, "\(student.shown): \(old) will become no grade")
                     continue
                 }
+                if disputed.contains(index) { continue }
                 if ungraded.contains(index), cell.isOwn || hasChanged { filled.gaps[index] = .some(nil) }
                 if cell.isOwn {
                     let remedy: String =
@@ -83,14 +88,22 @@ struct GradebookExport {
                 guard cell.mayBeReplaced(overwriting: overwrites) else {
                     if cell.isNumber { filled.protected.insert(index) }
                     if hasChanged { filled.gaps[index] = new }
-                    let remedy = cell.isNumber ? "pass --overwrite" : "clear the cell"
+                    let remedy: String =
+                        roster.system == .canvas && old.letters == "na"
+                        ? "Canvas takes no grade until you assign that student the work, or post anonymous grades"
+                        : "to accept it, give that grade in \(Adjustments.fileName); to enter \(new), "
+                            + (cell.isNumber ? "pass --overwrite" : "clear the cell")
                     report.add(
-                        .kept,
-                        "\(student.shown) has \(old) in the gradebook, which labs did not write; to accept it, "
-                            + "give that grade in \(Adjustments.fileName); to enter \(new), \(remedy)")
+                        .kept, "\(student.shown) has \(old) in the gradebook, which labs did not write; \(remedy)")
                     continue
                 }
-                if column.index != nil || cell.isManual {
+                if cell.isManual || entry.isBehind == true, Double(new) ?? .infinity < Double(old) ?? 0 {
+                    if cell.isOwn { filled.lowered.insert(index) }
+                    report.add(
+                        .lowered,
+                        "\(student.shown) has \(old) in the gradebook, which will become \(new); to keep it, give "
+                            + "that grade in \(Adjustments.fileName)")
+                } else if column.index != nil || cell.isManual {
                     report.add(.replaced, "\(student.shown): \(old) will become \(new)")
                 }
             }
@@ -113,7 +126,7 @@ struct GradebookExport {
             for (index, student) in roster.students.enumerated() {
                 log[student.shown, in: filled.column.name]?.change = nil
                 let text: String? = filled.cells[index]
-                guard text != nil || filled.kept[index] == nil else { continue }
+                guard text != nil || filled.kept[index] == nil, !filled.lowered.contains(index) else { continue }
                 log[student.shown, in: filled.column.name] = ExportLog.Entry(
                     cell: .init(text: text, isOwn: text != nil))
             }
@@ -145,7 +158,10 @@ struct GradebookExport {
         var rows = [row(roster.header, \.column.title)]
         if roster.system == .canvas {
             let start = ["Points Possible"] + roster.header.dropFirst().map { _ in "" }
-            rows.append(row(start) { decimalText($0.column.worth ?? Double($0.maximum)) })
+            rows.append(
+                row(start) {
+                    $0.column.record.isWorthless == true ? "0" : decimalText($0.column.worth ?? Double($0.maximum))
+                })
         }
         for (index, student) in roster.students.enumerated()
         where roster.system == .plain || columns.contains(where: { $0.cells[index] != nil }) {

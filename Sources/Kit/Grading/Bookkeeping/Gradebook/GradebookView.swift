@@ -121,10 +121,10 @@ struct GradebookView {
             }
             log[student.shown, in: column.name]?.cell = cell
             guard graded.contains(row), !cell.isManual, cell.text != known.cell.text else { continue }
-            if cell.text != log.lastValue(of: student.shown, in: column.name) || cell.text == nil {
-                unimported.insert(grades.assignment.key)
-                if known.cell.isOwn { behind.append(row) }
-            }
+            let lacksExport: Bool = cell.text != log.lastValue(of: student.shown, in: column.name) || cell.text == nil
+            log[student.shown, in: column.name]?.isBehind = lacksExport
+            if lacksExport { unimported.insert(grades.assignment.key) }
+            if lacksExport, known.cell.isOwn { behind.append(row) }
         }
         // Nobody clears a whole column by hand.
         guard !behind.isEmpty, !isEmpty else { return }

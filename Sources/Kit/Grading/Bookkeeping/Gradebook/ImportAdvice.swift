@@ -36,11 +36,17 @@ struct ImportAdvice {
         warnings = missing.map { Notice(.stale, "\(lack($0))") } + view.report
         // The next command replaces the file, so its own columns stay pending unless it is imported now.
         pending = due.map(\.assignment.key)
-        let start: String = gradebook.map { "\($0.summary); " } ?? ""
+        let start: String = gradebook.map { $0.columns.isEmpty ? "" : "\($0.summary); " } ?? ""
+        let questions: [Notice.Kind] = gradebook?.columns.flatMap(\.grades.questions).map(\.kind) ?? []
         if !grades.unfinished.isDisjoint(with: exported) {
             conclusion = "\(start)\(file) is not ready, because grading is unfinished"
-        } else if gradebook?.columns.contains(where: { !$0.grades.questions.isEmpty }) == true {
-            conclusion = "\(start)\(file) is not ready; settle each line \"undecided\" above, and repeat this command"
+        } else if gradebook?.lacksColumn == true {
+            conclusion = "\(start)\(file) is not ready; name the column as the line \"column\" above says"
+            warnings = view.report
+        } else if let kind = questions.first {
+            let task: String = kind == .duplicate ? "choose one submission for" : "settle"
+            conclusion =
+                "\(start)\(file) is not ready; \(task) each line \"\(kind.label)\" above, and repeat this command"
         } else if let index = missing.firstIndex(where: { hasChanged($0) || grades.isChosen($0.assignment) }) {
             conclusion = start + lack(missing[index])
             warnings.remove(at: index)

@@ -26,6 +26,11 @@ struct AssignmentGrades {
     private(set) var report: [Notice] = []
     /// The sheets by submission name, with the current points and each student's adjusted result.
     private var sheets: [String: ScoreSheet] = [:]
+    /// The students whose submissions give different grades.
+    private(set) var disputed: Set<Int> = []
+    /// The students that the instructor named for submissions.
+    private var corrections: [String: [Int]] = [:]
+
     /// Each team's name and a digest of its members, by its name.
     private var teams: [String: String] = [:]
 
@@ -55,12 +60,13 @@ struct AssignmentGrades {
                 sharesWithTeams: facts.sharesWithTeams == true,
                 dropped: facts.dropped(from: roster))
             report = roster.report + (corrections?.report ?? [])
+            self.corrections = corrections?.students ?? [:]
         } else {
             match = RosterMatch(withoutRoster: submissions)
         }
         let found: Adjustments.Selection =
             try adjustments?.rows(of: assignment, in: match.roster, known: known) ?? .init()
-        times = SubmissionTimes(match, receipts: facts.times ?? [:], rules: rules, adjustments: found)
+        times = try SubmissionTimes(match, facts: facts, rules: rules, adjustments: found)
         for submission in submissions {
             sheets[submission.name] = submission.record.map(rules.sheet)
             sheets[submission.name]?.outcomes = nil
@@ -73,17 +79,39 @@ struct AssignmentGrades {
             teams[name] = "\(name):\(crc32(ids.joined(separator: "\n").utf8))"
         }
         var results: [Notice] = []
-        self.lateHours.begin(assignment, roster: match.roster, rules: rules)
+        self.lateHours.begin(assignment, roster: match.roster, rules: rules, rows: found.rows)
         for student in match.roster.students.indices {
-            results += try grade(student, rows: found.rows[student] ?? [], maximum: maximum)
+            results += try grade(student, adjustedBy: found, maximum: maximum)
         }
-        report += found.report + times.report + match.report + match.absences(besides: outcomes.keys) + results
+        report +=
+            found.report + times.report + match.report
+            + match.duplicates(of: Set(match.attempts.keys).subtracting(disputed))
+        report += match.absences(besides: outcomes.keys) + results
+    }
+
+    /// Digests of what decides whose a submission is, by the name that explains a changed grade.
+    var matchInputs: [String: Int] {
+        let roster: Roster = match.roster
+        let teams: [String] = roster.students.compactMap { own in
+            (own.team ?? own.value(.repository)).map { own.shown + $0 }
+        }
+        let texts: [String: [String]] = [
+            "the roster": roster.students.map(\.shown), "the teams": teams + ["\(facts.sharesWithTeams == true)"],
+            MatchingFile.name: corrections.map { $0 + roster.shown($1) },
+        ]
+        return texts.mapValues { crc32($0.sorted().joined().utf8) }
     }
 
     /// What the instructor must decide before these grades are imported.
     var questions: [Notice] {
         match.departures.questions(about: match, sharesWithTeams: facts.sharesWithTeams == true)
             .map { Notice(.undecided, "\(name): \($0)") }
+            + match.duplicates(of: disputed).map {
+                Notice(
+                    .duplicate,
+                    "\(name): \($0.text), which give different grades. Give all but one to nobody in "
+                        + "\(MatchingFile.name).")
+            }
     }
 
     /// The records as reports show them.
@@ -115,7 +143,8 @@ struct AssignmentGrades {
     /// Computes one student's grade. Only a fully graded submission counts, so a refused one never gets an automatic
     /// zero.
     /// - Returns: the lines that report the result.
-    private mutating func grade(_ index: Int, rows: [Adjustments.Row], maximum: Int) throws -> [Notice] {
+    private mutating func grade(_ index: Int, adjustedBy file: Adjustments.Selection, maximum: Int) throws -> [Notice] {
+        let rows: [Adjustments.Row] = file.rows[index] ?? []
         let student = match.roster.students[index].shown
         let own = match.submissions[index] ?? []
         guard !own.isEmpty || !rows.isEmpty || facts.earlier != nil else { return [] }
@@ -123,6 +152,8 @@ struct AssignmentGrades {
         let hours: LateHoursLedger.Balance? = rules.lateHours == nil ? nil : lateHours.balance(of: index)
         var all: [Outcome] = []
         var inputs: [String: String] = [:]
+        // Moodle's extension and the team's time are in no line of the file.
+        var implied: [Adjustments.Row] = []
         for submission in own.isEmpty ? [nil] : own.map(Optional.some) {
             let sheet = submission.flatMap { sheets[$0.name] }
             let total = sheet?.totals.total
@@ -138,6 +169,7 @@ struct AssignmentGrades {
                 let adjuster = try times.adjuster(of: index, for: submission, rows: rows, lateHours: hours)
                 all.append(adjuster.outcome(earned: earned, maximum: total?.worth ?? maximum))
                 found.merge(adjuster.inputs, uniquingKeysWith: +)
+                implied = adjuster.rows.filter { $0.line == 0 }
                 // The download's time has not changed when an adjustment stops replacing it.
                 let time: String = ScoreAdjuster.timeInput
                 found[time] = found[time] ?? submission?.author.time.flatMap { Timestamp($0) }?.description
@@ -162,18 +194,20 @@ struct AssignmentGrades {
             ListedGrade(
                 match.roster.students[index], outcome: outcomes[index], of: own,
                 sheet: agree || ungraded != nil ? sheet : nil,
-                maximum: maximum, inputs: inputs))
+                maximum: maximum, inputs: inputs,
+                rows: (file.allRows[index, default: []] + implied).map { .init($0, in: match.roster) }))
         var lines: [Notice] = []
         if own.contains(where: \.isWaiting) {
             lines.add(.notGradedYet, "\(student)")
+        } else if !agree, !isPending, match.roster.table != nil {
+            disputed.insert(index)
         } else if facts.hasRoster, outcomes[index] == nil, !isPending, index != match.roster.testStudent, let sheet {
-            let duplicates = "the duplicates have different scores, so remove all but one"
-            lines.add(.noGrade, "\(student): \(ungraded == nil ? duplicates : sheet.status.rawValue)")
+            lines.add(.noGrade, "\(student): \(sheet.status.rawValue)")
         }
         guard !all[0].steps.isEmpty else { return lines }
         let steps = all[0].steps.map { $0.line() }.joined(separator: "; ")
         let left: String = all[0].lateHours.map { "; \(counted($0.left, "late hour")) left" } ?? ""
-        let isUnapplied: Bool = all[0].result == nil && !all[0].isExcused && rows.contains { $0.change.isPoints }
+        let isUnapplied: Bool = all[0].result == nil && !all[0].isExcused && rows.contains { $0.change.kind == .points }
         let result: String = "\(student): \(steps); result: \(all[0].resultText)\(left)"
         if !isPending { return lines + [Notice(isUnapplied ? .unapplied : .adjusted, result)] }
         return [Notice(.adjusted, "\(student): \(all[0].steps.compactMap(\.reason).joined(separator: "; "))\(left)")]

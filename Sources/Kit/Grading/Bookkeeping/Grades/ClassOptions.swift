@@ -6,6 +6,8 @@ package struct ClassOptions {
     /// The labs and parts that the kit has.
     package var names: [String]
     package var roster: Roster?
+    /// Classroom 50's `scores.csv`, if the class folder has one.
+    package var download: Roster?
     /// The title of the gradebook's column.
     package var column: String?
     /// The paths of the matching file and the adjustments file.

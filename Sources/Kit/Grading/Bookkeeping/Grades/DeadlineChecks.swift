@@ -10,15 +10,16 @@ struct DeadlineChecks {
 
     private let match: RosterMatch
     private let rules: CourseRules
-    private let standingExtensions: [Int: Adjustments.Row]
+    /// Each student's rows, with those that others override.
+    private let allRows: [Int: [Adjustments.Row]]
     /// By the submission's name.
     private var teams: [String: [Member]] = [:]
     private var lines: [Notice] = []
 
-    init(_ match: RosterMatch, rules: CourseRules, standingExtensions: [Int: Adjustments.Row]) {
+    init(_ match: RosterMatch, rules: CourseRules, allRows: [Int: [Adjustments.Row]]) {
         self.match = match
         self.rules = rules
-        self.standingExtensions = standingExtensions
+        self.allRows = allRows
     }
 
     var report: [Notice] { lines + teams.values.flatMap(differences).sorted() }
@@ -53,7 +54,10 @@ struct DeadlineChecks {
     }
 
     private mutating func checkStandingExtension(of member: Member) {
-        guard member.isLate, !member.hasOwnExtension, let row = standingExtensions[member.student],
+        let row: Adjustments.Row? = allRows[member.student]?.last {
+            $0.change.isExtension && $0.assignment == nil && $0.isPersonal(in: match.roster)
+        }
+        guard member.isLate, !member.hasOwnExtension, let row,
             let standing = try? ScoreAdjuster(
                 "", rows: [row], time: nil, isMarkedLate: false, policy: rules.policy, zone: rules.zone,
                 lateHours: nil),

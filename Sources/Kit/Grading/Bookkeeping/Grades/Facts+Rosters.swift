@@ -13,7 +13,7 @@ extension Facts {
     /// - Parameter passed: the command's roster, which need not be read again.
     func students(passed: Roster? = nil) throws -> Roster? {
         let read: Roster? = try roster == passed?.table ? passed : roster.map(Roster.init)
-        return read.map { teams?.applied(to: $0) ?? $0 }
+        return read.map { $0.joined(with: download) }.map { teams?.applied(to: $0) ?? $0 }
     }
 
     /// Adds the students who joined later, if they have submitted or an adjustment of this assignment names them.

@@ -22,6 +22,8 @@ struct Facts: Codable, Equatable {
 
     /// Lists the students, their teams, and in some systems their submission times and extensions.
     var roster: CSVTable?
+    /// Classroom 50's list in the class folder. It gives the times and the groups that the roster lacks.
+    var download: CSVTable?
     /// The rows of replaced rosters whose students have left, or have another name or ID now. Nil if there are none.
     var formerRosters: [CSVTable]?
     /// The title of the gradebook's column; nil for the default.

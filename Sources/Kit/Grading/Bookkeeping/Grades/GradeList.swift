@@ -10,8 +10,8 @@ struct GradeList: Codable {
         let isScaled: Bool
         /// Whether the grade is a smaller share of its maximum than before.
         let falls: Bool
-        /// Nil unless the grade fell or vanished without an explanation.
-        let loss: Loss?
+        /// Nil unless the change needs a check.
+        let surprise: Surprise?
 
         /// The values that differ, and why.
         var text: String {
@@ -37,8 +37,10 @@ struct GradeList: Codable {
     var wasSuperseded: Bool?
     /// True for a shard, which may lack a student's last attempt. A merge does not compare grades with such a list.
     var isPartial: Bool?
-    /// Those that still need attention; nil if there are none.
-    var losses: [Loss]?
+    /// The changes, up or down, that still need a check; nil if there are none.
+    var losses: [Surprise]?
+    /// `AssignmentGrades.matchInputs`. Nil in the lists of an earlier version.
+    private let matchInputs: [String: Int]?
 
     init(_ grades: AssignmentGrades) {
         // Ignore an ambiguous column here, because `Gradebook` reports it.
@@ -48,6 +50,7 @@ struct GradeList: Codable {
         submissions = grades.submissions.map(\.name)
         hasRoster = grades.facts.hasRoster
         rules = grades.rules
+        matchInputs = grades.matchInputs
     }
 
     mutating func apply(_ renaming: Renaming) {
@@ -82,6 +85,7 @@ struct GradeList: Codable {
         }
         pairs += olds.map { ($0, nil) } + news.map { (nil, $0) }
         let common = Set(submissions).intersection(before.submissions)
+        let rematched: [String] = (matchInputs ?? [:]).filter { before.matchInputs?[$0] ?? $1 != $1 }.keys.sorted()
         // If the gradebook column rescales points and its earlier maximum is unknown, assume that the maximum is
         // unchanged.
         let scales: Bool = grades.contains { $0.maximum ?? worth != worth }
@@ -89,69 +93,20 @@ struct GradeList: Codable {
         return pairs.compactMap { old, new -> Change? in
             let cells: [String?] = [old?.cell(worth: oldWorth), new?.cell(worth: worth)]
             guard old?.value != new?.value || cells[0] != cells[1], new?.isPending != true else { return nil }
-            let cause: String = cause ?? Self.cause(old, new, common: common)
-            let isLower: Bool = old?.isAbove(new) == true
+            let difference: GradeDifference = GradeDifference(old: old, new: new, common: common, rematched: rematched)
+            let direction: Notice.Kind? = old?.value == nil ? nil : old?.direction(to: new)
             // Without a roster, a list holds the scores of submissions, which need not be any student's.
-            let loss: Loss? = old.flatMap {
-                isLower && before.hasRoster == hasRoster && !Self.isExplained($0, new, common: common)
-                    ? Loss(grade: $0, cause: cause) : nil
-            }
+            var earlier: ListedGrade? =
+                direction != nil && before.hasRoster == hasRoster && !difference.isExplained ? old : nil
+            if let new { earlier?.student = new.student }
             return Change(
                 student: (new ?? old)?.student ?? "",
                 submission: (new ?? old)?.submissions.joined(separator: " and ") ?? "", old: old?.shown ?? "no grade",
-                new: new?.shown ?? "no grade", cause: cause,
-                cells: cells.map { $0 ?? "no grade" }, isScaled: cells != [old, new].map { $0?.cell(worth: nil) },
-                falls: isLower && new?.value != nil, loss: loss)
+                new: new?.shown ?? "no grade", cause: cause ?? difference.cause, cells: cells.map { $0 ?? "no grade" },
+                isScaled: cells != [old, new].map { $0?.cell(worth: nil) },
+                falls: direction == .fell && new?.value != nil,
+                surprise: earlier.map { Surprise(grade: $0, cause: difference.cause + difference.missingRows) })
         }.sorted { ($0.student, $0.submission) < ($1.student, $1.submission) }
     }
 
-    /// Whether a new run, an adjustment or a change of points accounts for a different grade.
-    private static func isExplained(_ old: ListedGrade, _ new: ListedGrade?, common: Set<String>) -> Bool {
-        guard let new else { return old.submissions.isEmpty }
-        if old.submissions != new.submissions {
-            let moved: Set<String> = Set(old.submissions).symmetricDifference(new.submissions)
-            return !common.isSuperset(of: new.submissions)
-                && (moved.isDisjoint(with: common) || old.account == new.account)
-        }
-        func differs(_ input: String) -> Bool { old.inputs[input] ?? new.inputs[input] != new.inputs[input] }
-        if differs(GradeRecord.Basis.submissionInput) { return true }
-        // An appeal or a new run must not hide a penalty that comes from elsewhere.
-        if new.hasHigherPenalty(than: old) {
-            let lateness: [String] = [ScoreAdjuster.policyInput, ScoreAdjuster.timeInput, ScoreAdjuster.hoursInput]
-            if lateness.contains(where: differs) || new.hasFirstTime(since: old) { return false }
-            let shared: String = ScoreAdjuster.teamTimeInput
-            // A team's time follows its members, or else their adjustments.
-            if old.inputs[shared] != new.inputs[shared] { return !differs(ListedGrade.teamInput) }
-        }
-        if old.earned != new.earned { return true }
-        // A team's rows follow its name.
-        let names: [Substring?] = [old, new].map { $0.inputs[ListedGrade.teamInput]?.prefix { $0 != ":" } }
-        return differs(ScoreAdjuster.adjustmentsInput) && names[0] ?? names[1] == names[1]
-    }
-
-    /// - Parameter common: the submissions that were in the class folder both times.
-    private static func cause(_ old: ListedGrade?, _ new: ListedGrade?, common: Set<String>) -> String {
-        let moved = Set(old?.submissions ?? []).symmetricDifference(new?.submissions ?? [])
-        if !moved.isDisjoint(with: common) {
-            guard let new, old?.account == new.account, !moved.isSubset(of: common) else {
-                return "the roster, the teams or the matching changed"
-            }
-            return common.isSuperset(of: new.submissions) ? "the later attempt was removed" : "there is a new attempt"
-        }
-        if !moved.isEmpty {
-            return new?.submissions.isEmpty ?? true ? "it is no longer in the class folder" : "the submission changed"
-        }
-        guard let old, let new else { return "the adjustments or the roster changed" }
-        if old.value == new.value { return "the gradebook's maximum changed" }
-        if old.earned == ScoreSheet.Status.incomplete.rawValue { return "its grading has finished" }
-        var changed: [String] = new.inputs.filter { old.inputs[$0.key] ?? $0.value != $0.value }.keys.sorted()
-        if new.hasFirstTime(since: old) { changed.append(ScoreAdjuster.timeInput) }
-        let shared: String = ScoreAdjuster.teamTimeInput
-        if changed.isEmpty, old.inputs[shared] == nil, new.inputs[shared] != nil { return "\(shared) now applies" }
-        if (old.inputs[shared] == nil) != (new.inputs[shared] == nil) { changed.append(shared) }
-        if changed.isEmpty, new.submissions.isEmpty { return "the points changed" }
-        // With the same inputs and the same earned score, only an earlier kit's count of the time can differ.
-        if changed.isEmpty, old.earned == new.earned { return "lateness is now counted in elapsed hours" }
-        return changed.isEmpty ? "the tests ran again" : changed.joined(separator: " and ") + " changed"
-    }
 }

@@ -7,6 +7,8 @@ struct LateHoursLedger {
         let hours: Outcome.LateHours
         /// The hours that an overlapping assignment has already spent on the same lateness.
         let prepaid: Int
+        /// The part of the budget that an adjustment adds.
+        let extra: Int
     }
 
     private struct Account {
@@ -18,6 +20,8 @@ struct LateHoursLedger {
         var hours: [String: Int] = [:]
         /// `hours`, including the prepaid ones.
         var covered: [String: Int] = [:]
+
+        var extra: Int = 0
 
         var used: Int { hours.values.reduce(0, +) }
     }
@@ -45,7 +49,7 @@ struct LateHoursLedger {
     var isEmpty: Bool { assignments.isEmpty }
 
     /// Finds or opens an account for each student of the next assignment.
-    mutating func begin(_ assignment: Assignment, roster: Roster, rules: CourseRules) {
+    mutating func begin(_ assignment: Assignment, roster: Roster, rules: CourseRules, rows: [Int: [Adjustments.Row]]) {
         guard let budget = rules.lateHours else { return }
         overlapping = zip(assignments, self.rules)
             .filter { !$0.parts(sharedWith: assignment).isEmpty && $1.isDue(with: rules) }.map(\.0.key)
@@ -67,6 +71,7 @@ struct LateHoursLedger {
         firstNew = accounts.count
         for (row, student) in roster.students.enumerated() where row != roster.testStudent {
             var account: Account = Account(student: student, isFromRoster: roster.table != nil)
+            account.extra = rows[row]?.compactMap(\.change.hours).first ?? 0
             guard let index = current[row] else {
                 current[row] = accounts.count
                 accounts.append(account)
@@ -81,9 +86,10 @@ struct LateHoursLedger {
     /// - Parameter student: an index into the current assignment's roster.
     func balance(of student: Int) -> Balance {
         let account: Account? = current[student].map { accounts[$0] }
+        let extra: Int = account?.extra ?? 0
         return Balance(
-            hours: Outcome.LateHours(budget: budget, usedBefore: account?.used ?? 0),
-            prepaid: overlapping.compactMap { account?.covered[$0] }.max() ?? 0)
+            hours: Outcome.LateHours(budget: budget + extra, usedBefore: account?.used ?? 0),
+            prepaid: overlapping.compactMap { account?.covered[$0] }.max() ?? 0, extra: extra)
     }
 
     mutating func spend(_ hours: Int, of student: Int) {
@@ -104,14 +110,17 @@ struct LateHoursLedger {
         let header: [String] = ["student"] + columns.map { isAmbiguous ? $0.key : $0.title } + ["used", "left"]
         let rows: [[String]] = accounts.sorted { $0.student.shown < $1.student.shown }.map { account in
             let hours: [String] = columns.map { account.hours[$0.key].map(String.init) ?? "" }
-            return [account.student.shown] + hours + ["\(account.used)", "\(max(0, budget - account.used))"]
+            return [account.student.shown] + hours + [
+                "\(account.used)", "\(max(0, budget + account.extra - account.used))",
+            ]
         }
         return CSV.text(of: [header] + rows)
     }
 
     var summary: String {
         "\(accounts.count { $0.used > 0 }) of \(counted(accounts.count, "student")) used some, and "
-            + "\(accounts.count { $0.used >= budget }) used all \(budget)"
+            + "\(accounts.count { $0.used >= budget + $0.extra }) used all "
+            + (accounts.contains { $0.extra > 0 } ? "of theirs" : "\(budget)")
     }
 
     // MARK: - Finding a student on another roster

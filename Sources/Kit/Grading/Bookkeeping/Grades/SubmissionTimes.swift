@@ -5,10 +5,11 @@ import Grading
 struct SubmissionTimes {
     /// The stored receipts and the new ones from the roster, by submission name.
     private(set) var receipts: [String: [Facts.Receipt]]
-    /// Whether some work counts as punctual only because Canvas did not mark it `LATE`.
-    private(set) var reliesOnCanvas: Bool = false
+
     private var checks: DeadlineChecks
     private let match: RosterMatch
+    /// The roster or the download that gives the times. Its rows have their own repositories, not those of the teams.
+    private let source: Roster
     private let rules: CourseRules
     private let students: Set<String>
     private let timeColumn, statusColumn, dueColumn: Int?
@@ -19,23 +20,21 @@ struct SubmissionTimes {
     private var givenTimes: [String: [Timestamp]] = [:]
     private var lines: [Notice] = []
     private var withoutTime: Set<Int> = []
-    private var overridesRoster: Bool = false
 
-    init(
-        _ match: RosterMatch, receipts: [String: [Facts.Receipt]], rules: CourseRules,
-        adjustments: Adjustments.Selection
-    ) {
+    init(_ match: RosterMatch, facts: Facts, rules: CourseRules, adjustments: Adjustments.Selection) throws {
         self.match = match
-        self.receipts = receipts
+        receipts = facts.times ?? [:]
         self.rules = rules
-        checks = DeadlineChecks(match, rules: rules, standingExtensions: adjustments.standingExtensions)
+        checks = DeadlineChecks(match, rules: rules, allRows: adjustments.allRows)
         let roster = match.roster
         students = Set(roster.students.map(\.shown))
-        timeColumn = roster.timeColumn
+        let table: CSVTable? = roster.timeColumn == nil ? facts.download : roster.listsRepositories ? roster.table : nil
+        source = try table.map(Roster.init) ?? roster
+        timeColumn = source.timeColumn
         statusColumn = roster.system == .moodle ? roster.index(of: "status") : nil
         dueColumn = roster.system == .moodle ? roster.index(of: "duedate") : nil
         hasOverrides = dueColumn.map { column in Set(roster.students.map { $0.cells[column] }).count > 1 } ?? false
-        dates = DateOrder(of: roster.table, columns: [timeColumn, dueColumn].compactMap(\.self))
+        dates = DateOrder(of: source.table, columns: [timeColumn, dueColumn].compactMap(\.self))
         lines = [dates.note].compactMap(\.self)
         // The time belongs to the submission, so it outlasts the member whose row gives it.
         givenTimes = match.departures.members.mapValues { former in
@@ -49,16 +48,7 @@ struct SubmissionTimes {
     }
 
     /// Warnings for the instructor.
-    var report: [Notice] {
-        let doubt: Notice =
-            Notice(
-                .check,
-                "the exports disagree about unchanged work, so the earlier time counts. If an earlier export was "
-                    + "wrong, repeat this command with --reset-times. If the work was only handed in again, do "
-                    + "nothing, or settle its time in \(Adjustments.fileName), with the kind submitted.")
-        return (lines + checks.report).distinct + (overridesRoster ? [doubt] : [])
-            + (withoutTime.isEmpty ? [] : [missingTimes])
-    }
+    var report: [Notice] { (lines + checks.report).distinct + (withoutTime.isEmpty ? [] : [missingTimes]) }
 
     /// A missing time needs attention only where times are usually given.
     private var missingTimes: Notice {
@@ -90,8 +80,7 @@ struct SubmissionTimes {
             rows.append(
                 .init(line: 0, student: "", assignment: nil, change: .submitted(time), reason: "the team's time"))
         }
-        let isNeeded = rules.policy.deadline != nil && !rows.contains(where: \.change.isTime)
-        let time = try submission.flatMap { try self.time(of: $0, isNeeded: isNeeded) }
+        let time = try submission.flatMap { try self.time(of: $0, isGiven: rows.contains(where: \.change.isTime)) }
         if !rows.contains(where: \.change.isExtension) {
             rows += try granted(to: student, status: status, time: time)
         } else if rules.policy.deadline == nil {
@@ -108,7 +97,14 @@ struct SubmissionTimes {
             // A name that was matched by its words fits Canvas's pattern only by chance.
             let isFromCanvas: Bool =
                 submission.author.system == .canvas && match.matches[submission.name]?.first?.status != .byWords
-            if isFromCanvas { reliesOnCanvas = true } else { withoutTime.insert(index) }
+            if isFromCanvas {
+                lines.add(
+                    .note,
+                    "work that Canvas did not mark LATE counts as on time, so check that the due date in Canvas "
+                        + "matches \(Course.fileName)")
+            } else {
+                withoutTime.insert(index)
+            }
         }
         if let line = adjuster.lateLine, match.roster.table != nil || rules.policy.deadline != nil {
             lines.append(line)
@@ -120,20 +116,24 @@ struct SubmissionTimes {
     /// The submission time: the download's, or else the earliest that any roster reported for these sources. A roster
     /// shows only a student's last activity, which may be work on a later lab. Passing an earlier roster again discards
     /// the times recorded after it.
-    private mutating func time(of submission: Submitted, isNeeded: Bool) throws -> Timestamp? {
+    private mutating func time(of submission: Submitted, isGiven: Bool) throws -> Timestamp? {
+        let isNeeded: Bool = rules.policy.deadline != nil && !isGiven
         if let time = submission.author.time { return isNeeded ? Timestamp(time) : nil }
         let authors = (match.authors[submission.name] ?? []).map { match.roster.students[$0] }
             .sorted { $0.shown < $1.shown }
-        guard let author = authors.first else { return nil }
+        let rows: [Roster.Student] = rows(of: submission, by: authors)
+        let author: String = authors.first?.shown ?? submission.name
         // Ignore times recorded for a different student who is still on the roster. A corrected match leaves those.
         let valid: [Facts.Receipt] = (receipts[submission.name] ?? []).filter { receipt in
             authors.map(\.shown).contains(where: receipt.authors.contains) || students.isDisjoint(with: receipt.authors)
         }
         var known: [Facts.Receipt] = valid.filter { $0.source == submission.source }
-        let times = try authors.compactMap { author in
-            try timestamp(timeColumn.map { author.cells[$0] } ?? "", of: author, isNeeded: isNeeded && known.isEmpty)
+        let times: [Timestamp] = try rows.compactMap { row in
+            try timestamp(timeColumn.map { row.cells[$0] } ?? "", of: row, isNeeded: isNeeded && known.isEmpty)
         }
         let shown: Timestamp? = earliest(times)
+        // The time of other code must not be stored, or it would outlast the right one.
+        guard isAtCommit(submission, of: rows, isGiven: isGiven) else { return earliest(known.map(\.time)) ?? shown }
         if let index = known.firstIndex(where: { $0.time == shown }) {
             receipts[submission.name]?.removeAll(where: known[(index + 1)...].contains)
             known.removeSubrange((index + 1)...)
@@ -143,21 +143,53 @@ struct SubmissionTimes {
             // This time predates the change to the sources, so do not store it for the new version.
             let advice = "pass a newer --roster, or give its time in \(Adjustments.fileName), with the kind submitted"
             if isNeeded {
-                lines.add(.oldTime, "the work of \(author.shown) has changed since \(shown); \(advice)")
+                lines.add(.oldTime, "the work of \(author) has changed since \(shown); \(advice)")
             }
         } else if let shown {
             receipts[submission.name, default: []].append(
                 Facts.Receipt(source: submission.source, authors: authors.map(\.shown), time: shown))
         }
         guard let time = earliest(times + known.map(\.time)) else { return nil }
-        if isNeeded, time != shown {
-            overridesRoster = true
+        if isNeeded, time != shown, !rows.isEmpty, timeColumn != nil {
             lines.add(
-                .note,
-                "the work of \(author.shown) has not changed since \(time), although the roster shows "
+                .check,
+                "the exports disagree about unchanged work, so the earlier time counts. If an earlier export was "
+                    + "wrong, repeat this command with --reset-times. If the work was only handed in again, do "
+                    + "nothing, or settle its time in \(Adjustments.fileName), with the kind submitted.")
+            lines.add(
+                .unchangedWork,
+                "the work of \(author) has not changed since \(time), although the roster shows "
                     + (shown?.description ?? "no time"))
         }
         return time
+    }
+
+    /// The rows that give a submission's time: those of its repository, wherever its authors are now.
+    private func rows(of submission: Submitted, by authors: [Roster.Student]) -> [Roster.Student] {
+        let own: [Roster.Student] = source.find(submission.name, as: [.repository]).map { source.students[$0] }
+        let isRepository: Bool =
+            source.listsRepositories && !match.roster.find(submission.name, as: [.repository]).isEmpty
+        guard own.isEmpty, !isRepository else { return own }
+        return source.table == match.roster.table ? authors : authors.compactMap(source.row).map { source.students[$0] }
+    }
+
+    /// False if the rows are about another commit than the one that was graded.
+    private mutating func isAtCommit(_ submission: Submitted, of rows: [Roster.Student], isGiven: Bool) -> Bool {
+        let commits: [Substring] = rows.compactMap(source.commit)
+        guard let listed = commits.first else { return true }
+        guard let graded = submission.author.commit else {
+            lines.add(.note, "the commit of some submissions is unknown, so their times may belong to other code")
+            return true
+        }
+        if commits.contains(where: graded.hasPrefix) { return true }
+        if !isGiven {
+            lines.add(
+                .commit,
+                "\(submission.name.debugDescription) was graded at \(graded.prefix(7)), but its time belongs to "
+                    + "\(listed.prefix(7)). Collect the scores, download into a new folder and grade that, or give "
+                    + "the time in \(Adjustments.fileName), with the kind submitted.")
+        }
+        return false
     }
 
     private func earliest(_ times: [Timestamp]) -> Timestamp? { times.min { isAfter($1, $0) } }
@@ -189,7 +221,7 @@ struct SubmissionTimes {
         let time = dates.timestamp(cell)
         guard time == nil, isNeeded else { return time }
         throw Problem(
-            "\(match.roster.path): the time \(cell.debugDescription) of \(student.shown) is ambiguous or "
+            "\(source.path): the time \(cell.debugDescription) of \(student.shown) is ambiguous or "
                 + "not a time. Export the roster again, or correct it. \(dates.advice(for: cell))")
     }
 }

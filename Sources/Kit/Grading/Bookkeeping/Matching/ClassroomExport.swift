@@ -3,6 +3,8 @@ import GradePolicy
 /// Converts either of Classroom 50's exports into a roster with one row for each student. The web page's has a row for
 /// each group, and the command line's has one for each attempt of each student.
 struct ClassroomExport {
+    static let fileName: String = "scores.csv"
+
     private let table: CSVTable
     private let user: Int
     private let time: Int?
@@ -78,5 +80,35 @@ struct ClassroomExport {
 
     private func cell(_ title: String, of row: CSV.Row) -> String? {
         table.titles.firstIndex(of: title).map { row.cells[$0] }
+    }
+}
+
+extension Roster {
+    /// Reads the list that `gh teacher download` puts beside the clones; nil if the folder has none.
+    package init?(classroomIn folder: String) {
+        guard let list = try? Roster("\(folder)/\(ClassroomExport.fileName)"), list.listsRepositories,
+            list.timeColumn != nil
+        else { return nil }
+        self = list
+    }
+
+    /// Whether its file has a column of repositories, as no course system's gradebook does.
+    var listsRepositories: Bool { titles.contains("repository") || titles.contains("studentrepositoryname") }
+
+    /// The start of the commit to which a row's time belongs. A student can choose a tag's name, so links come first.
+    func commit(of student: Student) -> Substring? {
+        ["commit", "reviewurl", "submissiontag"].compactMap(index).lazy
+            .compactMap { student.cells[$0].firstMatch(of: /\b[0-9a-f]{7,64}$/)?.output }.first
+    }
+
+    /// The roster with the repositories and groups of a download, unless it has repositories of its own.
+    func joined(with download: CSVTable?) -> Roster {
+        guard !listsRepositories, let list = try? download.map(Roster.init) else { return self }
+        let rows: [Student?] = students.map { list.row(of: $0).map { list.students[$0] } }
+        var result: Roster = self
+        for kind in [Kind.repository, .team].filter(list.kinds.contains) {
+            result.set(kind, to: rows.map { $0?.value(kind) })
+        }
+        return result
     }
 }

@@ -88,7 +88,8 @@ extension Roster {
     func lacks(_ other: Student) -> Bool {
         let isComparable: Bool =
             other.lastingIDs.contains { kinds.contains($0.kind) } || kinds.contains(.name) && !other.name.isEmpty
-        return isComparable && other.lastingIDs.allSatisfy { find($0.text, as: [$0.kind]).isEmpty }
+        return isComparable
+            && other.lastingIDs.allSatisfy { find($0.text, as: kinds(like: $0.kind, of: other)).isEmpty }
             && find(other.name, as: [.name]).allSatisfy { row in
                 // If only one ID differs, it may have been corrected.
                 let kinds: [Kind] = students[row].kindsOfID(sharedWith: other)

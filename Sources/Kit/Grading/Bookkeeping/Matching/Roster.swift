@@ -236,9 +236,6 @@ package struct Roster {
         column == timeColumn || [.team, .repository].contains(Self.kindsOfTitles[titles[column]])
     }
 
-    /// Whether a column has an identifier, a name or a team.
-    func describesStudents(_ column: Int) -> Bool { Self.kindsOfTitles[titles[column]] != nil }
-
     /// The indices of the students who have this identifier, as one of these kinds.
     func find(_ text: String, as kinds: [Kind]) -> [Int] {
         Set(kinds.filter(self.kinds.contains).flatMap { indices[Self.key($0, text)] ?? [] }).sorted()
@@ -282,9 +279,16 @@ package struct Roster {
     func row(of other: Student) -> Int? {
         var found = find(other.shown, as: [.shown])
         if found.isEmpty {
-            found = Array(Set(other.lastingIDs.flatMap { find($0.text, as: [$0.kind]) }))
+            found = Array(Set(other.lastingIDs.flatMap { find($0.text, as: kinds(like: $0.kind, of: other)) }))
         }
         return found.count == 1 ? found[0] : nil
+    }
+
+    /// The kinds under which this roster may list another roster's ID. Classroom 50's user names are GitHub's.
+    func kinds(like kind: Kind, of other: Student) -> [Kind] {
+        if kind == .github, listsRepositories, !kinds.contains(.github) { return [.user] }
+        return kind == .user && other.value(.repository) != nil && other.value(.github) == nil
+            && kinds.contains(.github) ? [.github] : [kind]
     }
 
     /// The students that the instructor means by an ID, a name or a team's name.

@@ -131,7 +131,6 @@ struct RosterMatch {
         }
         roster = Roster(students)
         choose(among: found)
-        report = []
     }
 
     /// Reconstructs the match from outcomes in the legacy format.
@@ -197,6 +196,17 @@ struct RosterMatch {
         return Notice(.noSubmission, "\(shown); with --teams, that of \(roster.shown([mate])) would count")
     }
 
+    /// A line for each student or team with several submissions.
+    func duplicates(of students: Set<Int>) -> [Notice] {
+        guard roster.table != nil else { return [] }
+        return Dictionary(grouping: students.sorted()) { attempts[$0, default: []].map(\.name) }.map { names, own in
+            let text: String =
+                "\(roster.shown(own)) submitted \(names.map(\.debugDescription).joined(separator: " and "))"
+            return submissions[own[0]]?.count == 1
+                ? Notice(.laterAttempt, "\(text); the last attempt counts") : Notice(.duplicate, text)
+        }.sorted()
+    }
+
     /// A student's last attempt, or all submissions if their order is unknown.
     private static func lastAttempt(among own: [Submitted]) -> [Submitted] {
         let attempts: [String] = own.compactMap(\.author.attempt)
@@ -211,11 +221,7 @@ struct RosterMatch {
             submissions[student] = Self.lastAttempt(among: own)
             guard own.count > 1 else { continue }
             attempts[student] = own.sorted { ($0.author.attempt ?? "") < ($1.author.attempt ?? "") }
-            let names = own.map(\.name.debugDescription).joined(separator: " and ")
-            let start: String = "\(roster.shown([student])) submitted \(names)"
-            report.append(
-                submissions[student]?.count == 1
-                    ? Notice(.laterAttempt, "\(start); the last attempt counts") : Notice(.duplicate, start))
+
         }
         for name in Set(found.values.joined().map(\.name)).subtracting(submissions.values.joined().map(\.name)) {
             exclusions[name] = "a later attempt replaced it"

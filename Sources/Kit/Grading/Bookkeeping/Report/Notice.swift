@@ -3,6 +3,8 @@ package struct Notice: Hashable, Comparable {
     enum Urgency {
         /// It is about one student, and a table in the folder says the same.
         case detail
+        /// It needs no action, and stays true, so it is shown once.
+        case note
         case information, action
     }
 
@@ -14,16 +16,19 @@ package struct Notice: Hashable, Comparable {
         case byWords = "matched by words in its name"
         case unknown = "not on the roster"
         case byHand, newColumn, noDeadline, noFeedback, noGrade, noSubmission, noTime, oldTime, nobodyMatches
-        case notGradedYet, wouldChange, gradedAgain, leftOut
+        case archived, unchangedWork, rose, lowered, commit, notGradedYet, wouldChange, gradedAgain, leftOut
         case advice = ""
 
         /// The kinds that the instructor must check before an import.
-        static let doubts: [Kind] = [.fell, .column, .kept, .leftOut]
+        static let doubts: [Kind] = [
+            .fell, .rose, .lowered, .column, .kept, .leftOut, .commit, .noTime, .oldTime, .lateWithoutTime,
+        ]
 
         var label: String {
             switch self {
             case .unapplied: "adjusted"
             case .lateWithoutTime: "late"
+            case .archived, .unchangedWork: "note"
             case .laterAttempt: "duplicate"
             default: rawValue.map { $0.isUppercase ? " \($0.lowercased())" : String($0) }.joined()
             }
@@ -32,8 +37,8 @@ package struct Notice: Hashable, Comparable {
         var urgency: Urgency {
             switch self {
             case .team, .corrected, .adjusted, .late, .laterAttempt: .detail
-            case .changed, .wouldChange, .gradedAgain, .replaced, .scaled, .roster, .superseded, .withdrawn, .note,
-                .dropped, .excused, .feedback:
+            case .note, .dropped, .scaled, .roster, .superseded, .withdrawn: .note
+            case .changed, .wouldChange, .gradedAgain, .replaced, .excused, .feedback, .archived, .unchangedWork:
                 .information
             default: .action
             }

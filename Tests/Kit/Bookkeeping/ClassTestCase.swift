@@ -66,7 +66,7 @@ class ClassTestCase: FolderTestCase {
         var options = options
         options.testOptions = options.testOptions ?? [:]
         options.isWholeClass = shard.count == 1
-        options.download = Roster(classroomIn: "\(folder)/Class")
+        options.download = try Roster(classroomIn: "\(folder)/Class")
         if shard.count > 1 { options.roster = nil }
         let all = try list.entries.map { Submitted($0, source: try source(of: $0)) }
         let given = Shard(shard.number, of: shard.count, in: all, command: command ?? [part])

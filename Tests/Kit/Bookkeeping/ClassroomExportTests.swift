@@ -55,6 +55,35 @@ final class ClassroomExportTests: ClassTestCase {
         assertDidNotSay("no submission is a repository", "by words")
     }
 
+    func testADamagedListInTheDownloadIsAnError() throws {
+        assertProblem("scores.csv") { try grade(["ds-raft-cy/a": "22", "scores.csv": commandLine + "\ned,\"Ed"]) }
+    }
+
+    func testACampusLoginIsNotSomebodyElsesGitHubName() throws {
+        try useRoster("Username,GitHub\nccole,cy\ncy,young\n")
+        try grade(["ds-raft-cy/a": "22", "scores.csv": commandLine])
+        XCTAssertEqual(try results(), ["ccole": "22"])
+    }
+
+    func testAMemberOfAGroupWhoIsNotOnTheRoster() throws {
+        try useRoster("Name,GitHub\nAnn,ann\nBob,bop\n")
+        try grade(["ds-raft-ann/a": "22", "scores.csv": commandLine])
+        assertNeedsAttention("not on the roster: bob, who is in a group")
+    }
+
+    func testAGroupHasTheTimeOfTheGradedCommitInTheNewestList() throws {
+        try useCourse("time-zone = UTC\nlate-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08\n")
+        try useRoster(commandLine.replacing(/.*a1b2c3d.*\n/, with: ""))
+        for (commit, work, result) in [("b1b2c3d", "22", "22"), ("a1b2c3d", "30", "27")] {
+            try grade([
+                "ds-raft-ann/a": work, "ds-raft-ann/.git/HEAD": commit + String(repeating: "0", count: 33),
+                "scores.csv": commandLine.replacing(/\nann.*a1b2c3d.*/, with: ""),
+            ])
+            XCTAssertEqual(try results(), ["ann": result, "bob": result])
+            options.roster = nil
+        }
+    }
+
     func testAStudentInTwoGroupsNeedsAttention() throws {
         try useRoster(web.replacing(",cy,", with: ",\"bob, cy\","))
         try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"])

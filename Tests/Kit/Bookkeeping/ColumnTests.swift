@@ -46,6 +46,28 @@ final class ColumnTests: ClassTestCase {
         for isDoubted in [true, false] { try assertGoes(into: "Election (7)", isDoubted: isDoubted) }
     }
 
+    func testAnOldExportDoesNotResetTheMaximumInSilence() throws {
+        try put("old.csv", "Student,ID,Section,Lab 2A (5)\nPoints Possible,,,6\nJo,12,A,")
+        try shell("touch -t 202001010000 old.csv")
+        try use("Lab 2A (5)")
+        try assertGoes(into: "Lab 2A (5)", isDoubted: false)
+        options.roster = try Roster("\(folder)/old.csv")
+        for _ in 1...2 { try assertGoes(into: "Lab 2A (5)", isDoubted: true) }
+    }
+
+    func testAColumnThatTheFirstImportCreatedNeedsNoNewRoster() throws {
+        try use("Lab 2B (4)")
+        for name in ["Lab2B", "Lab2A"] {
+            part = name
+            try grade(["jo_12_1_a.zip": "30"])
+        }
+        try use("Lab 2B (4)", "Lab2A (5)", cells: "60,30")
+        try merge([], to: grades)
+        options.roster = nil
+        try merge([], to: grades, assignment: "Lab2A")
+        assertSaid("in the column \"Lab2A (5)\"; import")
+    }
+
     func testEqualCellsSayNothingAboutAColumn() throws {
         for cells in [",", "60,60"] {
             try use("Lab 2A (5)", "Quiz (6)", cells: cells)
@@ -75,7 +97,7 @@ final class ColumnTests: ClassTestCase {
         ]
         for (chosen, before, after) in cases {
             try shell("rm -rf Grades")
-            for titles in [before, after, after] {
+            for titles in [before, after] {
                 try useRoster("Username,\(titles)\njo,\n")
                 options.column = titles == before ? chosen : nil
                 try grade(["jo/a": "30"])
@@ -102,6 +124,9 @@ final class ColumnTests: ClassTestCase {
         try use("Lab 2B (5)", "Lab 2A (6)", cells: "60")
         part = "Lab2B"
         assertProblem("holds the grades of Lab2A") { try preview() }
+        options.column = "Lab 2B"
+        try grade()
+        assertNeedsAttention("which holds Lab2A")
     }
 
     func testAnOlderFolderKeepsItsColumn() throws {

@@ -59,6 +59,8 @@ extension TermTests {
             for step in 0...20 {
                 let old = history[history.count - 1]
                 let (new, cause) = step == 0 ? (old, nil) : change(old, history: history, step: step)
+                let isUncollected = new.clones != old.clones && new.clones != new.collected
+                if isUncollected { try shell("cp -R Grades Before") }
                 try use(new, isForCanvas: seed % 2 == 0)
                 let isDoubted = try check(new, after: old, cause: cause, "seed \(seed), step \(step)")
                 labels.formUnion(attention.map { String($0.prefix { $0 != ":" }) })
@@ -66,6 +68,8 @@ extension TermTests {
                     history.append(new)
                     continue
                 }
+                // To undo a run would bring back earlier code, which needs a check of its own.
+                if isUncollected { try shell("rm -r Grades; mv Before Grades") }
                 try use(old, isForCanvas: seed % 2 == 0)
                 XCTAssertEqual(try byStudent(), old.expected, "seed \(seed), step \(step), undone")
                 assertDidNotSay("check each line")
@@ -79,13 +83,18 @@ extension TermTests {
         var new = old
         let student = pick(Inputs.students)
         let owner = Inputs.groups[student]!
-        let event = pick(["push", "push", "clone", "scores", "group", "row", "row", "rows", "deadline", "match"])
+        let event = pick([
+            "push", "push", "clone", "scores", "download", "group", "row", "row", "rows", "deadline", "match",
+        ])
         switch event {
         case "push", "clone":
             let push = old.clones[owner]!
             new.clones[owner] = Push(commit: 10 + step, day: push.day + 1, work: 52 - push.work)
             if event == "push" { new.collected = new.clones }
         case "scores": new.collected = pick(history).collected
+        case "download":
+            new.clones = pick(history).clones
+            new.collected = new.clones
         case "group": new.groups["bob"] = pick(["ann", "cy"])
         case "row":
             let hasExtension = old.adjustments.contains { $0.hasPrefix("\(student),Lab2A,extension") }
@@ -94,8 +103,13 @@ extension TermTests {
         case "deadline": new.deadline = pick([2, 4, pick(history).deadline])
         default: new.match = "nobody"
         }
-        let hasOnlyGained = old.adjustments.allSatisfy(new.adjustments.contains)
-        return (new, hasOnlyGained ? ["deadline": "the deadline", "match": "matching.csv"][event] : "the adjustments")
+        return (
+            new,
+            [
+                "deadline": "the deadline", "match": "matching.csv", "rows": "the adjustments",
+                "download": "the submission",
+            ][event]
+        )
     }
 
     private func use(_ inputs: Inputs, isForCanvas: Bool) throws {

@@ -112,7 +112,7 @@ struct GradeOptions {
         }
         if case .all(let directory, _, let shard) = subject {
             forClass.isWholeClass = shard.count == 1
-            forClass.download = Roster(classroomIn: directory)
+            forClass.download = try Roster(classroomIn: directory)
         }
         try Self.checkForWholeClass(forClass, subject)
         forClass.course = .current

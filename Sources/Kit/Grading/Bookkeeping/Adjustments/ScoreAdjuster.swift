@@ -5,7 +5,7 @@ import Grading
 /// Applies the deadline and the adjustments to one student's submission.
 struct ScoreAdjuster {
     private let student: String
-    let rows: [Adjustments.Row]
+    private let rows: [Adjustments.Row]
     private let policy: LatePolicy
     /// The extension and the submission time, which change no points by themselves.
     private var steps: [Outcome.Step] = []
@@ -25,6 +25,7 @@ struct ScoreAdjuster {
     let inputs: [String: String]
     static let adjustmentsInput: String = "the adjustments"
     static let teamTimeInput: String = "the team's time"
+    static let moodleInput: String = "the extension in Moodle"
     static let policyInput: String = "the deadline or the late policy"
     static let timeInput: String = "the submission time"
     static let hoursInput: String = "the late hours used on earlier assignments"
@@ -33,7 +34,7 @@ struct ScoreAdjuster {
     ///   - time: when it was submitted; nil if neither the download nor the roster says.
     ///   - isMarkedLate: whether the course system calls it late.
     ///   - lateHours: the student's late hours before this assignment.
-    /// - Throws: `Problem` if the times cannot be compared without a time zone, or an extension ends early.
+    /// - Throws: `Problem` if the times cannot be compared without a time zone.
     init(
         _ student: String, rows: [Adjustments.Row], time: Timestamp?, isMarkedLate: Bool, policy: LatePolicy,
         zone: TimeZone?, lateHours: LateHoursLedger.Balance?
@@ -45,11 +46,14 @@ struct ScoreAdjuster {
         let terms = [policy.deadline?.description, policy.penalty?.description, zone?.identifier]
         let budget: String = lateHours.map { ", \($0.hours.budget - $0.extra) late hours" } ?? ""
         var inputs: [String: String] = [
-            Self.adjustmentsInput: rows.filter { !$0.isTeammatesTime }.map { "\($0.change)" }.joined(separator: ", "),
+            Self.adjustmentsInput: rows.filter { $0.line > 0 }.map { "\($0.change)" }.joined(separator: ", "),
             Self.policyInput: (terms + [policy.grace, policy.limit].map { $0?.description }).map { $0 ?? "-" }.joined(
                 separator: ", ") + budget,
         ]
         inputs[Self.teamTimeInput] = rows.first(where: \.isTeammatesTime)?.change.time?.description
+        if !rows.contains(where: { $0.change.isExtension && $0.line > 0 }) {
+            inputs[Self.moodleInput] = rows.filter(\.change.isExtension).map { "\($0.change)" }.joined()
+        }
         inputs[Self.timeInput] = time?.description
         inputs[Self.hoursInput] = lateHours.map { "\($0.hours.usedBefore - $0.prepaid)" }
         self.inputs = inputs

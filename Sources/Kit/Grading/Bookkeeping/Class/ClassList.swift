@@ -55,7 +55,7 @@ package struct ClassList {
                 skipped.append("\(name.debugDescription) is hidden, or was made by a file manager.")
             } else if own.contains(Disk.resolved(path)) {
                 skipped.append("\(name.debugDescription) is named by an option of this command.")
-            } else if name == ClassroomExport.fileName, Roster(classroomIn: directory) != nil {
+            } else if name == ClassroomExport.fileName, try Roster(classroomIn: directory) != nil {
                 skipped.append("\(name.debugDescription) is Classroom 50's list, which gives the times and the groups.")
             } else if Disk.status(of: path + "/\(GradescopeMetadata.fileName)".utf8) != nil, name.hasSuffix("_export") {
                 throw Refusal("\(directory)/\(name)", "is a whole Gradescope export: name that folder with --class.")

@@ -85,6 +85,7 @@ package struct ClassGrades {
         if let path { notes += premises.check(grades, from: path, last: last) + grades.slips(in: path) }
         var list: GradeList = GradeList(grades)
         list.premises = premises
+        if let last { list.remember(last) }
         list.isPartial = options.isWholeClass ? nil : true
         let isRestored: Bool = last?.wasSuperseded == true
         if isRestored { last?.grades = [] }
@@ -118,10 +119,14 @@ package struct ClassGrades {
         var history: RosterHistory? = folder.state.exports.rosters
         let isFresh: Bool = last.losses != nil && options.roster.flatMap { history?.add($0) }?.isFresh == true
         var all: [Surprise] = Surprise.all(in: grades, as: list, since: last, gradebook: isFresh ? options.roster : nil)
-        for (index, own) in all.enumerated() { all[index].cause += newTimes[own.grade.student] ?? "" }
+        let hours: String = ScoreAdjuster.hoursInput
+        for (index, own) in all.enumerated()
+        where own.grade.inputs[hours] != list.grades.first(where: own.isOf)?.inputs[hours] {
+            all[index].cause += newTimes[own.grade.student] ?? ""
+        }
         for grade in list.grades where grades.rules.lateHours != nil && !grade.values.rows.isEmpty {
             for row in grade.rows(addedTo: last.grades.first { $0.student == grade.student })
-            where row.kind != .points && row.line > 0 {
+            where row.kind != .points {
                 newTimes[grade.student, default: ""] += ", after line \(row.line) of the adjustments for \(grades.name)"
             }
         }

@@ -48,6 +48,14 @@ extension GradesFolder {
         facts.download = options.download?.table ?? facts.download
         try adoptRoster(of: options, into: &facts, of: assignment, isAlone: count == 1)
         if facts.teams == nil, facts.download != nil { facts.teams = try facts.students().flatMap(Teams.init) }
+        if let list = options.download, let roster = try facts.students() {
+            for member in list.students where member.team != nil && roster.row(of: member) == nil {
+                notices.add(
+                    .unknown,
+                    "\(member.shown), who is in a group in \(list.path). If a login in the column GitHub is wrong, "
+                        + "correct it, and run labs merge with --roster, --teams and --assignment \(assignment.key).")
+            }
+        }
         // Discard the legacy grades once they can be recomputed. Late penalties, which are the steps without a reason,
         // need the course file for that.
         if let earlier = facts.earlier, !earlier.needsRoster,
@@ -94,7 +102,12 @@ extension GradesFolder {
     )
         throws
     {
-        guard let new = options.roster?.joined(with: facts.download) else { return }
+        // If an earlier download's list was the roster, this download's list takes its place.
+        let isOldList: Bool =
+            facts.roster.map { Set($0.titles).isSuperset(of: ["repository", "submissiontimestamp"]) } == true
+        guard let new = options.roster?.joined(with: facts.download) ?? (isOldList ? options.download : nil) else {
+            return
+        }
         // Times differ between assignments, so a command for several assignments keeps their stored rosters.
         if isAlone || !facts.hasRoster {
             facts.setRoster(new.table)

@@ -7,6 +7,8 @@ struct ColumnCheck {
     let roster: Roster
     /// Whether this command has named the column.
     let isNamed: Bool
+    /// Whether the roster is newer than all earlier ones.
+    let isNewest: Bool
 
     /// Canvas's importer ignores a column whose title contains one of these.
     private static let totals: [String] =
@@ -21,18 +23,25 @@ struct ColumnCheck {
     private var isOnlyAList: Bool { roster.listsRepositories && column.index == nil && !isNewRequest }
     private var hasMoved: Bool { !isOnlyAList && last.map(column.differs) == true }
 
+    private var hasOldWorth: Bool {
+        !isNewest && !hasMoved && last?.worth ?? column.worth != column.worth && column.worth != nil
+    }
+    /// Whether the instructor's own table has lost the column, which is added again under the same title.
+    private var isAddedAgain: Bool { hasMoved && roster.system == .plain && column.title == last?.title }
+
     /// What to remember.
-    var record: GradeColumn.Record? { isOnlyAList ? last : column.record }
+    var record: GradeColumn.Record? { isOnlyAList || hasOldWorth ? last : column.record }
 
     /// Nil unless the grades must wait until the instructor names their column.
     var question: Notice? {
-        guard let last, hasMoved, !isNamed, !isNewRequest else { return nil }
+        guard let last, hasMoved, !isNamed, !isNewRequest, !isAddedAgain else { return nil }
         // Moodle has only one column, and a column that labs has added follows its assignment's name.
         guard roster.system != .moodle, last.exists || last.wanted == column.record.wanted else { return nil }
         return Notice(
             .column,
             "\(own.grades.name) went into \(last.title.debugDescription) before, but would now go into "
-                + "\(column.shown). Pass --roster-column with the right title, or a roster that has the earlier column."
+                + "\(column.shown). Pass a roster that has the earlier column, or run labs merge with --assignment "
+                + "\(own.grades.assignment.key) and --roster-column TITLE."
         )
     }
 
@@ -42,6 +51,10 @@ struct ColumnCheck {
         if let last, hasMoved, roster.header.contains(last.title) {
             problems.append(
                 "but went into \(last.title.debugDescription) before. Clear that column if it no longer counts.")
+        } else if isAddedAgain, !isNamed {
+            problems.append("but an earlier roster had that column. If you have renamed it, pass --roster-column.")
+        } else if hasOldWorth, let worth = last?.worth {
+            problems.append("which was worth \(decimalText(worth)) points in a newer roster. Export the roster again.")
         } else if let rival = roster.header.indices.first(where: { !taken.contains($0) && isRival($0) }) {
             let title: String = roster.header[rival].debugDescription
             problems.append("but the roster also has \(title). Pass --roster-column with the right title.")

@@ -35,7 +35,6 @@ struct GradeColumn {
         var isWorthless: Bool?
 
         func hasSameRequest(as other: Record) -> Bool { wanted == other.wanted && isChosen == other.isChosen }
-
     }
 
     /// What course systems put into a cell that has no grade, normalised by `letters`.

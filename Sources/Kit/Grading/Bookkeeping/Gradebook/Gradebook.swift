@@ -52,9 +52,12 @@ struct Gradebook {
             chosen.removeAll { $0.facts.roster == nil }
             let last = try grades.folder.state.roster.map(Roster.init)
             guard let own = (chosen.last { $0.facts.roster == last?.table } ?? chosen.last) else { return nil }
-            roster =
-                own.match.roster.system == .plain && last?.system == .plain
-                ? last ?? own.match.roster : own.match.roster
+            let first: Roster = own.match.roster
+            // The column may have been created since, or have another maximum.
+            let isOutdated: Bool =
+                first.system == .plain
+                || first.system != .moodle && (try? GradeColumn(in: first, for: own))?.record != own.facts.lastColumn
+            roster = isOutdated && last?.system == first.system ? last ?? first : first
             if roster.system != .plain { chosen = [own] }
             report = [
                 Notice(
@@ -75,15 +78,16 @@ struct Gradebook {
             let own: Column = Column(grades: next, column: try GradeColumn(in: roster, for: next))
             let isChosen: Bool = grades.isChosen(next.assignment)
             let check: ColumnCheck = ColumnCheck(
-                own: own, roster: roster, isNamed: grades.options.column != nil && isChosen)
+                own: own, roster: roster, isNamed: grades.options.column != nil && isChosen, isNewest: view.age == .new)
+            let holder: Column? = all.first {
+                !own.isEstablished && $0.isEstablished && $0.column.index == own.column.index
+            }
             if let owner = columns.first(where: { $0.column.title == own.column.title }) {
                 report.add(
                     .leftOut,
                     "\(next.name), because \(owner.grades.name) has \(own.column.shown). Give it a "
                         + "--roster-column of its own.")
-            } else if !own.isEstablished, !own.column.record.isChosen,
-                let owner = all.first(where: { $0.isEstablished && $0.column.index == own.column.index })
-            {
+            } else if let owner = holder, !own.column.record.isChosen {
                 throw Problem(
                     "\(roster.path): \(own.column.shown) holds the grades of \(owner.grades.name). Pass "
                         + "--roster-column with the title of the column for \(next.name).")
@@ -92,6 +96,10 @@ struct Gradebook {
                 lacksColumn = lacksColumn || isChosen
             } else {
                 report += check.report(taken: Set(all.compactMap(\.column.index)))
+                if let holder {
+                    report.add(
+                        .column, "\(next.name) goes into \(own.column.shown), which holds \(holder.grades.name).")
+                }
                 records[next.assignment.key] = check.record
                 columns.append(own)
             }
@@ -113,7 +121,6 @@ struct Gradebook {
             else { return nil }
             return Notice(.kept, "\(student.shown) has \(text) in the gradebook, which labs did not write")
         }
-
     }
 
     /// Enters the grades.

@@ -85,13 +85,14 @@ struct GradebookExport {
             }
             let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
             if let old = cell.text, old != new {
+                let grade: String = Double(old).map { "a score of \(decimalText($0 / scale))" } ?? "that grade"
                 guard cell.mayBeReplaced(overwriting: overwrites) else {
                     if cell.isNumber { filled.protected.insert(index) }
                     if hasChanged { filled.gaps[index] = new }
                     let remedy: String =
                         roster.system == .canvas && old.letters == "na"
                         ? "Canvas takes no grade until you assign that student the work, or post anonymous grades"
-                        : "to accept it, give that grade in \(Adjustments.fileName); to enter \(new), "
+                        : "to accept it, give \(grade) in \(Adjustments.fileName); to enter \(new), "
                             + (cell.isNumber ? "pass --overwrite" : "clear the cell")
                     report.add(
                         .kept, "\(student.shown) has \(old) in the gradebook, which labs did not write; \(remedy)")
@@ -102,7 +103,7 @@ struct GradebookExport {
                     report.add(
                         .lowered,
                         "\(student.shown) has \(old) in the gradebook, which will become \(new); to keep it, give "
-                            + "that grade in \(Adjustments.fileName)")
+                            + "\(grade) in \(Adjustments.fileName)")
                 } else if column.index != nil || cell.isManual {
                     report.add(.replaced, "\(student.shown): \(old) will become \(new)")
                 }

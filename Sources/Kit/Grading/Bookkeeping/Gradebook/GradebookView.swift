@@ -7,7 +7,7 @@ struct GradebookView {
     private(set) var unimported: Set<String> = []
     private(set) var report: [Notice] = []
     /// Nil if the command has no roster.
-    private let age: RosterHistory.Age?
+    let age: RosterHistory.Age?
     /// The stored rosters that may be newer than an assignment's own, beginning with those passed last.
     private let recent: [Roster]
     /// The rosters whose labels the log may use.
@@ -114,7 +114,7 @@ struct GradebookView {
             guard let known = log[student.shown, in: column.name] else { continue }
             if age == .doubtful, known.cell.isManual, let edit = known.cell.text, edit != cell.text {
                 report.add(
-                    .check,
+                    .oldRoster,
                     "\(roster.path) may be an old export. It lacks the \(edit) that somebody entered for "
                         + "\(grades.name) of \(student.shown). If the gradebook still has that, pass a new export "
                         + "before you import.")

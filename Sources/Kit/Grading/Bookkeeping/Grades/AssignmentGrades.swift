@@ -152,8 +152,6 @@ struct AssignmentGrades {
         let hours: LateHoursLedger.Balance? = rules.lateHours == nil ? nil : lateHours.balance(of: index)
         var all: [Outcome] = []
         var inputs: [String: String] = [:]
-        // Moodle's extension and the team's time are in no line of the file.
-        var implied: [Adjustments.Row] = []
         for submission in own.isEmpty ? [nil] : own.map(Optional.some) {
             let sheet = submission.flatMap { sheets[$0.name] }
             let total = sheet?.totals.total
@@ -169,7 +167,6 @@ struct AssignmentGrades {
                 let adjuster = try times.adjuster(of: index, for: submission, rows: rows, lateHours: hours)
                 all.append(adjuster.outcome(earned: earned, maximum: total?.worth ?? maximum))
                 found.merge(adjuster.inputs, uniquingKeysWith: +)
-                implied = adjuster.rows.filter { $0.line == 0 }
                 // The download's time has not changed when an adjustment stops replacing it.
                 let time: String = ScoreAdjuster.timeInput
                 found[time] = found[time] ?? submission?.author.time.flatMap { Timestamp($0) }?.description
@@ -190,12 +187,16 @@ struct AssignmentGrades {
             sheets[submission.name]?.outcomes = others + [outcome]
         }
         let sheet = own.isEmpty ? nil : sheets[own[ungraded ?? 0].name]
+        let named: [Adjustments.Row] = file.allRows[index] ?? []
+        let teammates: [Adjustments.Row] = own.flatMap { times.givenTimes[$0.name] ?? [] }
+            .filter { !named.map(\.line).contains($0.line) }
         listed.append(
             ListedGrade(
                 match.roster.students[index], outcome: outcomes[index], of: own,
                 sheet: agree || ungraded != nil ? sheet : nil,
                 maximum: maximum, inputs: inputs,
-                rows: (file.allRows[index, default: []] + implied).map { .init($0, in: match.roster) }))
+                rows: named.map { .init($0, isOfTeam: !$0.isPersonal(in: match.roster)) }
+                    + teammates.map { .init($0, isOfTeam: true) }))
         var lines: [Notice] = []
         if own.contains(where: \.isWaiting) {
             lines.add(.notGradedYet, "\(student)")

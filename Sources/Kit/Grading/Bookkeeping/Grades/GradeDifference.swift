@@ -5,6 +5,16 @@ struct GradeDifference {
     let common: Set<String>
     /// The names of those `AssignmentGrades.matchInputs` that changed.
     let rematched: [String]
+    /// The keys of the adjustments and of the code that counted earlier, and have been replaced since.
+    let former: [Int]
+
+    /// The rows that are back, perhaps in an old copy of the file.
+    private var restored: [ListedGrade.Row] {
+        guard let new else { return [] }
+        return new.rows(addedTo: old).filter { former.contains(new.key(of: $0)) }
+    }
+
+    private var isOldWork: Bool { old?.keyOfWork != new?.keyOfWork && new?.keyOfWork.map(former.contains) == true }
 
     private var moved: Set<String> { Set(old?.submissions ?? []).symmetricDifference(new?.submissions ?? []) }
 
@@ -12,29 +22,39 @@ struct GradeDifference {
 
     /// Whether a new run, a new or edited adjustment or a change of points accounts for it, and hides no other cause.
     var isExplained: Bool {
-        guard let old, let new else { return false }
+        guard let old, let new, restored.isEmpty else { return false }
         let added: [ListedGrade.Row] = new.rows(addedTo: old)
+        let missing: [ListedGrade.Row] = old.rows(missingIn: new)
         // A row is not new if the student has only joined the team that it names.
-        if added.contains(where: \.isOfTeam), differs(ListedGrade.teamInput) { return false }
-        if added.contains(where: \.kind.replacesScore) { return true }
+        let isTeamRowNew: Bool = !differs(ListedGrade.teamInput)
+        if added.contains(where: { $0.kind.replacesScore && (isTeamRowNew || !$0.isOfTeam) }) {
+            // Points are added to a score, so an edit of the score does not account for their loss.
+            return !(old.values.rows.contains { $0.kind == .score } && missing.contains { $0.kind == .points })
+        }
+        if added.contains(where: \.isOfTeam), !isTeamRowNew { return false }
         let isNewAttempt: Bool =
             !common.isSuperset(of: new.submissions) && (moved.isDisjoint(with: common) || old.account == new.account)
-        let missing: [ListedGrade.Row] = old.rows(missingIn: new)
-        guard moved.isEmpty || isNewAttempt, missing.allSatisfy(\.kind.concernsLateness) else { return false }
+        guard moved.isEmpty || isNewAttempt, !isOldWork, missing.allSatisfy(\.kind.concernsLateness) else {
+            return false
+        }
         let isNewWork: Bool = !moved.isEmpty || differs(GradeRecord.Basis.submissionInput)
         if new.hasOtherPenalty(than: old) {
             if !missing.isEmpty || differs(ScoreAdjuster.policyInput) { return false }
             if differs(ScoreAdjuster.hoursInput), !added.contains(where: { $0.kind == .lateHours }) { return false }
-            if !isNewWork, differs(ScoreAdjuster.timeInput) || new.hasFirstTime(since: old) { return false }
+            let isRegranted: Bool = new.inputs[ScoreAdjuster.moodleInput] != nil && differs(ScoreAdjuster.moodleInput)
+            if !isNewWork, isRegranted || differs(ScoreAdjuster.timeInput) || new.hasFirstTime(since: old) {
+                return false
+            }
         }
         return isNewWork || !added.isEmpty || old.values.earned != new.values.earned || old.maximum != new.maximum
     }
 
-    /// Names the adjustments that have gone, as an addition to `cause`.
-    var missingRows: String {
-        let rows: [ListedGrade.Row] = old?.rows(missingIn: new) ?? []
-        let names: [String] = rows.map { row in row.reason?.debugDescription ?? row.kind.rawValue }
-        return rows.isEmpty ? "" : " (no longer applied: \(names.joined(separator: ", ")))"
+    /// Names what has gone or come back, as an addition to `cause`.
+    var details: String {
+        [("no longer applied", old?.rows(missingIn: new) ?? []), ("applied again", restored)].map { label, rows in
+            let names: [String] = rows.map { $0.reason?.debugDescription ?? $0.kind.rawValue }
+            return rows.isEmpty ? "" : " (\(label): \(names.joined(separator: ", ")))"
+        }.joined() + (isOldWork ? " (back to earlier code)" : "")
     }
 
     var cause: String {

@@ -39,6 +39,8 @@ struct GradeList: Codable {
     var isPartial: Bool?
     /// The changes, up or down, that still need a check; nil if there are none.
     var losses: [Surprise]?
+    /// `GradeDifference.former`; nil if there are none.
+    private var former: [Int]?
     /// `AssignmentGrades.matchInputs`. Nil in the lists of an earlier version.
     private let matchInputs: [String: Int]?
 
@@ -51,6 +53,14 @@ struct GradeList: Codable {
         hasRoster = grades.facts.hasRoster
         rules = grades.rules
         matchInputs = grades.matchInputs
+    }
+
+    mutating func remember(_ last: GradeList) {
+        let keys: [[Int]] = [last, self].map {
+            $0.grades.flatMap { $0.values.rows.map($0.key) + [$0.keyOfWork].compactMap(\.self) }
+        }
+        let all: [Int] = Set(keys[0]).subtracting(keys[1]).union(last.former ?? []).sorted()
+        former = all.isEmpty ? nil : all
     }
 
     mutating func apply(_ renaming: Renaming) {
@@ -93,11 +103,13 @@ struct GradeList: Codable {
         return pairs.compactMap { old, new -> Change? in
             let cells: [String?] = [old?.cell(worth: oldWorth), new?.cell(worth: worth)]
             guard old?.value != new?.value || cells[0] != cells[1], new?.isPending != true else { return nil }
-            let difference: GradeDifference = GradeDifference(old: old, new: new, common: common, rematched: rematched)
+            let difference: GradeDifference = GradeDifference(
+                old: old, new: new, common: common, rematched: rematched, former: before.former ?? [])
             let direction: Notice.Kind? = old?.value == nil ? nil : old?.direction(to: new)
             // Without a roster, a list holds the scores of submissions, which need not be any student's.
             var earlier: ListedGrade? =
-                direction != nil && before.hasRoster == hasRoster && !difference.isExplained ? old : nil
+                direction != nil && cells[0] != cells[1] && before.hasRoster == hasRoster && !difference.isExplained
+                ? old : nil
             if let new { earlier?.student = new.student }
             return Change(
                 student: (new ?? old)?.student ?? "",
@@ -105,8 +117,7 @@ struct GradeList: Codable {
                 new: new?.shown ?? "no grade", cause: cause ?? difference.cause, cells: cells.map { $0 ?? "no grade" },
                 isScaled: cells != [old, new].map { $0?.cell(worth: nil) },
                 falls: direction == .fell && new?.value != nil,
-                surprise: earlier.map { Surprise(grade: $0, cause: difference.cause + difference.missingRows) })
+                surprise: earlier.map { Surprise(grade: $0, cause: difference.cause + difference.details) })
         }.sorted { ($0.student, $0.submission) < ($1.student, $1.submission) }
     }
-
 }

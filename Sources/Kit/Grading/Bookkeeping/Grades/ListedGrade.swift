@@ -97,10 +97,18 @@ struct ListedGrade: Codable, Equatable {
     /// The rows that are new or have another value.
     func rows(addedTo old: ListedGrade?) -> [Row] { Self.rows(values.rows, without: old?.values.rows ?? []) }
 
+    /// Identifies one of this student's rows in later lists.
+    func key(of row: Row) -> Int { crc32("\(student) \(row.value) \(row.reason ?? "")".utf8) }
+
+    /// Identifies this student's submitted code in later lists.
+    var keyOfWork: Int? { inputs[GradeRecord.Basis.submissionInput].map { crc32((student + $0).utf8) } }
+
     /// The rows that have gone, and have not just been edited.
     func rows(missingIn later: ListedGrade?) -> [Row] {
         Self.rows(rows(addedTo: later), without: later?.rows(addedTo: self) ?? []) { old, new in
-            old.kind == new.kind && (old.kind != .points || old.reason ?? new.reason == new.reason)
+            old.kind == new.kind
+                && (old.kind != .points || old.reason ?? new.reason == new.reason || old.line == new.line)
+                && old.isOfTeam == new.isOfTeam
         }
     }
 
@@ -136,9 +144,9 @@ struct ListedGrade: Codable, Equatable {
 }
 
 extension ListedGrade.Row {
-    init(_ row: Adjustments.Row, in roster: Roster) {
+    init(_ row: Adjustments.Row, isOfTeam: Bool) {
         self.init(
             kind: row.change.kind, value: "\(row.change)", reason: row.reason, line: row.line,
-            isOfTeam: row.isTeammatesTime || !row.isPersonal(in: roster))
+            isOfTeam: isOfTeam)
     }
 }

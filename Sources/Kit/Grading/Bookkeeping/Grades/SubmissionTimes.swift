@@ -16,8 +16,8 @@ struct SubmissionTimes {
     /// Whether the roster gives some students another due date than the rest.
     private let hasOverrides: Bool
     private let dates: DateOrder
-    /// The times that the adjustments give to each submission, through any student for whom it counts.
-    private var givenTimes: [String: [Timestamp]] = [:]
+    /// The adjustments that give each submission a time, through any student for whom it counts.
+    private(set) var givenTimes: [String: [Adjustments.Row]] = [:]
     private var lines: [Notice] = []
     private var withoutTime: Set<Int> = []
 
@@ -38,11 +38,11 @@ struct SubmissionTimes {
         lines = [dates.note].compactMap(\.self)
         // The time belongs to the submission, so it outlasts the member whose row gives it.
         givenTimes = match.departures.members.mapValues { former in
-            adjustments.absentRows.filter { !former.candidates(for: $0.student).isEmpty }.compactMap(\.change.time)
+            adjustments.absentRows.filter { !former.candidates(for: $0.student).isEmpty && $0.change.isTime }
         }
         for (student, rows) in adjustments.rows.sorted(by: { $0.key < $1.key }) {
             for submission in match.submissions[student] ?? [] {
-                givenTimes[submission.name, default: []] += rows.compactMap(\.change.time)
+                givenTimes[submission.name, default: []] += rows.filter(\.change.isTime)
             }
         }
     }
@@ -74,7 +74,7 @@ struct SubmissionTimes {
         let status = statusColumn.map { student.cells[$0] } ?? ""
         var rows = rows
         if !rows.contains(where: \.change.isTime), let submission,
-            let time = earliest(givenTimes[submission.name] ?? [])
+            let time = earliest(givenTimes[submission.name]?.compactMap(\.change.time) ?? [])
         {
             // The teammate's own reason may be private.
             rows.append(
@@ -121,7 +121,11 @@ struct SubmissionTimes {
         if let time = submission.author.time { return isNeeded ? Timestamp(time) : nil }
         let authors = (match.authors[submission.name] ?? []).map { match.roster.students[$0] }
             .sorted { $0.shown < $1.shown }
-        let rows: [Roster.Student] = rows(of: submission, by: authors)
+        let listed: [Roster.Student] = rows(of: submission, by: authors)
+        let graded: [Roster.Student] = listed.filter { row in
+            source.commit(of: row).map { submission.author.commit?.hasPrefix($0) == true } == true
+        }
+        let rows: [Roster.Student] = graded.isEmpty ? listed : graded
         let author: String = authors.first?.shown ?? submission.name
         // Ignore times recorded for a different student who is still on the roster. A corrected match leaves those.
         let valid: [Facts.Receipt] = (receipts[submission.name] ?? []).filter { receipt in
@@ -133,7 +137,9 @@ struct SubmissionTimes {
         }
         let shown: Timestamp? = earliest(times)
         // The time of other code must not be stored, or it would outlast the right one.
-        guard isAtCommit(submission, of: rows, isGiven: isGiven) else { return earliest(known.map(\.time)) ?? shown }
+        guard !graded.isEmpty || mayBeAtCommit(submission, of: rows, isNeeded: isNeeded) else {
+            return earliest(known.map(\.time)) ?? shown
+        }
         if let index = known.firstIndex(where: { $0.time == shown }) {
             receipts[submission.name]?.removeAll(where: known[(index + 1)...].contains)
             known.removeSubrange((index + 1)...)
@@ -173,16 +179,16 @@ struct SubmissionTimes {
         return source.table == match.roster.table ? authors : authors.compactMap(source.row).map { source.students[$0] }
     }
 
-    /// False if the rows are about another commit than the one that was graded.
-    private mutating func isAtCommit(_ submission: Submitted, of rows: [Roster.Student], isGiven: Bool) -> Bool {
-        let commits: [Substring] = rows.compactMap(source.commit)
-        guard let listed = commits.first else { return true }
+    /// For rows that do not name the graded commit: false if they name another.
+    private mutating func mayBeAtCommit(_ submission: Submitted, of rows: [Roster.Student], isNeeded: Bool) -> Bool {
+        guard let listed = rows.compactMap(source.commit).first else { return true }
         guard let graded = submission.author.commit else {
-            lines.add(.note, "the commit of some submissions is unknown, so their times may belong to other code")
+            if isNeeded {
+                lines.add(.note, "the commit of some submissions is unknown, so their times may belong to other code")
+            }
             return true
         }
-        if commits.contains(where: graded.hasPrefix) { return true }
-        if !isGiven {
+        if isNeeded {
             lines.add(
                 .commit,
                 "\(submission.name.debugDescription) was graded at \(graded.prefix(7)), but its time belongs to "

@@ -1,4 +1,6 @@
+import Foundation
 import GradePolicy
+import Grading
 
 /// Converts either of Classroom 50's exports into a roster with one row for each student. The web page's has a row for
 /// each group, and the command line's has one for each attempt of each student.
@@ -85,11 +87,14 @@ struct ClassroomExport {
 
 extension Roster {
     /// Reads the list that `gh teacher download` puts beside the clones; nil if the folder has none.
-    package init?(classroomIn folder: String) {
-        guard let list = try? Roster("\(folder)/\(ClassroomExport.fileName)"), list.listsRepositories,
-            list.timeColumn != nil
+    /// - Throws: `Problem` if the list is damaged.
+    package init?(classroomIn folder: String) throws {
+        let path: String = "\(folder)/\(ClassroomExport.fileName)"
+        guard Disk.status(of: Array(path.utf8)).map({ $0.st_mode & S_IFMT == S_IFREG }) == true,
+            let start = try? FileHandle(forReadingAtPath: path)?.read(upToCount: 1024),
+            ["submissiontag", "usernames"].contains(where: String(decoding: start, as: UTF8.self).letters.contains)
         else { return nil }
-        self = list
+        try self.init(path)
     }
 
     /// Whether its file has a column of repositories, as no course system's gradebook does.

@@ -322,7 +322,7 @@ struct Matcher {
                 + "Give it one of the titles \(Roster.idTitles)."
         case (.plain, _):
             return "no submission is named after an ID, a name or a team on the roster. Teams need a column Team, and "
-                + "GitHub Classroom's repositories a column github_username. If the submissions are one folder further "
+                + "repositories need a column GitHub. If the submissions are one folder further "
                 + "down, name that folder."
         default:
             return "\(system.name) names teams or students that the roster lacks. For teams, add a column Team with "

@@ -286,7 +286,10 @@ package struct Roster {
 
     /// The kinds under which this roster may list another roster's ID. Classroom 50's user names are GitHub's.
     func kinds(like kind: Kind, of other: Student) -> [Kind] {
-        if kind == .github, listsRepositories, !kinds.contains(.github) { return [.user] }
+        if listsRepositories, !kinds.contains(.github), other.value(.github) != nil {
+            if kind == .github { return [.user] }
+            if kind == .user, timeColumn != nil { return [] }
+        }
         return kind == .user && other.value(.repository) != nil && other.value(.github) == nil
             && kinds.contains(.github) ? [.github] : [kind]
     }

@@ -221,7 +221,6 @@ struct RosterMatch {
             submissions[student] = Self.lastAttempt(among: own)
             guard own.count > 1 else { continue }
             attempts[student] = own.sorted { ($0.author.attempt ?? "") < ($1.author.attempt ?? "") }
-
         }
         for name in Set(found.values.joined().map(\.name)).subtracting(submissions.values.joined().map(\.name)) {
             exclusions[name] = "a later attempt replaced it"

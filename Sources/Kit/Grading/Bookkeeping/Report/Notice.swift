@@ -16,12 +16,12 @@ package struct Notice: Hashable, Comparable {
         case byWords = "matched by words in its name"
         case unknown = "not on the roster"
         case byHand, newColumn, noDeadline, noFeedback, noGrade, noSubmission, noTime, oldTime, nobodyMatches
-        case archived, unchangedWork, rose, lowered, commit, notGradedYet, wouldChange, gradedAgain, leftOut
+        case archived, unchangedWork, rose, lowered, commit, oldRoster, notGradedYet, wouldChange, gradedAgain, leftOut
         case advice = ""
 
         /// The kinds that the instructor must check before an import.
         static let doubts: [Kind] = [
-            .fell, .rose, .lowered, .column, .kept, .leftOut, .commit, .noTime, .oldTime, .lateWithoutTime,
+            .fell, .rose, .lowered, .column, .kept, .leftOut, .commit, .oldRoster, .noTime, .oldTime, .lateWithoutTime,
         ]
 
         var label: String {

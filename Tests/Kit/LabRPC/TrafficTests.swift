@@ -47,25 +47,30 @@ final class TrafficTests: XCTestCase {
         XCTAssertEqual(network.traffic.bytesReceived, [0, 2])
     }
 
-    func testOnlyCallsThatWaitTogetherCountTowardsTheBacklog() throws {
+    func testOnlyCallsThatWaitOrBeginTogetherAreAStorm() throws {
         let large = [UInt8](repeating: 0, count: 10_000_000)
-        for (count, arguments, text) in [(50_001, [], "over 50000 calls"), (51, large, "over 500 MB")] {
-            func send(waiting isWaiting: Bool) throws {
-                try Fixture.run { fixture in
-                    fixture.network.backlog = Backlog(in: fixture.simulator)
-                    for _ in 0..<count {
-                        let call = fixture.network.callFromElsewhere(
-                            fixture.client, to: 1, method: Ask.self, arguments: arguments, timeout: nil
-                        ) { _ in }
-                        if !isWaiting { call?.cancel() }
-                    }
+        func send(_ count: Int, _ arguments: [UInt8] = [], isWaiting: Bool, pausesAfter: Int = .max) throws {
+            try Fixture.run { fixture in
+                fixture.network.backlog = Backlog(in: fixture.simulator)
+                for number in 1...count {
+                    let call = fixture.network.callFromElsewhere(
+                        fixture.client, to: 1, method: Ask.self, arguments: arguments, timeout: nil
+                    ) { _ in }
+                    if !isWaiting { call?.cancel() }
+                    if number == pausesAfter { try await fixture.sleep(for: .milliseconds(100)) }
                 }
             }
-            try send(waiting: false)
-            XCTAssertThrowsError(try send(waiting: true)) {
+        }
+        func assertStops(_ text: String, _ body: () throws -> Void) {
+            XCTAssertThrowsError(try body()) {
                 XCTAssert(($0 as? SimulationFailure)?.message.contains(text) == true, "\($0)")
             }
         }
+        try send(51, large, isWaiting: false)
+        try send(50_001, isWaiting: false, pausesAfter: 1)
+        assertStops("over 500 MB") { try send(51, large, isWaiting: true) }
+        assertStops("over 50000 calls were waiting") { try send(50_001, isWaiting: true) }
+        assertStops("over 50000 calls had begun") { try send(50_001, isWaiting: false) }
     }
 
     /// Nobody receives a reply that comes after the time-out.

@@ -1,13 +1,17 @@
 import Simulation
 
-/// Counts the calls that have not ended, and stops a storm of messages before it fills the memory.
+/// Counts the calls that are recent or have not ended, and stops a storm of messages before it uses up time or memory.
 package final class Backlog {
     package static let mostCalls: Int = 50_000
     package static let mostMegabytes: Int = 500
+    private static let window: Duration = .milliseconds(100)
 
     private unowned let simulator: Simulator
     private var calls: Int = 0
     private var bytes: Int = 0
+    /// If calls end as fast as they multiply, few are waiting, so their rate has a limit too.
+    private var callsInWindow: Int = 0
+    private var endOfWindow: VirtualTime = VirtualTime(nanoseconds: 0)
 
     package init(in simulator: Simulator) { self.simulator = simulator }
 
@@ -15,7 +19,9 @@ package final class Backlog {
         call.backlog = self
         calls += 1
         bytes += call.arguments.count
-        if calls > Self.mostCalls || bytes > Self.mostMegabytes * 1_000_000 { stop(at: call) }
+        if simulator.now >= endOfWindow { (callsInWindow, endOfWindow) = (0, simulator.now + Self.window) }
+        callsInWindow += 1
+        if max(calls, callsInWindow) > Self.mostCalls || bytes > Self.mostMegabytes * 1_000_000 { stop(at: call) }
     }
 
     func remove(_ call: Call) {
@@ -26,10 +32,15 @@ package final class Backlog {
     @_optimize(none)
     private func stop(at call: Call) {
         let excess: String =
-            calls > Self.mostCalls
-            ? "over \(Self.mostCalls) calls" : "\(calls) calls with over \(Self.mostMegabytes) MB of arguments"
+            if calls > Self.mostCalls {
+                "over \(Self.mostCalls) calls were waiting for a reply"
+            } else if callsInWindow > Self.mostCalls {
+                "over \(Self.mostCalls) calls had begun within 100 ms"
+            } else {
+                "\(calls) calls with over \(Self.mostMegabytes) MB of arguments were waiting for a reply"
+            }
         let message: String = """
-            \(excess) were waiting for a reply at \(simulator.now), so the run was stopped. The last one was \
+            \(excess) at \(simulator.now), so the run was stopped. The last one was \
             \(call.caller.name)'s \(call.method.name). Check for messages that multiply, such as a reply that causes \
             several new requests.
             """

@@ -56,7 +56,7 @@ public final class Network: @unchecked Sendable {
     /// Decides about messages as they arrive. Set it to nil after the run.
     package var gate: (any ArrivalGate)?
 
-    /// Nil if any number of calls may be waiting.
+    /// Nil if there is no limit on calls.
     package var backlog: Backlog?
 
     /// Nil unless the test's arguments are checked.

@@ -4,7 +4,7 @@ public struct SimulationFailure: Error, Equatable, Sendable {
     public enum Kind: String, Sendable {
         /// Code kept running at one virtual instant without sleeping.
         case livelock
-        /// The run exceeded its limit on steps, or on the calls that wait for a reply.
+        /// The run exceeded its limit on steps, or on calls.
         case tooManySteps
         /// The run exceeded its limit on virtual time.
         case timeLimit

@@ -128,12 +128,14 @@ extension RaftCluster {
         return (sentences + refusals(cluster)).joined(separator: " ")
     }
 
-    /// One sentence for each candidate of the last election, naming the servers that did not vote for it.
+    /// One sentence for each candidate of the last election, if nobody won it, naming who did not vote for it.
     private func refusals(_ cluster: ClusterView) -> [String] {
         if let keeper = rules.monitor?.keeperOfVote {
             return ["S\(keeper) kept its votedFor when it entered a newer term, which can keep it from voting."]
         }
-        guard let term = cluster.candidates.keys.max(), let candidates = cluster.candidates[term] else { return [] }
+        guard let term = cluster.candidates.keys.max(), let candidates = cluster.candidates[term],
+            cluster.leaders[term] == nil
+        else { return [] }
         return candidates.keys.sorted().compactMap { candidate in
             let refusals = (0..<size).compactMap { refusal(of: $0, to: candidate, in: term, cluster) }
             if refusals.isEmpty { return nil }

@@ -21,8 +21,8 @@ extension Rubric {
             Requirement(
                 "Kit.6",
                 """
-                Messages and timers do not multiply: a run takes at most a million steps, and at most 50,000 calls \
-                with 500 MB of arguments wait for a reply at once.
+                Messages and timers do not multiply: a run takes at most a million steps, at most 50,000 calls begin \
+                within 100 ms, and at most 50,000 calls with 500 MB of arguments wait for a reply at once.
                 """,
                 kinds: [kind(.tooManySteps)], isGeneral: true),
         ])

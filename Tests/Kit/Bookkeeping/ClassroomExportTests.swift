@@ -56,7 +56,9 @@ final class ClassroomExportTests: ClassTestCase {
     }
 
     func testADamagedListInTheDownloadIsAnError() throws {
-        assertProblem("scores.csv") { try grade(["ds-raft-cy/a": "22", "scores.csv": commandLine + "\ned,\"Ed"]) }
+        for list in [commandLine + "\ned,\"Ed", commandLine.replacing("datetime", with: "x")] {
+            assertProblem("scores.csv") { try grade(["ds-raft-cy/a": "22", "scores.csv": list]) }
+        }
     }
 
     func testACampusLoginIsNotSomebodyElsesGitHubName() throws {

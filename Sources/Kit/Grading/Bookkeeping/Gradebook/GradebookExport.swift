@@ -85,7 +85,7 @@ struct GradebookExport {
             }
             let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
             if let old = cell.text, old != new {
-                let grade: String = Double(old).map { "a score of \(decimalText($0 / scale))" } ?? "that grade"
+                let grade: String = Double(old).map { "a result of \(decimalText($0 / scale))" } ?? "that grade"
                 guard cell.mayBeReplaced(overwriting: overwrites) else {
                     if cell.isNumber { filled.protected.insert(index) }
                     if hasChanged { filled.gaps[index] = new }

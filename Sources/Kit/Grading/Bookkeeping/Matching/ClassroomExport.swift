@@ -92,9 +92,13 @@ extension Roster {
         let path: String = "\(folder)/\(ClassroomExport.fileName)"
         guard Disk.status(of: Array(path.utf8)).map({ $0.st_mode & S_IFMT == S_IFREG }) == true,
             let start = try? FileHandle(forReadingAtPath: path)?.read(upToCount: 1024),
-            ["submissiontag", "usernames"].contains(where: String(decoding: start, as: UTF8.self).letters.contains)
+            case let titles = String(decoding: start, as: UTF8.self).letters,
+            titles.contains("submissiontag") || titles.contains("usernames") && titles.contains("submittedat")
         else { return nil }
         try self.init(path)
+        guard listsRepositories, timeColumn != nil else {
+            throw Problem("\(path) comes from Classroom 50, but lacks the user names or the times: download it again.")
+        }
     }
 
     /// Whether its file has a column of repositories, as no course system's gradebook does.

@@ -19,12 +19,15 @@ extension ShardCluster {
     ) throws {
         let traffic = world.network.traffic
         let idle = machines(of: groupNumbers.suffix(1))
-        let heartbeats = idle.reduce(0) { $0 + traffic.requestsReceived[$1] - before.requestsReceived[$1] }
+        let counts: [Int] = idle.map { traffic.requestsReceived[$0] - before.requestsReceived[$0] }.sorted()
+        let heartbeats = counts.reduce(0, +)
         let allowed = Int(duration / .milliseconds(100) + 1) * (idle.count - 1)
         // Extrapolate the idle group's excess heartbeats to all groups and the shard master, which run the same Raft.
         let excess = max(0, heartbeats - allowed) * (groupNumbers.count + 1)
         let isRafts = traffic.calls - before.calls - excess <= bound
-        if !isRafts, world.revision.attributesExtraRPCsToRaft, let (count, client) = appends {
+        // Replies can be messages of their own, which only the leader receives. The median count is a follower's.
+        let isRateFine: Bool = counts[counts.count / 2] * (idle.count - 1) <= allowed
+        if !isRafts || isRateFine, world.revision.attributesExtraRPCsToRaft, let (count, client) = appends {
             let received = machines(of: groupNumbers).reduce(0) {
                 $0 + traffic.requestsReceived[$1] - before.requestsReceived[$1]
             }

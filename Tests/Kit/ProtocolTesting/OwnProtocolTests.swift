@@ -85,6 +85,71 @@ final class OwnProtocolTests: XCTestCase {
         XCTAssertEqual(result.failure?.kind, .notRecovered)
     }
 
+    func testASearchKeepsToItsLimitOnClients() {
+        for (limit, expected) in [(nil, 5), (2, 2)] {
+            nonisolated(unsafe) var (running, most) = (0, 0)
+            let result = runCells { cluster, servers, _ in
+                running = 0
+                func work(_ client: CellClient) async throws {
+                    running += 1
+                    most = max(most, running)
+                    try await cluster.world.sleep(for: .milliseconds(300))
+                    running -= 1
+                }
+                try await cluster.search(
+                    servers, client: CellClient.init, clients: limit, steps: 5000, write: work, progress: work)
+            }
+            XCTAssertNil(result.failure)
+            XCTAssertEqual(most, expected)
+        }
+    }
+
+    func testAViolationIsAboutTheServersThatItsSentenceNames() {
+        let result = runCells { cluster, _, client in
+            cluster.addServers(["S1.1", "S1.10", "node one"]) { node, _, _ in Cell(node: node) }
+            cluster.addInvariant("named") { "S1.10 disagrees with node one." }
+            await client.store(1)
+        }
+        XCTAssertEqual(result.failure?.nodes.dropFirst().map(result.evidence.name), ["S1.10", "node one"])
+    }
+
+    func testAnOperationKeepsAnArrowInItsValue() {
+        let result = runCells { cluster, _, client in
+            let history = cluster.addHistory(of: KeyValueModel())
+            try await cluster.search(
+                cluster.addServers(["W0"]) { node, _, _ in Cell(node: node) }, client: CellClient.init, write: { _ in },
+                progress: { _ in
+                    try await history.record(.put(key: "x", value: "a → b"), by: client) {
+                        try await cluster.world.sleep(for: .seconds(60))
+                        return .done
+                    }
+                })
+        }
+        XCTAssertEqual(result.failure?.message.contains(#"its put(x, "a → b") since"#), true)
+    }
+
+    func testEachRunCountsForTheMarksThatItReaches() {
+        nonisolated(unsafe) var runs = 0
+        let result = runCells { cluster, _, _ in
+            runs += 1
+            cluster.world.mark("often").reach(if: runs != 2)
+            cluster.world.mark("late").reach(if: runs == 4)
+        }
+        XCTAssertEqual(result.verdict.coverage.runs, 4)
+        XCTAssertEqual(result.verdict.coverage.reached, ["often": 3, "late": 1])
+    }
+
+    func testASecondPartitionSaysWhatIsStillCut() {
+        nonisolated(unsafe) var texts: [String] = []
+        _ = runCells { cluster, _, _ in
+            cluster.partition([["S0"], ["S1", "C0"]])
+            cluster.partition([["S0", "S1"], ["C0"]])
+            texts = cluster.world.simulator.trace.events.compactMap(\.text).filter { $0.hasPrefix("partition") }
+        }
+        XCTAssertEqual(
+            texts, ["partition S0 | S1, C0", "partition S0, S1 | C0, but these links are still cut: S0 and S1"])
+    }
+
     func testATestsOwnHooksDisableNoFault() {
         let result = runCells { cluster, servers, client in
             let bystander = Bystander()

@@ -1,12 +1,14 @@
 #!/usr/bin/env bash
 # package.sh [--sample]: another package depends on Quorum by URL, tests its own protocol, and finds each bug in
-# ExampleBugs. The sample only plans the builds by version and by path, and runs the correct code with fewer seeds.
+# ExampleBugs and in ExampleRaft. The sample only plans the builds by version and by path, runs the correct code with
+# fewer seeds, and plants three of the Raft's bugs.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Runner/expect.sh
 work=$PWD/.build/package
 example=$PWD/Tests/Project/ExamplePackage
 bugs=$PWD/Tests/Project/ExampleBugs
+raft=$PWD/Tests/Project/ExampleRaft
 docs=$PWD/Sources/Docs
 runner=$PWD/Tests/Project/Builds/imitated-runner.sh
 unset "${!LAB_@}"
@@ -29,7 +31,7 @@ blocks() {
         inside { sub(/^ +/, ""); printf "%s ", $0 }' "${@:2}"
 }
 flat() { sed 's/^ *//' "$@" | tr '\n' ' '; }
-code=$(flat "$example/Package.swift" "$example"/*/*/*.swift)
+code=$(flat "$example/Package.swift" {"$example","$raft"}/*/*/*.swift)
 while read -r block; do
     holds "the example has the code that begins with: ${block:0:50}" grep -qF -- "$block" <<<"$code"
 done < <(blocks swift "$docs"/{package,files}.md)
@@ -37,7 +39,7 @@ done < <(blocks swift "$docs"/{package,files}.md)
 # shows PAGE: the last output has each line of the page's report.
 # shellcheck disable=SC2016 # The backticks are those of Markdown.
 shows() { ! sed -n '/^```text/,/^```$/{/^```/!p;}' "$1" | grep -vxFf "$work/output"; }
-depend() { sed "s|url: \"[^\"]*\", branch: \"main\"|$1|" "$example/Package.swift" >Package.swift; }
+depend() { sed "s|url: \"[^\"]*\", branch: \"main\"|$1|" "${2:-$example}/Package.swift" >Package.swift; }
 plant() { cp "$example"/Sources/Register/* Sources/Register && patch --silent --strip 1 <"$bugs/$1.patch"; }
 # suggested START: the first command in the last output that begins with START.
 suggested() { grep -m 1 "^$1.* swift test " "$work/output"; }
@@ -68,6 +70,27 @@ expect 1 "The shrunk run is saved" bash -c "$shrink"
 holds "the guide shows that report" shows "$docs/package.md"
 replay=$(suggested LAB_REPLAY=)
 expect 1 "failed: notLinearizable (safety)" bash -c "$replay"
+expect 1 "which was not among these tests" bash -c "${replay%% --filter*} --filter testPartition"
+
+# pin CALL: pins a run in the guide's test, which then has no other seed that fails.
+pin() {
+    sed "s|^        simulate {|$1; &|" "$example/Tests/RegisterTests/RegisterTests.swift" >Tests/RegisterTests/RegisterTests.swift
+}
+mkdir Runs
+cp .labs/runs/*.json Runs/stale.json
+pin 'pin(run: "Runs/stale.json")'
+expect 1 "LAB_REPLAY=Runs/stale.json swift test" swift test --filter 'testSearch$'
+cp "$example"/Sources/Register/* Sources/Register
+expect 0 "So did 1 pinned run" swift test --filter 'testSearch$'
+holds "a fix that keeps the run's faults gets no note" lacks "no longer repeats"
+expect 0 "no longer fails with notLinearizable" bash -c "$replay"
+sed -i 's/"choices" : {/& "a topic that is gone" : "0:1",/' Runs/stale.json
+expect 0 "no longer repeats" swift test --filter 'testSearch$'
+pin 'pin(run: "Runs/missing.json")'
+expect 1 "Runs/missing.json can't be read" swift test --filter 'testSearch$'
+pin 'pin(seed: 0xbeef)'
+expect 0 "So did 1 pinned run" env LAB_RESULTS=results swift test --filter 'testSearch$'
+holds "the pinned seed has run" grep -q '"seed":48879' results
 
 for patch in "$bugs"/*.patch; do
     bug=$(basename "$patch" .patch)
@@ -78,4 +101,31 @@ for patch in "$bugs"/*.patch; do
     if [ "$bug" = checkpoint-in-place ]; then cause="is killed"; else cause="loses power, and with it"; fi
     expect 1 "$cause" swift test --disable-swift-testing --filter LoggingTests
     if [ "$bug" = new-log-is-not-named ]; then holds "the page on files shows that report" shows "$docs/files.md"; fi
+done
+
+# The Raft takes the register's place, so that the kit is not compiled again.
+rm -r Sources Tests
+cp -R "$raft"/{Sources,Tests} .
+depend "url: \"file://$work/quorum\", branch: \"main\"" "$raft"
+rm -r .build/debug/Register*
+if [ "${1:-}" = --sample ]; then
+    seeds=10 patches=("$raft"/Bugs/{old-terms,segments-are-removed,term-and-vote}*.patch)
+else
+    seeds=1000 patches=("$raft"/Bugs/*.patch)
+fi
+expect 0 "1 of 1 scenario passed" env LAB_SEEDS=$seeds swift test --cache-path "$work/cache"
+holds "the summary counts the runs that reach a mark" grep -qE '[1-9][0-9]*: a follower overwrites entries' "$work/output"
+for patch in "${patches[@]}"; do
+    basename "$patch" .patch
+    cp "$raft"/Sources/FileRaft/* Sources/FileRaft
+    patch --silent --strip 1 <"$patch"
+    expect 1 "0 of 1 scenario passed" env LAB_FAILURES=1 swift test --disable-swift-testing
+    holds "the failure shows harm" grep -qE '^What is wrong.*(\(safety\)|recoveryFailed)' "$work/output"
+    if [[ $patch != */segments-are-removed-* ]]; then continue; fi
+    shrink=$(suggested LAB_SHRINK=)
+    expect 1 "failed: recoveryFailed" bash -c "LAB_PICTURES=.labs $shrink"
+    holds "the shrunk run shows the protocol's notes" grep -q "notes: leads term 1" "$work/output"
+    holds "and each restart's crash" test "$(grep -cE '^  [ >*] .* S[0-9] crashes' "$work/output")" -ge \
+        "$(grep -cE '^  [ >*] .* S[0-9] restarts' "$work/output")"
+    holds "no hint says to serve before recovering" lacks node.serve
 done

@@ -59,4 +59,12 @@ public final class Node: Sendable {
     public func log(_ line: String) {
         platform.log(line)
     }
+
+    /// Stops the server's process, as a real server does when it cannot sync its log. It is for protocols of your own.
+    ///
+    /// The call returns, but the node has crashed: nothing that it does afterwards has an effect.
+    /// - Parameter reason: what reports show.
+    public func stop(_ reason: String) {
+        platform.stop(because: reason)
+    }
 }

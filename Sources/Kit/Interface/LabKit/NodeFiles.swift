@@ -8,7 +8,7 @@
 /// try await node.files.syncDirectory()   // if the file is new
 /// ```
 public struct NodeFiles: Sendable {
-    /// A sync has failed. Its bytes stay readable, but no later sync makes them durable.
+    /// A sync has failed, and no later sync makes its bytes durable. If `run()` throws it, the server stops.
     public struct SyncError: Error {
         package init() {}
     }

@@ -38,6 +38,8 @@ package protocol Platform: AnyObject, Sendable {
 
     /// Adds a line to the trace.
     func log(_ line: String)
+    /// Crashes the node at its own request. Ends the run if it may not do that.
+    func stop(because reason: String)
     /// Ends the run because lab code used the kit in a way that can't work.
     func refuse(_ message: String)
     /// Reports a request or a reply that could not be encoded or decoded.
@@ -50,6 +52,10 @@ extension Platform {
     package func fileSystem() -> (any NodeFileSystem)? {
         refuse("\(name) used node.files, which is not available here. Save its state with node.disk.")
         return nil
+    }
+
+    package func stop(because reason: String) {
+        refuse("\(name) called node.stop, which is not available here. Keep the server running.")
     }
 
     /// Ends the run by default. If all nodes run the same code, a malformed message is a bug in that code.

@@ -36,6 +36,7 @@ extension Adversary {
         case .interrupt: try await interrupt()
         case .takeOver: try await takeOver()
         case .replay: try await replay()
+        case .churn: try await churn()
         }
     }
 

@@ -12,7 +12,7 @@ extension Adversary {
 
     /// Tests for double voting: one rival wins a term, the voters may restart, and the other rival asks them in the
     /// same term.
-    private func contestTerm() async throws {
+    func contestTerm() async throws {
         guard let leader = try await equaliseLogs() else { return }
         let rivals: [Int] = dice.sample(2, of: target.others(than: leader))
         var voters: [Int] = target.servers.filter { !rivals.contains($0) }

@@ -10,8 +10,8 @@ import Simulation
 package final class Adversary: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
-    /// No move starts after this time or this many steps, which leaves enough of both for recovery.
-    private static let limit: (time: Double, steps: Int) = (45, 100_000)
+    /// No move starts after this many seconds, which leaves enough for recovery.
+    private static let timeLimit: Double = 45
     /// The maximum number of commands submitted as background load when messages arrive. Each Raft command causes more
     /// messages, and no client waits for it, so the load could otherwise grow without bound.
     private static let maximumLoad: Int = 1000
@@ -44,6 +44,8 @@ package final class Adversary: @unchecked Sendable {
     /// For each server, the last term in which `askIfCandidate` sent it a client request.
     var candidacies: [Int: Int] = [:]
     var moveNumber: Int = 0
+    /// The ends of the message that is about to arrive, for the condition of a `wait`.
+    private(set) var arriving: (sender: Int, receiver: Int)?
     /// Whether arriving messages may start clients' requests.
     var hasBackgroundLoad: Bool = true
     /// Whether the faults have ended.
@@ -72,8 +74,11 @@ package final class Adversary: @unchecked Sendable {
             case .administer: hasAdministration
             case .crash: model.crashes
             case .restrict, .partition, .pause: model.separatesServers
-            case .elect, .split, .reelect, .depose: model.separatesServers && targets[0].hasLeaders
-            case .outage, .regain: changesLeaders
+            case .elect, .reelect, .depose: model.separatesServers && targets[0].hasLeaders
+            // These two need to see candidates. And the state of an unknown protocol may expire in a long outage.
+            case .split: model.separatesServers && targets[0].hasLeaders && !model.knowsOnlyLeaders
+            case .outage, .regain: changesLeaders && !model.knowsOnlyLeaders
+            case .churn: model.knowsOnlyLeaders
             case .interrupt: changesLeaders && model.subject == .service
             case .takeOver, .replay: changesLeaders && model.subject == .reads
             }
@@ -123,7 +128,7 @@ package final class Adversary: @unchecked Sendable {
 
     package func work(_ server: Int, _ kind: Request = .any) { request(server, kind) }
 
-    var hasTime: Bool { world.now.seconds < Self.limit.time && world.simulator.steps < Self.limit.steps }
+    var hasTime: Bool { world.now.seconds < Self.timeLimit && world.simulator.steps < model.stepLimit }
 
     /// - Parameter cutOff: servers that can neither send nor receive from now on.
     func endFaults(except cutOff: [Int], saying text: String) {
@@ -178,6 +183,7 @@ package final class Adversary: @unchecked Sendable {
     private func willArrive(_ message: Message) -> Bool {
         // Restore the clocks once a slowed server leads, because a leader may rely on its clock.
         if slowed.contains(where: target.leads) { restoreClocks() }
+        arriving = (message.sender, message.receiver)
         if !isWaking, let waiting, waiting.isOver() {
             isWaking = true
             waiting.timer.cancel()

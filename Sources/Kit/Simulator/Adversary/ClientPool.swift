@@ -7,6 +7,8 @@ package final class ClientPool<Client: Sendable>: @unchecked Sendable {
 
     private let adversary: Adversary
     private let size: Int
+    /// No request makes a client beyond this number, however urgent it is.
+    package var limit: Int = .max
     private let make: () -> Client
     private let machine: (Client) -> Int
     private var idle: [Client] = []
@@ -37,7 +39,9 @@ package final class ClientPool<Client: Sendable>: @unchecked Sendable {
         let world = adversary.world
         let count = idle.count + busy.count
         guard isUrgent || busy.count < 6 else { return }
-        if idle.isEmpty ? count < size + (isUrgent ? 6 : 0) : count < size && dice.chance(size > 100 ? 0.9 : 0.5) {
+        if count < limit,
+            idle.isEmpty ? count < size + (isUrgent ? 6 : 0) : count < size && dice.chance(size > 100 ? 0.9 : 0.5)
+        {
             idle.insert(make(), at: 0)
         }
         guard !idle.isEmpty else { return }

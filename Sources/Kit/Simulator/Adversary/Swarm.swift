@@ -118,6 +118,8 @@ enum Move: String, CaseIterable {
     case takeOver
     /// Replays an earlier read's requests and delayed replies to a deposed leader.
     case replay
+    /// Cuts off one leader after another, each soon after its election.
+    case churn
 
     /// The fraction of runs that enable this move.
     func popularity(within model: FaultModel) -> Double {
@@ -129,6 +131,7 @@ enum Move: String, CaseIterable {
         case .administer, .takeOver, .replay: 0.75
         case .outage: model.subject == .service ? 0.3 : 0.1
         case .regain: 0.25
+        case .churn: 0.85
         case .coincide: model.subject == .service ? 0.75 : 0.45
         default: weight(within: model) > 1 ? 0.75 : 0.45
         }
@@ -138,6 +141,7 @@ enum Move: String, CaseIterable {
         switch (self, model.subject) {
         case (.elect, .log), (.elect, .service), (.depose, .service), (.delay, .reads): 2
         case (.takeOver, .reads): 2
+        case (.churn, _): 8
         case (.depose, .reads), (.replay, .reads): 4
         default: 1
         }

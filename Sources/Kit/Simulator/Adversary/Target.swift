@@ -27,6 +27,10 @@ package struct FaultModel {
     package var hasRivals: Bool = false
     /// Whether a run may have a `RareFault`.
     package var hasRareFaults: Bool = true
+    /// Whether the servers report only whether they lead. See `ObservedLeaders`.
+    package var knowsOnlyLeaders: Bool = false
+    /// No move starts after this many steps, which leaves enough for recovery.
+    package var stepLimit: Int = 100_000
 
     package init(
         _ subject: Subject, crashes: Bool = true, separatesServers: Bool = true, clocks: Clocks = .slowFollowers

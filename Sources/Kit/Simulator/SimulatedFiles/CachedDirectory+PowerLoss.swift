@@ -15,7 +15,9 @@ extension CachedDirectory {
 
     /// - Returns: a description of each thing that was lost.
     @discardableResult
-    package mutating func losePower(taking loss: PowerLoss, choose: Chooser) -> [String] {
+    package mutating func losePower(taking loss: PowerLoss, filling filler: Filler = .zeros, choose: Chooser)
+        -> [String]
+    {
         var numbers: [String: Int] = syncedNumbers
         var lostChanges: [NameChange] = []
         for change in unsyncedChanges {
@@ -30,7 +32,8 @@ extension CachedDirectory {
         var contents: [Int: [UInt8]] = [:]
         for (name, number) in numbers.sorted(by: { $0.key < $1.key }) {
             guard let file = files[number] else { continue }
-            let remains: Remains = Remains(of: file, after: loss, sectorSize: sectorSize, choose: choose)
+            let remains: Remains = Remains(
+                of: file, after: loss, sectorSize: sectorSize, filler: filler, choose: choose)
             contents[number] = remains.bytes
             lost += remains.losses(of: name)
         }
@@ -68,10 +71,12 @@ extension CachedDirectory.NameChange {
 private struct Remains {
     private let version: CachedFile.Version
     private let isRestored: Bool
+    private let filler: Filler
     private var holes: [Range<Int>] = []
     private(set) var bytes: [UInt8]
 
-    init(of file: CachedFile, after loss: PowerLoss, sectorSize: Int, choose: CachedDirectory.Chooser) {
+    init(of file: CachedFile, after loss: PowerLoss, sectorSize: Int, filler: Filler, choose: CachedDirectory.Chooser) {
+        self.filler = filler
         let count: Int = file.versions.count
         let undone: Int = loss == .everything ? count - 1 : loss == .arbitrary && count > 1 ? choose(count) : 0
         version = file.versions[count - 1 - undone]
@@ -102,7 +107,7 @@ private struct Remains {
             let range: Range<Int> = (sector * sectorSize..<(sector + 1) * sectorSize).clamped(to: bytes.indices)
             return unsynced.map { $0.clamped(to: range) }.filter { !$0.isEmpty }
         }
-        for hole in holes { bytes.replaceSubrange(hole, with: repeatElement(0, count: hole.count)) }
+        for hole in holes { filler.fill(hole, in: &bytes) }
     }
 
     private static func sectors(of ranges: [Range<Int>], size: Int) -> [Int] {
@@ -113,8 +118,8 @@ private struct Remains {
         var losses: [String] = isRestored ? ["the truncation of \(name) and all later writes to it"] : []
         if let first = holes.first {
             let size: String = counted(bytes: holes.reduce(0) { $0 + $1.count })
-            losses.append(
-                "\(size) of \(name) from offset \(first.lowerBound) on (\(age(of: first.lowerBound)), now zero)")
+            let start: Int = first.lowerBound
+            losses.append("\(size) of \(name) from offset \(start) on (\(age(of: start)), now \(filler.word))")
         }
         if bytes.count < version.bytes.count {
             let size: String = counted(bytes: version.bytes.count - bytes.count)

@@ -87,6 +87,28 @@ package struct CachedDirectory {
         files[sync.file]?.endSync(of: sync.coverage, hasFailed: hasFailed)
     }
 
+    /// Whether a file has bytes that are readable although their sync has failed.
+    package func canEvict(from name: String) -> Bool {
+        numbers[name].flatMap { files[$0]?.current.cached.isEmpty } == false
+    }
+
+    /// Drops those bytes.
+    /// - Parameter shrinks: whether a file that ends with them gets its earlier size back.
+    /// - Returns: a description of what was lost; nil if nothing was.
+    package mutating func evict(from name: String, shrinks: Bool, filling filler: Filler) -> String? {
+        guard let number = numbers[name], let size = files[number]?.current.bytes.count,
+            let lost = files[number]?.evict(shrinks: shrinks, filling: filler), let first = lost.first
+        else { return nil }
+        let result: String = read(name)?.count == size ? "now \(filler.word)" : "the file is shorter again"
+        let amount: String = counted(bytes: lost.reduce(0) { $0 + $1.count })
+        return "\(amount) of \(name) from offset \(first.lowerBound) on (\(result))"
+    }
+
+    /// Whether a power loss could take anything.
+    var isDirty: Bool {
+        !unsyncedChanges.isEmpty || files.values.contains { $0.versions.count > 1 || !$0.current.unsynced.isEmpty }
+    }
+
     /// - Parameter count: `changeCount` when the sync was called.
     package mutating func endSyncOfNames(upTo count: Int) {
         let covered: Int = max(0, unsyncedChanges.count - (changeCount - count))

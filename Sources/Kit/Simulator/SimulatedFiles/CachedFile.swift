@@ -6,12 +6,14 @@ struct CachedFile {
     struct Version {
         let number: Int
         /// How many bytes the truncation kept.
-        let inherited: Int
+        var inherited: Int
         var bytes: [UInt8] = []
         /// How many bytes earlier syncs have covered, with or without success.
         var flushed: Int = 0
         /// The bytes of failed syncs, in order.
         var failed: [Range<Int>] = []
+        /// The parts of `failed` that are still readable.
+        var cached: [Range<Int>] = []
         var appends: [(offset: Int, time: VirtualTime)] = []
 
         var unsynced: [Range<Int>] { (failed + [flushed..<bytes.count]).filter { !$0.isEmpty } }
@@ -55,6 +57,7 @@ struct CachedFile {
             Version(
                 number: old.number + 1, inherited: size, bytes: Array(old.bytes.prefix(size)),
                 flushed: min(old.flushed, size), failed: old.failed.map { $0.clamped(to: 0..<size) },
+                cached: old.cached.map { $0.clamped(to: 0..<size) }.filter { !$0.isEmpty },
                 appends: old.appends.filter { $0.offset < size }))
     }
 
@@ -65,9 +68,33 @@ struct CachedFile {
         var size: Int = coverage.size
         for index in first..<versions.count {
             if index > first { size = min(size, versions[index].inherited) }
+            // An eviction can have shortened the file.
+            size = min(size, versions[index].bytes.count)
             guard size > versions[index].flushed else { continue }
-            if hasFailed { versions[index].failed.append(versions[index].flushed..<size) }
+            if hasFailed {
+                versions[index].failed.append(versions[index].flushed..<size)
+                versions[index].cached.append(versions[index].flushed..<size)
+            }
             versions[index].flushed = size
         }
+    }
+
+    /// Drops the bytes of failed syncs from the cache, so that they read as holes.
+    /// - Parameter shrinks: whether the file gets its earlier size back, if nothing was appended after those bytes.
+    /// - Returns: what a process could read until now.
+    mutating func evict(shrinks: Bool, filling filler: Filler) -> [Range<Int>] {
+        let lost: [Range<Int>] = current.cached
+        for index in versions.indices {
+            for hole in versions[index].cached { filler.fill(hole, in: &versions[index].bytes) }
+            versions[index].cached = []
+        }
+        guard shrinks, let last = lost.last, last.upperBound == current.bytes.count else { return lost }
+        let index: Int = versions.count - 1
+        versions[index].bytes.removeLast(last.count)
+        versions[index].flushed = last.lowerBound
+        versions[index].failed = current.failed.map { $0.clamped(to: 0..<last.lowerBound) }
+        versions[index].appends.removeAll { $0.offset >= last.lowerBound }
+        versions[index].inherited = min(current.inherited, last.lowerBound)
+        return lost
     }
 }

@@ -10,35 +10,45 @@ struct MachineFiles: NodeFileSystem {
 
     private var machine: Int { platform.machine.number }
     private var world: World { platform.world }
+    private var aim: CrashAim? { platform.hasEffects ? cluster.aim : nil }
 
     func list() -> [String] { cluster[platform].names }
 
-    func read(_ name: String) -> [UInt8] { exists(name, toBe: "read") ? cluster[platform].read(name) ?? [] : [] }
+    func read(_ name: String) -> [UInt8] {
+        guard exists(name, toBe: "read") else { return [] }
+        if platform.hasEffects { cluster.offerEviction(from: name, on: machine) }
+        return cluster[platform].read(name) ?? []
+    }
 
     func append(_ bytes: [UInt8], to name: String) {
         guard accepts(name, size: (cluster[platform].read(name)?.count ?? 0) + bytes.count) else { return }
         let creation: String = creation(of: name)
+        aim?.willChange(name, on: machine)
         cluster[platform].append(bytes, to: name, at: world.now)
-        didChange("appends \(counted(bytes: bytes.count)) to \(creation)")
+        didChange(name, "appends \(counted(bytes: bytes.count)) to \(creation)")
     }
 
     func truncate(_ name: String, to size: Int) {
         guard accepts(name, size: size) else { return }
         let creation: String = creation(of: name)
+        let cuts: Bool = size < cluster[platform].read(name)?.count ?? 0
+        aim?.willChange(name, on: machine)
         cluster[platform].truncate(name, to: size, at: world.now)
-        didChange("truncates \(creation) to \(counted(bytes: size))")
+        didChange(name, "truncates \(creation) to \(counted(bytes: size))", at: cuts ? .truncation : nil)
     }
 
     func rename(_ name: String, to newName: String) {
         guard exists(name, toBe: "renamed"), isValid(newName) else { return }
+        aim?.willChange(newName, on: machine)
         cluster[platform].rename(name, to: newName)
-        didChange("renames \(name) to \(newName)")
+        didChange(newName, "renames \(name) to \(newName)", at: .rename)
     }
 
     func remove(_ name: String) {
         guard exists(name, toBe: "removed") else { return }
+        aim?.willChange(name, on: machine)
         cluster[platform].remove(name)
-        didChange("removes \(name)")
+        didChange(name, "removes \(name)", at: .removal)
     }
 
     func sync(_ name: String, isolation: isolated (any Actor)?) async throws {
@@ -49,7 +59,9 @@ struct MachineFiles: NodeFileSystem {
         let hasFailed: Bool = cluster.drawSyncFailure(on: machine)
         cluster[platform].end(sync, hasFailed: hasFailed)
         record(hasFailed ? "fails to sync \(name)" : "has synced \(name)")
-        if hasFailed { throw NodeFiles.SyncError() }
+        guard hasFailed else { return }
+        cluster.offerEviction(from: name, on: machine)
+        throw NodeFiles.SyncError()
     }
 
     func syncDirectory(isolation: isolated (any Actor)?) async throws {
@@ -65,14 +77,16 @@ struct MachineFiles: NodeFileSystem {
     private func waitForSync(of subject: String, isolation: isolated (any Actor)?) async throws {
         record("begins to sync \(subject)")
         let duration: Duration = platform.hasEffects ? cluster.drawSyncTime(on: machine) : .zero
-        try await platform.pause(for: duration, isolation: isolation)
+        try await platform.waitForDisk(for: duration, isolation: isolation)
         offerCrash("while it syncs \(subject)")
+        aim?.didUse(subject, on: machine, at: nil)
         guard platform.machine.isRunning else { throw CancellationError() }
     }
 
-    private func didChange(_ words: String) {
+    private func didChange(_ name: String, _ words: String, at moment: CrashAim.Moment? = nil) {
         record(words)
         offerCrash("right after it \(words)")
+        aim?.didUse(name, on: machine, at: moment)
     }
 
     private func offerCrash(_ moment: String) {

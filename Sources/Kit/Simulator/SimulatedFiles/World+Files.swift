@@ -1,13 +1,28 @@
 import SimulatedWorld
 
+/// Something that real file systems do, and that the simulated one does only if a test asks for it.
+public enum FileFault: Sendable, CaseIterable {
+    /// The bytes of a failed sync can vanish at any time, without a power loss.
+    case eviction
+    /// The bytes that a file has lost can read as garbage, instead of as zeros.
+    case garbage
+    /// Some syncs take up to a second.
+    case slowSync
+}
+
 extension World {
     /// Lets the nodes use `node.files`. Call it before any server starts.
-    /// - Parameter syncFailure: the probability that the sync of a file fails.
-    public func allowFiles(syncFailure: Double = 0) {
+    /// - Parameters:
+    ///   - syncFailure: the probability that the sync of a file fails.
+    ///   - faults: what else the files may do.
+    public func allowFiles(syncFailure: Double = 0, faults: [FileFault] = []) {
         guard accepts((0...1).contains(syncFailure), "\(syncFailure) is not a probability from 0 to 1."),
+            accepts(
+                syncFailure > 0 || !faults.contains(.eviction),
+                "only the bytes of a failed sync are evicted, so pass a syncFailure above 0 too."),
             accepts(files == nil, "call it only once.")
         else { return }
-        files = ClusterFiles(in: self, syncFailure: syncFailure)
+        files = ClusterFiles(in: self, syncFailure: syncFailure, faults: faults)
     }
 }
 

@@ -7,6 +7,10 @@ package protocol FileSimulation: AnyObject {
     func serverDidStop(on platform: SimulatedPlatform, byChance: Bool)
     /// Takes unsynced data from a machine whose server is down.
     func cutPower(of machine: Int)
+    /// A sentence for each time that a machine has lost data, oldest first.
+    func losses(of machine: Int) -> [String]
+    /// Whether a sync has failed since the machine's server started.
+    func hasFailedSync(on machine: Int) -> Bool
     func diskWasReplaced(on machine: Int)
     /// An adversary that may crash servers is about to make its moves.
     func searchWillBegin()

@@ -39,6 +39,8 @@ extension LabFailure.Kind {
     public static let tooManyBytes = Self(rawValue: "tooManyBytes", severity: .efficiency)
     /// `run()` threw an error.
     public static let runThrew = Self(rawValue: "runThrew")
+    /// A server that was restarted refused to recover from its files.
+    package static let recoveryFailed: Self = Self(rawValue: "recoveryFailed")
     /// The code used the kit incorrectly.
     public static let misuse = Self(rawValue: "misuse")
     /// The code blocked the simulator's thread in real time.

@@ -124,11 +124,14 @@ public struct LabFailure: Error, Sendable, Equatable {
         return failure
     }
 
+    /// Whether a server's `run()` gave up. Unlike a trap, that leaves a run that can be shrunk and drawn.
+    package var isOfRun: Bool { kind == .runThrew || kind == .recoveryFailed }
+
     /// Whether the code crashed, blocked or misused the kit. An unfinished lab does not explain such a failure.
     package var isMisbehaviour: Bool {
         switch SimulationFailure.Kind(rawValue: kind.rawValue) {
         case .timeLimit, .asleep: false
-        case nil: [.misuse, .runThrew, .blocked, .crashed, .nondeterminism, .testError].contains(kind)
+        case nil: isOfRun || [.misuse, .blocked, .crashed, .nondeterminism, .testError].contains(kind)
         default: true
         }
     }

@@ -29,6 +29,9 @@ public final class Nemesis: @unchecked Sendable {
         didSet { checker?.check(longestOutage >= .zero, "an outage must be zero or longer.", in: #function) }
     }
 
+    /// Called at each reply of a server. It returns whether the server crashes at the end of that step.
+    package var aimsAtReply: ((_ machine: Int, _ method: any Method.Type) -> Bool)?
+
     weak var checker: (any ArgumentChecker)?
     private var choices: ChoiceStream
     /// The machines that will crash at the end of the current step.
@@ -43,13 +46,15 @@ public final class Nemesis: @unchecked Sendable {
         crashAfterReply = 0
         crashAfterCommit = 0
         crashAfterSave = 0
+        aimsAtReply = nil
     }
 
     package func leaderDidCommit(on machine: Int) {
         if choices.chance(crashAfterCommit, about: ChoiceTopic("commit", machine)) { pendingCrashes.insert(machine) }
     }
 
-    func serverDidReply(on machine: Int) {
+    func serverDidReply(on machine: Int, to method: any Method.Type) {
+        if aimsAtReply?(machine, method) == true { pendingCrashes.insert(machine) }
         if choices.chance(crashAfterReply, about: ChoiceTopic("reply", machine)) { pendingCrashes.insert(machine) }
     }
 
@@ -65,5 +70,5 @@ public final class Nemesis: @unchecked Sendable {
         return drawOutage()
     }
 
-    private func drawOutage() -> Duration { choices.duration(in: .zero...longestOutage) }
+    package func drawOutage() -> Duration { choices.duration(in: .zero...longestOutage) }
 }

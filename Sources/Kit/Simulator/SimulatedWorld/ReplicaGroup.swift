@@ -257,7 +257,7 @@ final class ReplicaMachines {
 
     func messageDidLeave(_ machine: Int, _ message: LeavingMessage) {
         guard let server = serverIndex(of: machine) else { return }
-        if message.isReply { nemesis.serverDidReply(on: machine) }
+        if message.isReply { nemesis.serverDidReply(on: machine, to: message.method) }
         for observer in stepObservers { observer.messageDidLeave(server, message) }
     }
 

@@ -63,6 +63,13 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         try await machine.sleep(until: end, isolation: isolation)
     }
 
+    /// Waits for the machine's disk, which a clock that the test has slowed down does not affect.
+    package func waitForDisk(for duration: Duration, isolation: isolated (any Actor)?) async throws {
+        guard world.revision.syncsInTrueTime else { return try await pause(for: duration, isolation: isolation) }
+        let onClock: Duration = world.chosenClockRates[machine.number].map { duration * $0 } ?? duration
+        try await machine.waitForDevice(until: machine.localTime + onClock, isolation: isolation)
+    }
+
     package func nextRandom() -> UInt64 {
         if machine.isOnRunThread() { return choices.next() }
         // Published runs depend on zeros here, but `Int.random(in:using:)` rejects zero and would draw forever.
@@ -100,6 +107,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     ) {
         guard machine.isOnRunThread(), machine.isRunning else { return }
         handlers[ObjectIdentifier(RPCMethod<R>.self)] = Handler(actor: actor, answer: handler)
+        if !world.supervisors.isEmpty { world.servedMethods.insert(RPCMethod<R>.name) }
         // The requests that it missed came a moment too early.
         if firstMiss != nil { world.missingHandlers.removeAll { $0 == RPCMethod<R>.name } }
     }
@@ -138,6 +146,16 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     package func log(_ line: String) {
         guard machine.isOnRunThread(), machine.isRunning, !isTrial else { return }
         world.note(line, by: machine.number)
+    }
+
+    package func stop(because reason: String) {
+        guard machine.isOnRunThread(), machine.isRunning, !isTrial else { return }
+        guard let supervisor = world.supervisors[machine.number], world.server(on: machine.number) != nil else {
+            return refuse(
+                "\(name) called node.stop. Only a server in a test of your own protocol may do that, once its "
+                    + "run() has begun.")
+        }
+        supervisor.stop(machine.number, because: reason)
     }
 
     package func refuse(_ message: String) {

@@ -28,6 +28,8 @@ public final class World: @unchecked Sendable {
     package private(set) var hints: [String] = []
     /// The requests for which a server has had no handler, and has not registered one since.
     package internal(set) var missingHandlers: [String] = []
+    /// The requests for which some server of a `CustomCluster` has had a handler.
+    package internal(set) var servedMethods: Set<String> = []
 
     /// The run's non-fatal findings.
     package var findings: Findings = Findings()
@@ -47,6 +49,9 @@ public final class World: @unchecked Sendable {
     package var files: (any FileSimulation)?
     /// Called at each change and sync of a file, while `atEveryCrashPoint` runs. It may crash the machine.
     package internal(set) var fileCrashPoint: ((_ machine: Int, _ moment: String) -> Void)?
+
+    /// By machine. Only the servers of a `CustomCluster` have one.
+    package var supervisors: [Int: Supervisor] = [:]
 
     /// For how many steps the scenario's seed goes on making runs, if the scenario has begun a search.
     package var searchSteps: Int = 0
@@ -76,7 +81,7 @@ public final class World: @unchecked Sendable {
     private let tester: Machine
     private var clockRates: ChoiceStream
     /// The clock rates that the test has set, by machine.
-    private var chosenClockRates: [Int: Double] = [:]
+    private(set) var chosenClockRates: [Int: Double] = [:]
     private var boots = 0
     /// The latest long wait that timed out.
     private var expiredWait: (start: VirtualTime, end: VirtualTime)?
@@ -382,6 +387,9 @@ public final class World: @unchecked Sendable {
             } catch is CancellationError {
                 return
             } catch {
+                guard platform.machine.isRunning else { return }
+                let machine: Int = platform.machine.number
+                if self.supervisors[machine]?.handles(error, on: machine) == true { return }
                 self.runDidThrow("\(error)", on: platform)
             }
         }

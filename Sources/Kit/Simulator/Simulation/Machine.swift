@@ -238,6 +238,24 @@ public final class Machine: @unchecked Sendable {
         }
     }
 
+    /// Like `sleep`, but a later change of the clock's rate does not move its end. The two share no code, because
+    /// another call within `sleep` would change the runs of versions 1 and 2.
+    package func waitForDevice(until deadline: VirtualTime, isolation: isolated (any Actor)?) async throws {
+        guard isOnRunThread(), isRunning, !Task.isCancelled, let simulator else {
+            return try await sleep(until: deadline, isolation: isolation)
+        }
+        let sleeper: Sleeper = Sleeper(machine: self, deadline: deadline, isActorWaiting: isolation != nil)
+        sleeper.followsClock = false
+        try await withTaskCancellationHandler {
+            _ = isolation
+            try await withUnsafeThrowingContinuation {
+                if sleeper.begin($0) { simulator.schedule(sleeper, at: trueTime(ofLocal: deadline)) }
+            }
+        } onCancel: {
+            sleeper.cancel()
+        }
+    }
+
     // MARK: - Pauses
 
     /// Pauses the machine, as a long garbage collection would. None of its code runs, but its clock advances. Messages
@@ -298,6 +316,7 @@ private final class Sleeper: BoundToMachine, Event, @unchecked Sendable {
     private let isActorWaiting: Bool
     private var continuation: UnsafeContinuation<Void, any Error>?
     private var isCancelled = false
+    var followsClock: Bool = true
 
     init(machine: Machine, deadline: VirtualTime, isActorWaiting: Bool) {
         sleeping = machine
@@ -325,11 +344,11 @@ private final class Sleeper: BoundToMachine, Event, @unchecked Sendable {
 
     func happen() {
         // If the clock has slowed down, this event is early, and `clockDidChange` has scheduled a later one.
-        if sleeping.localTime >= deadline { end(.success(())) }
+        if !followsClock || sleeping.localTime >= deadline { end(.success(())) }
     }
 
     override func clockDidChange() {
-        sleeping.simulator?.schedule(self, at: sleeping.trueTime(ofLocal: deadline))
+        if followsClock { sleeping.simulator?.schedule(self, at: sleeping.trueTime(ofLocal: deadline)) }
     }
 
     func cancel() {

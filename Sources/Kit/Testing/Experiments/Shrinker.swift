@@ -43,6 +43,8 @@ public struct Shrinker {
 
     /// Whether the search ended because no change helped, and not because its budget ran out.
     package private(set) var isComplete: Bool = true
+    /// Receives each run that is the smallest so far.
+    package var didShrink: ((Run) -> Void)?
 
     private let run: MomentSearch.Runner
     /// How many more steps all runs may take together.
@@ -256,6 +258,7 @@ public struct Shrinker {
             if run.size < known.size { smaller.insert(experiment) }
             if run.size < best.size { best = run }
         }
+        if best.size < known.size { didShrink?(best) }
         if best.isGain(over: lastGain) { renewPatience() }
         return experiments.map(smaller.contains)
     }

@@ -57,6 +57,12 @@ extension Revision {
     package var protectsCrashPoints: Bool { self >= .seventh }
     /// Whether rare runs of a lab's search have a long outage, or two links that are late at once.
     package var hasRareFaults: Bool { self >= .seventh }
+    /// Whether the search of a `CustomCluster` aims its crashes at files, and keeps its history easy to decide.
+    package var aimsCustomSearches: Bool { self >= .seventh }
+    /// Whether a sync takes as long on a machine whose clock the test has changed as on any other.
+    package var syncsInTrueTime: Bool { self >= .seventh }
+    /// Whether the event of a partition names the earlier cuts that remain within its sides.
+    package var showsEarlierCuts: Bool { self >= .seventh }
     /// Whether a run ends when too many calls are waiting for a reply.
     package var limitsBacklog: Bool { self >= .seventh }
     /// Whether the adversary also starts a client's operation at the instant at which a message arrives.

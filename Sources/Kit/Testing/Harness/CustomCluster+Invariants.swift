@@ -12,12 +12,26 @@ extension CustomCluster {
         for (kind, violation) in invariants where world.simulator.ending == nil {
             guard let message = violation() else { continue }
             // The report shows the variables of the servers that the sentence names.
-            let words: [Substring] = message.split { !$0.isLetter && !$0.isNumber && !"-_".contains($0) }
-            let named: [Int] = world.names.numbers.filter { words.contains(world.names[$0][...]) }
+            let named: [Int] = machines(namedIn: message)
             // A step that sends and saves nothing would have no line to mark.
             world.note("\(kind.rawValue) is detected", by: machine)
             world.fail(LabFailure(kind, nodes: ([machine] + named).uniqued(), message: message))
         }
+    }
+
+    /// A name can be any text, so this looks for each one. The longest come first, because `S1.2` begins with `S1`.
+    private func machines(namedIn sentence: String) -> [Int] {
+        func isInWord(_ character: Character?) -> Bool { character.map { $0.isLetter || $0.isNumber } ?? false }
+        var taken: [Range<String.Index>] = []
+        let longestFirst: [Int] = world.names.numbers.sorted { world.names[$0].count > world.names[$1].count }
+        return longestFirst.filter { machine in
+            let mentions: [Range<String.Index>] = sentence.ranges(of: world.names[machine]).filter { range in
+                !isInWord(sentence[..<range.lowerBound].last) && !isInWord(sentence[range.upperBound...].first)
+                    && !taken.contains { $0.overlaps(range) }
+            }
+            taken += mentions
+            return !mentions.isEmpty
+        }.sorted()
     }
 }
 

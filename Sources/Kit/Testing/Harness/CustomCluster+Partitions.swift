@@ -1,12 +1,14 @@
 extension CustomCluster {
-    /// Cuts the links between machines on different sides, until `heal()`. A machine on no side keeps its links.
+    /// Cuts the links between machines on different sides, until `heal()`. A machine on no side keeps its links. The
+    /// cuts of earlier calls remain, so call `heal()` first to replace a partition.
     /// - Parameter sides: the names of servers and clients, such as `[["S0", "C0"], ["S1", "S2"]]`.
     public func partition(_ sides: [[String]]) {
         let groups: [[Int]] = sides.map { $0.compactMap { machine(named: $0, in: "partition(_:)") } }
         guard world.accepts(sides.count > 1, "name at least two sides, or use isolate(_:)."),
             world.reduction == nil || !world.leavesOut("partitions")
         else { return }
-        recordLinks("partition " + sides.map { $0.joined(separator: ", ") }.joined(separator: " | "))
+        let earlier: String = world.revision.showsEarlierCuts ? earlierCuts(within: groups) : ""
+        recordLinks("partition " + sides.map { $0.joined(separator: ", ") }.joined(separator: " | ") + earlier)
         let all: [Int] = groups.flatMap(\.self)
         for machine in all {
             cut(machine, from: all.filter { other in !groups.contains { $0.contains(machine) && $0.contains(other) } })
@@ -37,6 +39,20 @@ extension CustomCluster {
             world.network.setLink(from: machine, to: other, isUp: false)
             world.network.setLink(from: other, to: machine, isUp: false)
         }
+    }
+
+    /// Describes the links that are down although their ends are on one side; empty if there are none.
+    private func earlierCuts(within sides: [[Int]]) -> String {
+        let pairs: [String] = sides.flatMap { side in
+            side.flatMap { from in
+                side.filter { $0 != from && !world.network.isLinkUp(from: from, to: $0) }.compactMap { to in
+                    let isMutual: Bool = !world.network.isLinkUp(from: to, to: from)
+                    if isMutual, from > to { return nil }
+                    return "\(world.names[from]) \(isMutual ? "and" : "to") \(world.names[to])"
+                }
+            }
+        }
+        return pairs.isEmpty ? "" : ", but these links are still cut: " + pairs.uniqued().joined(separator: "; ")
     }
 
     private func recordLinks(_ change: String) {

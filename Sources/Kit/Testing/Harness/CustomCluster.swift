@@ -47,6 +47,9 @@ public final class CustomCluster: @unchecked Sendable {
         let observer: InvariantObserver = InvariantObserver(of: group.numbers, in: self)
         group.observeLifecycle(by: observer)
         group.observeSteps(by: observer)
+        let supervisor: Supervisor = Supervisor(of: group.numbers, in: world)
+        group.observeLifecycle(by: supervisor)
+        group.observeSteps(by: supervisor)
         for machine in isolated { cut(machine, from: group.numbers) }
         group.recordsSaves = true
         group.startAll()

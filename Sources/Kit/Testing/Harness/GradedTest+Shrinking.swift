@@ -1,48 +1,52 @@
-import CPlatform
 import Experiments
 import Foundation
-import Simulation
+import KitSupport
 
 // `LAB_SHRINK=1` does for `swift test` what `labs shrink` does, which another package cannot build.
 extension GradedTest {
     /// Shrinks the run of the first seed that fails. From then on, the process replays the result.
     func shrinkFirstFailure(of series: Series) {
-        let environment: LabEnvironment = .current
         let method: Substring = TestName(name).method
-        let kit: KitVersion = RecordFiles.kit
         Reporter.remark("Looking for a failure of \(method), and shrinking it. This can take a minute.")
-        // A changed run may crash, which must not count as the test's failure.
-        let output: Data? = ForkedCopy.output { descriptor in
-            alarm(600)
-            quorum_limit_memory(4 << 30)
-            guard let run = environment.seeds.lazy.compactMap({ Self.shrunkRun(of: series, seed: $0) }).first else {
-                return
+        for seed in LabEnvironment.current.seeds {
+            Progress.willShrink("looking for a failure with seed \(LabEnvironment.name(ofSeed: seed))")
+            var first: Experiment = Experiment(seed: seed)
+            first.wantsScript = true
+            first.isSeries = true
+            guard let original = ForkedExperiments.outcomes(of: [first], in: series, seconds: 600)?.first else {
+                return Reporter.remark(
+                    "note: seed \(LabEnvironment.name(ofSeed: seed)) ends the process or never ends, so it cannot be "
+                        + "shrunk. Throw an error from run() instead of trapping.")
             }
-            let file: RunFile = RunFile(
-                test: name, rule: run.outcome.failure?.rule ?? "", seed: run.seed, choices: run.script,
-                profile: environment.profile, kit: kit)
-            try? FileHandle(fileDescriptor: descriptor).write(contentsOf: JSONEncoder().encode(file))
+            if original.failure != nil { return shrink(original, seed: original.seed ?? seed, of: series) }
         }
-        guard let output else { return Reporter.remark("note: a run crashed or blocked, so nothing was shrunk.") }
-        guard let run = try? JSONDecoder().decode(RunFile.self, from: output) else {
-            return Reporter.remark("note: no run of \(method) fails, so there is nothing to shrink.")
-        }
-        let path: String = ".labs/runs/\(name.replacing("/", with: ".")).json"
-        do { try run.writeWithFolder(to: path) } catch {
-            return Reporter.remark("error: \(path) can't be written, so the run is not shrunk.")
-        }
-        Reporter.remark("The shrunk run is saved in \(path).")
-        LabEnvironment.shrunk = (path, run)
+        Reporter.remark("note: no run of \(method) fails, so there is nothing to shrink.")
     }
 
-    /// Nil if the seed passes.
-    private static func shrunkRun(of series: Series, seed: UInt64) -> Shrinker.Run? {
-        var first: Experiment = Experiment(seed: seed)
-        first.wantsScript = true
-        first.isSeries = true
-        let original: Outcome = series.run(first)
-        guard original.failure != nil else { return nil }
-        var shrinker: Shrinker = Shrinker(seed: original.seed ?? seed, original: original) { $0.map(series.run) }
-        return try? shrinker.shrink()
+    private func shrink(_ original: Outcome, seed: UInt64, of series: Series) {
+        let path: String = ".labs/runs/\(name.replacing("/", with: ".")).json"
+        // Each improvement is saved at once, so that an interruption keeps it.
+        func save(_ run: Shrinker.Run) -> RunFile? {
+            Progress.willShrink("shrinking: \(run.outcome.eventCount) of \(original.eventCount) events are left")
+            let file: RunFile = RunFile(
+                test: name, rule: run.outcome.failure?.rule ?? "", seed: run.seed, choices: run.script,
+                profile: LabEnvironment.current.profile, kit: RecordFiles.kit)
+            return (try? file.writeWithFolder(to: path)).map { file }
+        }
+        let experiments: ForkedExperiments = ForkedExperiments(of: series, seed: seed)
+        var shrinker: Shrinker = Shrinker(seed: seed, original: original) { batch in
+            Progress.showIfDue()
+            return try experiments.run(batch)
+        }
+        shrinker.didShrink = { _ = save($0) }
+        guard let best = try? shrinker.shrink(), let file = save(best) else {
+            return Reporter.remark("error: \(path) can't be written, so the run is not shrunk.")
+        }
+        if experiments.isOutOfTime {
+            Reporter.remark("note: shrinking has used its \(ForkedExperiments.budget) s of processor time.")
+        }
+        Reporter.remark(
+            "The shrunk run is saved in \(path). It has \(best.outcome.eventCount) of \(original.eventCount) events.")
+        LabEnvironment.pin = Pin(file, at: path)
     }
 }

@@ -22,18 +22,22 @@ struct GradedTest {
     /// Workers help with a test's first scenario only.
     let isShared: Bool
     let assertions: Assertions
+    let pins: [Pin]
+    let mistakeInPins: LabFailure?
 
     private var environment: LabEnvironment { .current }
 
     /// - Parameter cluster: what `labs compare` measures instead of running the test.
     func perform(measuring cluster: any Cluster.Type, series makeSeries: (Judge) -> Series) -> Ending {
-        var judge: Judge = Judge(test: name, rubric: rubric, profile: environment.profile)
-        judge.namedRequirements = namedRequirements
-        judge.isOutsideKit =
-            cluster == CustomCluster.self && !source.file.hasPrefix(LabEnvironment.kit + "/Tests/")
-            && !environment.isGradingSubmission
-        func runs() -> SeedRunner {
-            let mistake: LabFailure? = judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") }
+        func runs(in profile: Profile = environment.profile) -> SeedRunner {
+            var judge: Judge = Judge(test: name, rubric: rubric, profile: profile)
+            judge.namedRequirements = namedRequirements
+            judge.isOutsideKit =
+                cluster == CustomCluster.self && !source.file.hasPrefix(LabEnvironment.kit + "/Tests/")
+                && !environment.isGradingSubmission
+            let mistake: LabFailure? =
+                judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") } ?? mistakeInPins
+                ?? mistakeOfPinning(judge)
             let series: Series = mistake.map { Series(failingWith: $0, judge: judge) } ?? makeSeries(judge)
             return SeedRunner(
                 series: series, judge: judge, isShared: isShared, assertions: assertions,
@@ -51,9 +55,19 @@ struct GradedTest {
             ExperimentBench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : series.run($0) }
         case .worker: if points != nil || TestName.isExtra(name) { runs().work() }
         case .grading:
-            return points != nil || runsWithoutPoints() ? grade(runs()) : .leftOut(reason: "it is not in \(excluder)")
+            guard points != nil || runsWithoutPoints() else { return .leftOut(reason: "it is not in \(excluder)") }
+            let pinned: [(pin: Pin, runner: SeedRunner)] = (environment.isOneRun ? [] : pins).map {
+                ($0, runs(in: $0.saved?.run.profile(insteadOf: environment.profile) ?? environment.profile))
+            }
+            return grade(runs(), after: pinned)
         }
         return .done
+    }
+
+    /// Grading chooses its own seeds, so a pin would count at home but not in a grade.
+    private func mistakeOfPinning(_ judge: Judge) -> LabFailure? {
+        guard !pins.isEmpty, !judge.isOutsideKit, !TestName.isOwn(name) else { return nil }
+        return .mistake("a test that gives points cannot pin runs. Script the situation instead.", in: "pin")
     }
 
     // MARK: - Whether it counts
@@ -82,13 +96,16 @@ struct GradedTest {
 
     // MARK: - The stages
 
-    private func grade(_ runner: SeedRunner) -> Ending {
+    private func grade(_ usual: SeedRunner, after pinned: [(pin: Pin, runner: SeedRunner)]) -> Ending {
+        var runner: SeedRunner = usual
         Self.prepare()
-        if environment.shrinks, environment.replay == nil { shrinkFirstFailure(of: runner.series) }
         var scorekeeper: Scorekeeper = Scorekeeper(judge: runner.judge, points: points ?? 0)
         FatalEnding.testWillBegin(scorekeeper, source: source)
         Reporter.testWillBegin(name)
+        if environment.shrinks, environment.replay == nil { shrinkFirstFailure(of: runner.series) }
+        let shrunk: Pin? = LabEnvironment.pin
         defer {
+            LabEnvironment.pin = shrunk
             Progress.testDidEnd()
             FatalEnding.testDidEnd()
         }
@@ -98,7 +115,10 @@ struct GradedTest {
             return .done
         }
         let start: ContinuousClock.Instant = .now
-        let (verdicts, shown): ([RunVerdict], RunResult) = runner.runAll { run(at: $0, runner, &scorekeeper) }
+        let failedPin: (runner: SeedRunner, result: RunResult)? = shrunk == nil ? run(pinned, &scorekeeper) : nil
+        runner = failedPin?.runner ?? runner
+        let (verdicts, shown): ([RunVerdict], RunResult) =
+            failedPin.map { ([$0.result.verdict], $0.result) } ?? runner.runAll { run(at: $0, runner, &scorekeeper) }
         FatalEnding.runsDidEnd(scorekeeper)
         scorekeeper.testDidEnd()
         // A later XCTest assertion can still fail the test. The labs' own tests use none.
@@ -122,12 +142,43 @@ struct GradedTest {
             assertion = finding.failure.assertion
         }
         Reporter.testDidEnd(result)
-        let kind: String? = shown.finding?.failure.kind.rawValue
-        if let remark = environment.replay?.run.remark(ifNow: kind, in: KitVersion(ofKit: LabEnvironment.kit)) {
-            Reporter.remark(remark)
-        }
+        remarkOnReplay(shown, isOutsideKit: runner.judge.isOutsideKit)
         return result.failureText.map { .failed(text: $0, assertion: assertion) } ?? .done
     }
+
+    /// - Returns: the first pin that fails. It stays in force, so that the report replays and names it.
+    private func run(_ pinned: [(pin: Pin, runner: SeedRunner)], _ scorekeeper: inout Scorekeeper)
+        -> (runner: SeedRunner, result: RunResult)?
+    {
+        for (pin, runner) in pinned {
+            LabEnvironment.pin = pin
+            let result: RunResult = run(at: 0, runner, &scorekeeper)
+            if result.finding != nil { return (runner, result) }
+            scorekeeper.entry.pins += 1
+            if let (file, run) = pin.saved, let sentence = run.divergence(unusedChoices: result.unusedChoices) {
+                remark("note: \(file) passes, but no longer repeats: \(sentence) Put the bug back to try the pin.")
+            }
+            LabEnvironment.pin = nil
+        }
+        return nil
+    }
+
+    /// A saved run that has lost its failure may have lost its faults too, so a pass proves little.
+    private func remarkOnReplay(_ result: RunResult, isOutsideKit: Bool) {
+        guard let run = environment.replay?.run else { return }
+        let kind: String? = result.failure?.kind.rawValue
+        guard isOutsideKit else {
+            run.remark(ifNow: kind, in: KitVersion(ofKit: LabEnvironment.kit)).map(Reporter.remark)
+            return
+        }
+        guard kind != run.rule else { return }
+        let sentence: String =
+            run.divergence(unusedChoices: result.unusedChoices).map { "It no longer repeats: \($0)" }
+            ?? "A change to the code can also move a bug to other runs."
+        remark("note: the saved run no longer fails with \(run.rule). \(sentence) Run the test with many seeds too.")
+    }
+
+    private func remark(_ text: String) { Reporter.remark(Report.wrapped(text, indent: 0).joined(separator: "\n")) }
 
     private func run(at index: Int, _ runner: SeedRunner, _ scorekeeper: inout Scorekeeper) -> RunResult {
         Progress.willRunSeed(at: index)
@@ -138,7 +189,7 @@ struct GradedTest {
         Reporter.runDidEnd(result.verdict, of: scorekeeper.entry) {
             Explainer(series: runner.series).departure(in: result)
         }
-        return RunResult(verdict: result.verdict, evidence: result.evidence)
+        return RunResult(verdict: result.verdict, evidence: result.evidence, unusedChoices: result.unusedChoices)
     }
 
     /// Fails the test if a file that the user has asked for cannot be written.

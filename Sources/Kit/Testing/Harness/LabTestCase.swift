@@ -23,6 +23,9 @@ open class LabTestCase: XCTestCase {
     /// Set if the profile or the course leaves the test out.
     private var omission: XCTSkip?
     private var namedRequirements: [String] = []
+    /// For the next scenario.
+    var pins: [Pin] = []
+    var mistakeInPins: LabFailure?
 
     #if canImport(ObjectiveC)
         open override func invokeTest() {
@@ -140,8 +143,9 @@ open class LabTestCase: XCTestCase {
         let test: GradedTest = GradedTest(
             name: testName, source: source, rubric: (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric,
             declaredPoints: points, namedRequirements: namedRequirements, isShared: scenarios == 0,
-            assertions: assertions)
+            assertions: assertions, pins: pins, mistakeInPins: mistakeInPins)
         scenarios += 1
+        (pins, mistakeInPins) = ([], nil)
         switch test.perform(measuring: cluster, series: makeSeries) {
         case .done: break
         case .failed(let text, let assertion): fail(text, at: assertion ?? source)

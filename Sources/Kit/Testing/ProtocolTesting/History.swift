@@ -55,15 +55,25 @@ public final class History<Object: Model>: @unchecked Sendable {
         return index
     }
 
-    /// Splits the model's description, such as `read → 3`.
+    /// The call is what the model says of an open operation, and the result is what it adds for a finished one.
     private func words(_ input: Object.Input, _ output: Object.Output?) -> (call: String, result: String?) {
-        let call: Substring = model.describe(input, nil).split(separator: " → ").first ?? ""
+        let (open, unknown): (String, String) = (model.describe(input, nil), " → ?")
+        let call: Substring = open.dropLast(open.hasSuffix(unknown) ? unknown.count : 0)
         let whole: String = model.describe(input, output)
         let result: Substring = whole.trimmingPrefix(call).trimmingPrefix(" → ")
         return (String(call), result.isEmpty ? nil : String(result))
     }
 
-    fileprivate var failure: LabFailure? { history.failure(question: nil, section: nil) }
+    fileprivate var failure: LabFailure? {
+        var failure: LabFailure? = history.failure(question: nil, section: nil)
+        guard failure?.kind == .undecided else { return failure }
+        failure?.question = """
+            This is no evidence of a bug: the overlapping writes have too many orders. Can fewer of them overlap? \
+            Lower clients: in search, or read more often. Are the keys independent? Then implement partition(of:) in \
+            the model. For strings that are replaced or appended to, use KeyValueModel and unique values.
+            """
+        return failure
+    }
 
     fileprivate var pending: [(machine: Int, words: String)] {
         running.filter(\.platform.machine.isRunning).map { index, platform in

@@ -2,6 +2,15 @@ import Foundation
 
 /// The events that led to a failure, selected from the record of its run.
 package struct Causes: Sendable {
+    /// What is shown besides the usual selection. A protocol of one's own has no recorded variables to tell its story.
+    package enum Detail: Comparable, Sendable {
+        case usual
+        /// The crash before each restart.
+        case crashes
+        /// Those, and every note of the protocol. A shrunk run has few.
+        case notes
+    }
+
     /// A description of one step of a machine.
     package struct Entry: Sendable {
         /// The time, and what happened.
@@ -15,6 +24,11 @@ package struct Causes: Sendable {
         let followsGap: Bool
         /// See `StepSelector.ranks`. A step of rank 0 is always shown.
         let rank: Int
+        let step: Int
+        /// How often the step has happened, and the steps that this number counts.
+        let repetition: (words: String, copies: [Int])?
+        /// Whether its consequences are shown at any length.
+        let isWhole: Bool
     }
 
     /// The selected steps, in chronological order.
@@ -42,31 +56,36 @@ package struct Causes: Sendable {
     ///   - isExplained: whether the report already names the stuck server and its exchange, and so needs less.
     package init(
         in record: [UInt8], of failure: RecordValue, after departure: Departure? = nil, isAtStep: Bool,
-        limit: Int? = nil, isExplained: Bool = false
+        limit: Int? = nil, isExplained: Bool = false, detail: Detail = .usual
     ) {
         let (events, isComplete) = Self.events(
             in: record, before: failure, around: departure,
-            mostLines: isExplained && limit == nil ? Self.mostLines / 4 : Self.mostLines)
+            mostLines: detail == .notes ? 1 << 20 : isExplained && limit == nil ? Self.mostLines / 4 : Self.mostLines)
         let run = RecordedRun(events: events)
-        let selector = StepSelector(
+        var selector: StepSelector = StepSelector(
             run, failure: failure, departure: departure, isAtStep: isAtStep, limit: limit ?? Self.usualLimit)
+        if detail >= .notes { selector.addNotes() }
+        if detail >= .crashes { selector.addCrashesOfRestarts() }
         let steps = selector.steps
         // Sort by last line, because simultaneous messages are not always handled in their order of arrival.
         let chosen = selector.chosen.sorted { steps[$0].lines.last ?? 0 < steps[$1].lines.last ?? 0 }
         entries = zip(chosen, chosen.prefix(1) + chosen).map { index, previous in
             let isViolation = selector.violation == index
-            var (cause, consequences) = steps[index].words(
-                in: run, about: selector.subjects.texts, isDetailed: isViolation)
-            if let (count, since, isExact) = selector.repeats[index] {
-                let times = "\(isComplete ? "" : "at least ")\(count) times since \(secondsText(since)) s"
-                cause += "  (\(times)\(isExact ? "" : ", with other values"))"
+            let isWhole: Bool = detail == .notes && steps[index].hasNote
+            let (cause, consequences) = steps[index].words(
+                in: run, about: selector.subjects.texts, isDetailed: isViolation, keepsNotes: isWhole)
+            let repetition: (String, [Int])? = selector.repeats[index].map { copies, isExact in
+                let since: String = secondsText(steps[copies[0]].time)
+                let times: String = "\(isComplete ? "" : "at least ")\(copies.count) times since \(since) s"
+                return (times + (isExact ? "" : ", with other values"), copies)
             }
             let time = secondsText(steps[index].time)
             return Entry(
                 cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation,
                 isEvidence: selector.evidence.contains(index),
                 followsGap: selector.omitsOperation(between: previous, and: index),
-                rank: isViolation || index == selector.excerpt ? 0 : selector.ranks[index] ?? 0)
+                rank: isViolation || index == selector.excerpt ? 0 : selector.ranks[index] ?? 0, step: index,
+                repetition: repetition, isWhole: isWhole)
         }
         lines = chosen.flatMap { steps[$0].lines }.sorted()
         violation = selector.violation.map { steps[$0].lines } ?? []
@@ -74,7 +93,9 @@ package struct Causes: Sendable {
             selector.violation == nil && !selector.isSafety
             ? Self.hints(aboutHandlers: steps.filter(\.handlerReturnedNil)) : []
         guard let entry = zip(chosen, entries).first(where: { $0.0 == selector.excerpt })?.1 else { return }
-        excerpt = Self.clipped(entry.cause) + (entry.consequences.isEmpty ? "" : " => " + entry.consequences.escaped)
+        excerpt =
+            Self.clipped(cause(of: entry, among: [entry]))
+            + (entry.consequences.isEmpty ? "" : " => " + entry.consequences.escaped)
     }
 
     /// - Returns: false if only the violation and the main evidence are left, or only one step.
@@ -107,10 +128,20 @@ package struct Causes: Sendable {
         ]
         for entry in entries {
             if entry.followsGap { lines.append("    …") }
-            lines.append((entry.isViolation ? "  > " : entry.isEvidence ? "  * " : "    ") + Self.clipped(entry.cause))
-            if !entry.consequences.isEmpty { lines.append("                  => " + Self.clipped(entry.consequences)) }
+            let mark: String = entry.isViolation ? "  > " : entry.isEvidence ? "  * " : "    "
+            lines.append(mark + Self.clipped(cause(of: entry, among: entries)))
+            let consequences: String = entry.isWhole ? entry.consequences.escaped : Self.clipped(entry.consequences)
+            if !consequences.isEmpty { lines.append("                  => " + consequences) }
         }
         return lines
+    }
+
+    /// Says how often a step has happened, in a way that cannot be added to the copies that are shown too.
+    private func cause(of entry: Entry, among shown: [Entry]) -> String {
+        guard let (words, copies) = entry.repetition else { return entry.cause }
+        let count: Int = shown.count { copies.contains($0.step) }
+        if count == copies.count { return entry.cause }
+        return "\(entry.cause)  (\(words)\(count > 1 ? ", including those above" : ""))"
     }
 
     /// Shortens the text of a large message, such as one with a whole shard. `labs replay` shows the rest.

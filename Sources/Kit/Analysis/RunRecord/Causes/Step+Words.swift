@@ -6,13 +6,17 @@ extension Step {
     var handlerReturnedNil: Bool { isUnanswered && !foundNoHandler }
 
     /// What happened to the machine, and what it did; either can be empty.
-    /// - Parameter isDetailed: whether to show the contents of the requests that it sent.
-    func words(in run: RecordedRun, about subjects: [String], isDetailed: Bool) -> (cause: String, consequences: String)
+    /// - Parameters:
+    ///   - isDetailed: whether to show the contents of the requests that it sent.
+    ///   - keepsNotes: whether to show all of its effects, of which notes are some.
+    func words(in run: RecordedRun, about subjects: [String], isDetailed: Bool, keepsNotes: Bool = false)
+        -> (cause: String, consequences: String)
     {
         let isStart = kind == .start
         var actions =
             isStart ? wordsAfterStart : Self.shortened(changes.compactMap { $0.words(about: subjects) }, to: 8)
-        actions += Self.shortened(effects.map { words(ofEffect: $0, in: run) }, to: 4, keeping: subjects)
+        actions += Self.shortened(
+            effects.map { words(ofEffect: $0, in: run) }, to: keepsNotes ? .max : 4, keeping: subjects)
         actions += wordsOfMessages(isDetailed: isDetailed || trigger == nil)
         if let (reply, time) = laterReply {
             actions.append("at \(secondsText(time)) s, replies \(reply.words(answering: request))")

@@ -11,8 +11,8 @@ struct StepSelector {
     var chosen: Set<Int> = []
     /// Lower for the steps that tell more: those chosen early, and the first for each reason.
     var ranks: [Int: Int] = [:]
-    /// For each chosen step that represents repeated ones: their number, and the time of the first.
-    private(set) var repeats: [Int: (count: Int, since: UInt64, isExact: Bool)] = [:]
+    /// For each chosen step that represents repeated ones: all of those, oldest first.
+    private(set) var repeats: [Int: (copies: [Int], isExact: Bool)] = [:]
 
     let run: RecordedRun
     let failure: RecordValue
@@ -227,7 +227,7 @@ struct StepSelector {
         add(latest.filter(isRoutine), atMost: involvesClient || since == 0 ? 2 : 4, alike: 2)
         for group in repeating {
             let isExact = group.allSatisfy { steps[$0].hasSameMessages(as: steps[group[0]]) }
-            repeats[group[group.count - 1]] = (group.count, steps[group[0]].time, isExact)
+            repeats[group[group.count - 1]] = (group, isExact)
             machines.formUnion(chosen.contains(group[group.count - 1]) ? [steps[group[0]].machine] : [])
         }
         excerpt = latest.first { chosen.contains($0) && showsStall($0, since: since) }
@@ -366,7 +366,7 @@ struct StepSelector {
                 $0 <= step && steps[$0].machine == steps[step].machine && steps[$0].peer == steps[step].peer
                     && steps[$0].exact == steps[step].exact
             }
-            if copies.count > 1 { repeats[step] = (copies.count, steps[copies[0]].time, true) }
+            if copies.count > 1 { repeats[step] = (copies, true) }
         }
     }
 }

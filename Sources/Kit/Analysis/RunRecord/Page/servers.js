@@ -93,6 +93,8 @@ function cellsOf(on, columns, number, isLong) {
 function showServers() {
   const number = view.selected?.i ?? run.events.length - 1;
   const columns = columnsOfServers(number);
+  // The servers of a protocol of one's own may report nothing.
+  by('states').hidden = !columns.length;
   const isLong = servers.some((on) => logOf(on, number).length > longestInCells);
   const rows = servers.map((on) => element('tr', { style: run.verdict.failure?.on.includes(on.name) ? 'guilty' : '' },
     element('th', { text: on.name }), ...cellsOf(on, columns, number, isLong)));

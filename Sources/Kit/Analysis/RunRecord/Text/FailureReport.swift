@@ -53,6 +53,8 @@ package struct FailureReport: Codable, Sendable {
     package var facts: [Fact] = []
     package var evidence: [String]
     package var commands: [String] = []
+    /// The command that repeats the run, if a seed alone does not.
+    package var replay: String?
     /// In the terminal's form, the path of the run's timeline.
     package var timeline: String?
     /// Replaces `commands` while there is no such path. Nil if a timeline would not help.

@@ -82,6 +82,15 @@ public final class ChoiceBook: @unchecked Sendable {
         return script
     }
 
+    /// How many of the script's faults and delays the run never came to. In a run that repeats, there are none.
+    @_optimize(none)
+    package var unusedChoices: Int {
+        let counts: [String: Int] = Dictionary(lists.map { ($0.key.text, $0.value.count) }, uniquingKeysWith: max)
+        return (plan.script?.lists ?? [:]).reduce(0) { sum, list in
+            sum + list.value.dropFirst(counts[list.key] ?? 0).count { $0 != 0 }
+        }
+    }
+
     /// Returns the names of the choices made in a step. Only recent steps are kept.
     @_optimize(none)
     public func names(ofStep step: Int) -> [Name] { latest.filter { $0.step == step }.map(\.name) }

@@ -99,9 +99,10 @@ extension RunResult {
         return Causes(
             in: record, of: .fields(fields(of: failure, nil) + [("isPrecursor", .flag(failure.kind.isPrecursor))]),
             after: recording?.conformance?.departures.first,
-            isAtStep: failure.since == nil
+            isAtStep: failure.since == nil && failure.kind.rawValue != "undecided"
                 && (failure.isOfRule || failure.severity == .safety || failure.isMisbehaviour),
-            limit: LabEnvironment.current.events, isExplained: recording?.conformance?.stall?.exchange != nil)
+            limit: LabEnvironment.current.events, isExplained: recording?.conformance?.stall?.exchange != nil,
+            detail: evidence.isCourseTest ? .usual : LabEnvironment.current.replay == nil ? .crashes : .notes)
     }
 
     /// When a problem began. A server can be stuck long before the test waits for it.

@@ -31,6 +31,9 @@ struct Gradebook: Sendable {
         /// See `Judge.isOutsideKit`.
         var isOutsideKit: Bool = false
         private(set) var tally: Tally = Tally()
+        private(set) var coverage: MarkCounts = MarkCounts()
+        /// The number of its pinned seeds and runs that have passed.
+        var pins: Int = 0
         private(set) var failures: [Occurrences] = []
         private(set) var warnings: [Occurrences] = []
         /// The part that the student has not started, if that explains every failure of this test.
@@ -55,6 +58,7 @@ struct Gradebook: Sendable {
         var worst: Occurrences? { failures.min { $0.citation < $1.citation } }
 
         mutating func add(_ verdict: RunVerdict) {
+            coverage.add(verdict.coverage)
             tally.add(
                 failure: verdict.finding?.citation, cause: verdict.restOfTest?.finding?.citation,
                 keepsPoints: verdict.earnsPoints,

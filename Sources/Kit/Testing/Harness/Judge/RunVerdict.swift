@@ -13,6 +13,8 @@ package struct RunVerdict: Codable, Sendable {
     var missingWork: String?
     /// Whether each `Mark` of the test was reached.
     package var marks: [String: Bool] = [:]
+    /// The same in numbers, over all runs of the seed.
+    var coverage: MarkCounts = MarkCounts()
     /// A hash of the whole trace.
     package var digest: String = ""
     package var statistics: RunStatistics = RunStatistics()

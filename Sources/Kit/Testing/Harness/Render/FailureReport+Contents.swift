@@ -25,6 +25,7 @@ extension FailureReport {
         if run.beginning != nil { explanation.conformance = nil }
         let isStory: Bool = explanation.isStory
         self.isWarning = isWarning
+        if LabEnvironment.current.replay != nil { replay = SuggestedCommand.replay(test, seed: seed).line }
         title = "\(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
         add(.test, description)
         let place: String? = source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" }
@@ -220,7 +221,7 @@ extension FailureReport {
                     ]
                 }
             }
-        } else if run.beginning == nil, run.failure?.isMisbehaviour == false, !isWarning {
+        } else if run.isWorthDrawing, !isWarning {
             lines += drawing(run, test: test) + shrinking(run, test: test)
         }
         if SuggestedCommand.replaysInAnotherBuild {
@@ -246,12 +247,21 @@ extension FailureReport {
 
     /// Only an invariant's violation can do without parts of its test, and a short run has little to cut.
     static func shrinking(_ run: RunResult, test: String) -> [String] {
-        guard let failure = run.failure, failure.severity == .safety, failure.isOfRule, run.rpcs >= 50,
-            LabEnvironment.current.replay == nil
+        guard let failure = run.failure, LabEnvironment.current.replay == nil,
+            failure.severity == .safety && failure.isOfRule && run.rpcs >= 50
+                || failure.isOfRun && !run.evidence.isCourseTest
         else { return [] }
         var command: SuggestedCommand = .replay(test, seed: run.seed)
         command.variables.insert("LAB_SHRINK=1", at: 0)
         if run.evidence.isCourseTest { command = SuggestedCommand(labs: "shrink", test, seed: run.seed, in: .ofTests) }
         return ["", "  Cut the run down to what the failure needs:", command.line]
+    }
+}
+
+extension RunResult {
+    /// If not, a backtrace or the lab's page says more than a timeline would.
+    var isWorthDrawing: Bool {
+        guard let failure, verdict.beginning == nil else { return false }
+        return !failure.isMisbehaviour || failure.isOfRun && !evidence.isCourseTest
     }
 }

@@ -50,6 +50,8 @@ enum Progress {
             "replaying seed \(LabEnvironment.name(ofSeed: run.seed)) for its report", wait.map { $0 + "." })
     }
 
+    static func willShrink(_ activity: String) { begin(activity) }
+
     static func update(situation: String) { state.withLock { $0?.situation = situation } }
 
     private static func begin(_ activity: String, _ situation: String? = nil) {
@@ -60,7 +62,7 @@ enum Progress {
         showIfDue()
     }
 
-    private static func showIfDue() {
+    static func showIfDue() {
         state.withLock { state in
             guard var current = state else { return }
             let seconds: Int64 = current.start.duration(to: .now).components.seconds

@@ -53,6 +53,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
         guard !Reporter.scoreIsKnown(summary) else { return }
         if let replay = environment.replay, all.isEmpty {
             Reporter.remark("error: \(replay.file) is a run of \(replay.run.test), which was not among these tests.")
+            _exit(2)
         } else if let excluder {
             Reporter.remark("error: \(excluder) has none of these tests. To run one anyway, filter by its name.")
             _exit(2)

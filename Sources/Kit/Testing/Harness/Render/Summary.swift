@@ -84,16 +84,32 @@ struct Summary {
     private func unscored(_ report: FailureReport?) -> TestSummary? {
         let passed: Int = ownEntries.count { $0.worst == nil }
         let total: String = counted(ownEntries.count, "scenario")
+        let pins: Int = ownEntries.reduce(0) { $0 + $1.pins }
+        let pinned: String = pins == 0 ? "" : " So did \(counted(pins, "pinned run"))."
         let count: [String] =
             isOver && ownEntries.contains(where: \.isOutsideKit)
-            ? [
-                "",
-                "\(passed) of \(total) passed, with \(counted(seeds, "seed")) for each.",
+            ? ["", "\(passed) of \(total) passed, with \(counted(seeds, "seed")) for each.\(pinned)"] : []
+        guard let report else { return count.isEmpty ? nil : TestSummary(lines: marks + count) }
+        let replay: String = report.replay ?? SuggestedCommand.replay(report.test, seed: report.seed).line
+        var summary: TestSummary = LastScreen(
+            report: report, scoreHeading: "", score: [], next: count + ["Next, fix it and run:", replay], style: style
+        ).summary
+        summary.lines = marks + summary.lines
+        return summary
+    }
+
+    /// What the tests that passed have reached. A failure cuts a test's runs short, so its counts would mislead.
+    private var marks: [String] {
+        ownEntries.filter { $0.isOutsideKit && $0.worst == nil && !$0.coverage.reached.isEmpty }.flatMap { entry in
+            let runs: Int = entry.coverage.runs
+            return [
+                "", "\(TestName(entry.test).method) made \(counted(runs, "run")). The runs that reached each mark:",
             ]
-            : []
-        guard let report else { return count.isEmpty ? nil : TestSummary(lines: count) }
-        let next: [String] = ["Next, fix it and run:", SuggestedCommand.replay(report.test, seed: report.seed).line]
-        return LastScreen(report: report, scoreHeading: "", score: [], next: count + next, style: style).summary
+                + entry.coverage.reached.sorted { $0.key < $1.key }.flatMap { situation, count in
+                    let digits: String = "\(count)"
+                    return Report.wrapped("\(digits): \(situation)", indent: 2 + "\(runs)".count - digits.count)
+                }
+        }
     }
 
     /// Stands in for the report and the score, which would be about code that is not due yet.

@@ -9,8 +9,10 @@ import Simulation
 /// The graders' settings, from the environment and the course file.
 struct LabEnvironment: Sendable {
     /// The seeds to run, in order.
-    package var seeds: [UInt64] { Self.shrunk.map { [$0.run.seedNumber] } ?? chosenSeeds }
+    package var seeds: [UInt64] { Self.pin.map { [$0.seed] } ?? chosenSeeds }
     private let chosenSeeds: [UInt64]
+    /// Whether the user has asked for one particular run.
+    let isOneRun: Bool
     /// The seeds that `labs grade` has requested; nil in any other process.
     package let order: RunOrder?
     /// Whether `labs grade` started this process. Its solution is then untrusted, and nobody reads its output.
@@ -18,12 +20,12 @@ struct LabEnvironment: Sendable {
     /// The file for each `GraderMessage`.
     let messages: String?
     /// The run file to replay instead of running seeds, with its name.
-    package var replay: (file: String, run: RunFile)? { Self.shrunk ?? chosenReplay }
+    package var replay: (file: String, run: RunFile)? { Self.pin?.saved ?? chosenReplay }
     private let chosenReplay: (file: String, run: RunFile)?
     /// Whether to shrink the first failure, and then to replay the result.
     let shrinks: Bool
-    /// That result. The tests' thread sets it between two tests.
-    nonisolated(unsafe) static var shrunk: (file: String, run: RunFile)?
+    /// Replaces the seeds: that result, or a test's pin while it runs. The tests' thread sets it between runs.
+    nonisolated(unsafe) static var pin: Pin?
     /// The results file; nil for none.
     package let results: String?
     /// The folder for a record of each run; nil for none.
@@ -117,6 +119,7 @@ struct LabEnvironment: Sendable {
             throw Problem("LAB_REPLAY: \(error)")
         }
         chosenReplay = replay
+        isOneRun = replay != nil || seed != nil
         self.profile = replay?.run.profile(insteadOf: profile) ?? profile
         safetyCap = cap ?? course.safetyCap ?? self.profile.defaultSafetyCap
         chosenSeeds =

@@ -19,6 +19,8 @@ package struct RunResult: Sendable {
     var searchSteps: Int = 0
     /// The first warning about unsafe-looking behaviour that a safety check tolerated.
     var excuse: Finding?
+    /// See `ChoiceBook.unusedChoices`.
+    var unusedChoices: Int = 0
     /// Whether any machine wrote to its disk.
     var hasSaved: Bool = false
     /// Whether it showed the work that its test is about. If it had no reason to, that is neither shown nor missing.
@@ -42,8 +44,8 @@ extension RunResult {
             bytes: world.network.traffic.bytes, commits: figures.commits, steps: world.simulator.steps,
             wallMilliseconds: wall / .milliseconds(1))
         verdict = RunVerdict(
-            seed: seed, finding: finding, marks: world.marks, digest: world.simulator.trace.digest.description,
-            statistics: statistics)
+            seed: seed, finding: finding, marks: world.marks, coverage: MarkCounts(ofRun: world.marks),
+            digest: world.simulator.trace.digest.description, statistics: statistics)
         evidence = RunEvidence(of: finding?.failure, in: world, seed: seed)
         evidence.options = "\(counted(figures.servers, "server")), \(evidence.options)"
         evidence.paper = figures.paper
@@ -54,12 +56,14 @@ extension RunResult {
         recording = world.recorder.map { Recording(record: $0.finish(), sent: $0.sent) }
         crashPoints = world.crashPoint == nil ? world.crashPoints ?? [] : []
         hasSaved = world.hasSaved
+        unusedChoices = world.simulator.choices?.unusedChoices ?? 0
         searchSteps = world.searchSteps
     }
 
     /// Adds what another run of the same series has shown.
     mutating func addCoverage(of other: RunResult) {
         verdict.marks.merge(other.marks) { $0 || $1 }
+        verdict.coverage.add(other.coverage)
         hasShownWork = hasShownWork || other.hasShownWork
         verdict.missingWork = hasShownWork ? nil : verdict.missingWork ?? other.missingWork
     }

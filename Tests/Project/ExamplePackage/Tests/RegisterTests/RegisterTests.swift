@@ -14,8 +14,8 @@ final class RegisterTests: LabTestCase {
             }
 
             let history = cluster.addHistory(of: CompareAndSetRegister())
-            var lastValue = 0
-            func write(_ client: Client) async throws {
+            nonisolated(unsafe) var lastValue = 0
+            @Sendable func write(_ client: Client) async throws {
                 lastValue += 1
                 let value = lastValue
                 try await history.record(.write(value), by: client) {
@@ -23,7 +23,7 @@ final class RegisterTests: LabTestCase {
                     return .done
                 }
             }
-            func read(_ client: Client) async throws {
+            @Sendable func read(_ client: Client) async throws {
                 try await history.record(.read, by: client) { .value(try await client.read()) }
             }
 

@@ -10,8 +10,7 @@ extension FailureReport {
         if style.isCrowded { facts.removeAll { Self.minorKinds.contains($0.kind) } }
         timeline = explanation.timeline
         commands = []
-        // A backtrace, or the lab's page, says more than the run.
-        guard run.beginning == nil, run.failure?.isMisbehaviour == false, !isWarning else { return }
+        guard run.isWorthDrawing, !isWarning else { return }
         timelineCommand = Self.drawing(run, test: test)
         let isCauseKnown: Bool = first(.departure) != nil || explanation.isStory
         if !isCauseKnown { commands = Self.shrinking(run, test: test) }

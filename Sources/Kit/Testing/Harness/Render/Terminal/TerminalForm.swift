@@ -73,7 +73,9 @@ final class TerminalForm: OutputForm {
         guard let test = current.scenarios.first(where: { $0.report != nil })?.entry.test else { return }
         let progress: StepProgress = StepProgress(entries: Gradebook.current.withLock { $0.entries })
         guard let report = progress.focus?.report, report.test == test, !progress.failsAsExpected else { return }
-        let next: [String] = ["For the whole report, run:", SuggestedCommand.replay(test, seed: report.seed).line]
+        let next: [String] = [
+            "For the whole report, run:", report.replay ?? SuggestedCommand.replay(test, seed: report.seed).line,
+        ]
         // A wider screen could exceed the length that the status line accepts.
         let screen: LastScreen = LastScreen(
             report: report, scoreHeading: "", score: [], next: next, width: min(style.width, 80), omission: "...")

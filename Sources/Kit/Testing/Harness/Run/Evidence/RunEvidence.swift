@@ -44,10 +44,14 @@ extension RunEvidence {
     /// A request without a handler is like a lost one, which can stall a correct protocol, but cannot make it unsafe.
     private static func hints(aboutHandlersIn world: World, after failure: LabFailure) -> [String] {
         guard failure.severity != .safety else { return [] }
-        return world.missingHandlers.map {
+        // A protocol of one's own may recover before it serves, and then rightly misses some requests.
+        let mayRecoverFirst: Bool = !world.supervisors.isEmpty || world.files != nil
+        if mayRecoverFirst, failure.isOfRun { return [] }
+        let place: String = mayRecoverFirst ? "in run(), after any recovery" : "at the start of run()"
+        return world.missingHandlers.filter { !mayRecoverFirst || !world.servedMethods.contains($0) }.map {
             """
             a server received \($0) but has no handler for it, so the caller gets no reply. Call \
-            node.serve(\($0).self) { … } at the start of run().
+            node.serve(\($0).self) { … } \(place).
             """
         }
     }

@@ -1,0 +1,88 @@
+import LabKit
+import LabRPC
+import Simulation
+
+/// Deals with the servers of a group that end by themselves, with `node.stop` or with an error from `run()`.
+package final class Supervisor: LifecycleObserver, StepObserver {
+    /// A server may rightly stop once or twice while it recovers, for example after it has converted its files.
+    private static let mostRefusals: Int = 3
+
+    private let numbers: [Int]
+    private unowned let world: World
+    /// The servers that have restarted, and have sent no message since.
+    private var recovering: Set<Int> = []
+    /// How many times in a row each server has stopped itself while it recovered.
+    private var refusals: [Int: Int] = [:]
+    /// How many losses of data each server had when it last recovered.
+    private var survivedLosses: [Int: Int] = [:]
+    private var lastStops: [Int: VirtualTime] = [:]
+
+    package init(of numbers: [Int], in world: World) {
+        self.numbers = numbers
+        self.world = world
+        for number in numbers { world.supervisors[number] = self }
+    }
+
+    package func serverDidStart(_ server: Int, isRestart: Bool) {
+        if isRestart { recovering.insert(numbers[server]) } else { recovering.remove(numbers[server]) }
+    }
+
+    package func serverDidStep(_ server: Int, isIsolated: Bool) {}
+
+    package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
+        guard !recovering.isEmpty, let machine = recovering.remove(numbers[server]) else { return }
+        refusals[machine] = nil
+        survivedLosses[machine] = world.files?.losses(of: machine).count
+    }
+
+    package func serverDidCrash(_ server: Int) {
+        if !recovering.contains(numbers[server]) { lastStops[numbers[server]] = world.now }
+    }
+
+    package func diskWasReplaced(of server: Int) { survivedLosses[numbers[server]] = nil }
+
+    /// Stops a server at its own request. A search starts it again.
+    func stop(_ machine: Int, because reason: String) {
+        world.note("stops itself: \(reason)", by: machine)
+        if recovering.contains(machine), world.files?.hasFailedSync(on: machine) == false {
+            refusals[machine, default: 0] += 1
+            guard refusals[machine, default: 0] < Self.mostRefusals else {
+                return reportRefusal(by: machine, "It stopped itself at \(Self.mostRefusals) restarts in a row", reason)
+            }
+        }
+        world.setRunning(machine, false)
+        guard world.searchSteps > 0 else {
+            return world.hint("\(world.names[machine]) stopped itself (\(reason)). Only a search restarts it unasked.")
+        }
+        world.after(.milliseconds(10) + world.nemesis.drawOutage()) { [world] in world.setRunning(machine, true) }
+    }
+
+    /// - Returns: false if the error is an ordinary `runThrew`.
+    func handles(_ error: any Error, on machine: Int) -> Bool {
+        if error is NodeFiles.SyncError {
+            stop(machine, because: "run() threw the error of a failed sync")
+            return true
+        }
+        // A step that sends and saves nothing would have no line to mark.
+        world.note("run() throws \(error)", by: machine)
+        guard recovering.contains(machine), world.files != nil else { return false }
+        reportRefusal(by: machine, "Its run() threw that error after a restart", "\(error)")
+        return true
+    }
+
+    private func reportRefusal(by machine: Int, _ fact: String, _ reason: String) {
+        let name: String = world.names[machine]
+        let losses: [String] = Array((world.files?.losses(of: machine) ?? []).dropFirst(survivedLosses[machine] ?? 0))
+        let sentences: [String] =
+            ["\(name) refuses to recover, because: \(reason). \(fact), before it had sent a message."]
+            + [lastStops[machine].map { "Its work was interrupted at \($0)." }].compactMap(\.self)
+            + (losses.isEmpty ? ["It has lost no data since its last recovery."] : losses.suffix(3))
+        world.fail(
+            LabFailure(
+                .recoveryFailed, nodes: [machine], message: sentences.joined(separator: " "),
+                question: """
+                    Which change was not durable, or not complete, when \(name) stopped? Either order the changes and \
+                    syncs so that this state cannot arise, or let the recovery accept it.
+                    """))
+    }
+}

@@ -1,0 +1,117 @@
+import ProtocolTesting
+import XCTest
+
+@testable import Harness
+
+/// A server whose `run()` is a closure.
+private actor Script: LabActor {
+    nonisolated let node: Node
+    private let body: @Sendable (Node) async throws -> Void
+
+    init(node: Node, body: @escaping @Sendable (Node) async throws -> Void) { (self.node, self.body) = (node, body) }
+
+    func run() async throws { try await body(node) }
+}
+
+private struct Damaged: Error {}
+
+final class FailingServerTests: XCTestCase {
+    private func run(
+        seed: UInt64 = 1, syncFailure: Double = 0, faults: [FileFault] = [],
+        server: @escaping @Sendable (Node) async throws -> Void,
+        scenario: @escaping @Sendable (CustomCluster, ReplicaGroup<Script>) async throws -> Void
+    ) -> RunResult {
+        runCells(seed: seed) { cluster, _, _ in
+            cluster.world.allowFiles(syncFailure: syncFailure, faults: faults)
+            let group = cluster.addServers(["W0"]) { node, _, _ in Script(node: node, body: server) }
+            try await cluster.world.sleep(for: .seconds(2))
+            try await scenario(cluster, group)
+        }
+    }
+
+    func testAServerThatStopsItselfStaysDownUntilASearchRestartsIt() {
+        for throwsError in [false, true] {
+            let result = run(syncFailure: 1) { node in
+                node.files.append([1], to: "log")
+                do { try await node.files.sync("log") } catch  where !throwsError { node.stop("no disk") }
+            } scenario: { cluster, group in
+                XCTAssertEqual(group.runningServers, [])
+                try await cluster.search(group, client: CellClient.init, crashes: false, steps: 1, write: { _ in }) {
+                    _ in
+                    XCTAssertEqual(group.runningServers, [0])
+                    group.look(at: 0) { $0.node }?.stop("once more")
+                    XCTAssertEqual(group.runningServers, [])
+                    try await cluster.world.sleep(for: .seconds(1))
+                    XCTAssertEqual(group.runningServers, [0])
+                }
+            }
+            XCTAssertNil(result.failure)
+        }
+    }
+
+    func testARefusedRecoveryNamesTheLoss() {
+        for throwsError in [false, true] {
+            let failures = (1...8).compactMap { seed in
+                run(seed: seed) { node in
+                    guard node.files.list().contains("log") else {
+                        node.files.append([1, 2, 3], to: "log")
+                        return try await node.files.syncDirectory()
+                    }
+                    guard node.files.read("log") != [1, 2, 3] else { return }
+                    if throwsError { throw Damaged() } else { node.stop("Damaged()") }
+                } scenario: { cluster, group in
+                    group.cutPower(0)
+                    for _ in 0..<3 {
+                        group.start(0)
+                        try await cluster.world.sleep(for: .seconds(1))
+                    }
+                }.failure
+            }
+            XCTAssertEqual(Set(failures.map(\.kind.rawValue)), ["recoveryFailed"])
+            for text in ["because: Damaged()", "W0 lost power, and with it"] {
+                XCTAssert(failures.allSatisfy { $0.message.contains(text) }, text)
+            }
+        }
+    }
+
+    func testOnlyTheFaultsThatATestAsksForChangeWhatAFailedSyncLeaves() {
+        func contents(with faults: [FileFault]) -> Set<[UInt8]> {
+            nonisolated(unsafe) var found: Set<[UInt8]> = []
+            for seed: UInt64 in 1...40 {
+                let result = run(seed: seed, syncFailure: 1, faults: faults) { node in
+                    node.files.append([1, 2, 3], to: "log")
+                    try? await node.files.sync("log")
+                    node.files.append([4], to: "log")
+                    found.insert(node.files.read("log"))
+                } scenario: { _, group in
+                    group.cutPower(0)
+                }
+                XCTAssertNil(result.failure)
+            }
+            return found
+        }
+        XCTAssertEqual(contents(with: [.garbage]), [[1, 2, 3, 4]])
+        XCTAssertEqual(contents(with: [.eviction]), [[1, 2, 3, 4], [0, 0, 0, 4], [4]])
+        let garbled = contents(with: [.eviction, .garbage]).subtracting([[1, 2, 3, 4], [0, 0, 0, 4], [4]])
+        XCTAssertEqual(Set(garbled.map { $0.dropFirst(3) }), [[4]])
+    }
+
+    func testASyncIsSlowOnlyIfTheTestAsksForThatWhateverTheClock() {
+        for faults: [FileFault] in [[], [.slowSync]] {
+            nonisolated(unsafe) var longest = Duration.zero
+            _ = run(faults: faults) { node in
+                guard let world = (node.platform as? SimulatedPlatform)?.world else { return }
+                while true {
+                    let start = world.now
+                    try await node.files.syncDirectory()
+                    longest = max(longest, world.now - start)
+                }
+            } scenario: { cluster, group in
+                group.setClockRate(0.02, of: 0)
+                try await cluster.world.sleep(for: .seconds(20))
+            }
+            let range: ClosedRange<Double> = faults.isEmpty ? 0.015...0.021 : 0.5...1.02
+            XCTAssert(range.contains(longest / .seconds(1)), "\(longest)")
+        }
+    }
+}

@@ -74,9 +74,23 @@ final class FailingServerTests: XCTestCase {
         }
     }
 
+    func testAServerThatHasBegunToServeHasRecovered() {
+        let result = run { node in
+            node.serve(Store.self) { _ in nil }
+            node.stop("nobody calls")
+        } scenario: { cluster, group in
+            for _ in 0..<5 {
+                group.start(0)
+                try await cluster.world.sleep(for: .seconds(1))
+            }
+        }
+        XCTAssertNil(result.failure)
+    }
+
     func testOnlyTheFaultsThatATestAsksForChangeWhatAFailedSyncLeaves() {
         func contents(with faults: [FileFault]) -> Set<[UInt8]> {
             nonisolated(unsafe) var found: Set<[UInt8]> = []
+            var reached = 0
             for seed: UInt64 in 1...40 {
                 let result = run(seed: seed, syncFailure: 1, faults: faults) { node in
                     node.files.append([1, 2, 3], to: "log")
@@ -87,7 +101,10 @@ final class FailingServerTests: XCTestCase {
                     group.cutPower(0)
                 }
                 XCTAssertNil(result.failure)
+                XCTAssertEqual(result.marks.count, faults.count)
+                reached += result.marks.values.count { $0 }
             }
+            XCTAssertEqual(reached > 0, faults.contains(.eviction))
             return found
         }
         XCTAssertEqual(contents(with: [.garbage]), [[1, 2, 3, 4]])

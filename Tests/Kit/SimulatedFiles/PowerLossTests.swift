@@ -62,6 +62,18 @@ final class PowerLossTests: XCTestCase {
         Dictionary(uniqueKeysWithValues: directory.names.map { ($0, directory.read($0)!) })
     }
 
+    func testASyncCoversNothingThatIsAppendedAfterAnEviction() {
+        var directory = CachedDirectory(["a": []])
+        directory.append([1, 2, 3], to: "a")
+        let syncs = [directory.beginSync(of: "a")!, directory.beginSync(of: "a")!]
+        directory.end(syncs[0], hasFailed: true)
+        _ = directory.evict(from: "a", shrinks: true, filling: .zeros)
+        directory.append([4, 5, 6], to: "a")
+        directory.end(syncs[1])
+        directory.losePower(taking: .everything) { _ in 0 }
+        XCTAssertEqual(directory.read("a"), [])
+    }
+
     func testTheOutcomesAreExactlyTheAllowedOnes() {
         var count = 0
         for trial in (1...1500).lazy.map(Trial.init) where trial.rules.visible.values.joined().count <= 8 {

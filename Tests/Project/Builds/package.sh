@@ -71,6 +71,7 @@ holds "the guide shows that report" shows "$docs/package.md"
 replay=$(suggested LAB_REPLAY=)
 expect 1 "failed: notLinearizable (safety)" bash -c "$replay"
 expect 1 "which was not among these tests" bash -c "${replay%% --filter*} --filter testPartition"
+expect 1 "which was not among these tests" bash -c "${replay%% --filter*} --filter nothing"
 
 # pin CALL: pins a run in the guide's test, which then has no other seed that fails.
 pin() {
@@ -88,6 +89,9 @@ sed -i 's/"choices" : {/& "a topic that is gone" : "0:1",/' Runs/stale.json
 expect 0 "no longer repeats" swift test --filter 'testSearch$'
 pin 'pin(run: "Runs/missing.json")'
 expect 1 "Runs/missing.json can't be read" swift test --filter 'testSearch$'
+expect 0 "1 of 1 scenario passed" env LAB_SEED=1 swift test --filter 'testSearch$'
+pin 'defer { pin(seed: 1) }'
+expect 1 "nothing is pinned" swift test --filter 'testSearch$'
 pin 'pin(seed: 0xbeef)'
 expect 0 "So did 1 pinned run" env LAB_RESULTS=results swift test --filter 'testSearch$'
 holds "the pinned seed has run" grep -q '"seed":48879' results

@@ -35,6 +35,7 @@ extension CachedDirectory {
             let remains: Remains = Remains(
                 of: file, after: loss, sectorSize: sectorSize, filler: filler, choose: choose)
             contents[number] = remains.bytes
+            if filler.isGarbage, !remains.holes.isEmpty { garbled.insert(number) }
             lost += remains.losses(of: name)
         }
         reset(to: numbers, contents)
@@ -72,7 +73,7 @@ private struct Remains {
     private let version: CachedFile.Version
     private let isRestored: Bool
     private let filler: Filler
-    private var holes: [Range<Int>] = []
+    private(set) var holes: [Range<Int>] = []
     private(set) var bytes: [UInt8]
 
     init(of file: CachedFile, after loss: PowerLoss, sectorSize: Int, filler: Filler, choose: CachedDirectory.Chooser) {

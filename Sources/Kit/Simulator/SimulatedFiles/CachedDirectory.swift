@@ -28,6 +28,8 @@ package struct CachedDirectory {
     private(set) var files: [Int: CachedFile] = [:]
     private(set) var syncedNumbers: [String: Int] = [:]
     private(set) var unsyncedChanges: [NameChange] = []
+    /// The files whose holes have been filled with garbage.
+    var garbled: Set<Int> = []
     /// How many changes of names there have been.
     package private(set) var changeCount: Int = 0
 
@@ -99,10 +101,14 @@ package struct CachedDirectory {
         guard let number = numbers[name], let size = files[number]?.current.bytes.count,
             let lost = files[number]?.evict(shrinks: shrinks, filling: filler), let first = lost.first
         else { return nil }
-        let result: String = read(name)?.count == size ? "now \(filler.word)" : "the file is shorter again"
+        let hasHole: Bool = read(name)?.count == size
+        if hasHole, filler.isGarbage { garbled.insert(number) }
+        let result: String = hasHole ? "now \(filler.word)" : "the file is shorter again"
         let amount: String = counted(bytes: lost.reduce(0) { $0 + $1.count })
         return "\(amount) of \(name) from offset \(first.lowerBound) on (\(result))"
     }
+
+    func hasGarbage(in name: String) -> Bool { numbers[name].map(garbled.contains) == true }
 
     /// Whether a power loss could take anything.
     var isDirty: Bool {

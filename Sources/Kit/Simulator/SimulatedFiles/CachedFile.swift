@@ -14,6 +14,8 @@ struct CachedFile {
         var failed: [Range<Int>] = []
         /// The parts of `failed` that are still readable.
         var cached: [Range<Int>] = []
+        /// The sizes to which evictions have shortened it.
+        var cuts: [Int] = []
         var appends: [(offset: Int, time: VirtualTime)] = []
 
         var unsynced: [Range<Int>] { (failed + [flushed..<bytes.count]).filter { !$0.isEmpty } }
@@ -29,6 +31,7 @@ struct CachedFile {
     struct Coverage {
         let version: Int
         let size: Int
+        let cuts: Int
     }
 
     /// Any of them can be on the disk. A process sees the last.
@@ -39,7 +42,7 @@ struct CachedFile {
     }
 
     var current: Version { versions[versions.count - 1] }
-    var coverage: Coverage { Coverage(version: current.number, size: current.bytes.count) }
+    var coverage: Coverage { Coverage(version: current.number, size: current.bytes.count, cuts: current.cuts.count) }
 
     mutating func append(_ bytes: [UInt8], at time: VirtualTime) {
         guard !bytes.isEmpty else { return }
@@ -65,11 +68,10 @@ struct CachedFile {
         // A sync that was called later can have ended first, and has then covered everything.
         guard let first = versions.firstIndex(where: { $0.number == coverage.version }) else { return }
         defer { if !hasFailed { versions.removeFirst(first) } }
-        var size: Int = coverage.size
+        // What was appended after an eviction came after this sync's call, wherever it lies.
+        var size: Int = versions[first].cuts.dropFirst(coverage.cuts).reduce(coverage.size, min)
         for index in first..<versions.count {
             if index > first { size = min(size, versions[index].inherited) }
-            // An eviction can have shortened the file.
-            size = min(size, versions[index].bytes.count)
             guard size > versions[index].flushed else { continue }
             if hasFailed {
                 versions[index].failed.append(versions[index].flushed..<size)
@@ -91,6 +93,7 @@ struct CachedFile {
         guard shrinks, let last = lost.last, last.upperBound == current.bytes.count else { return lost }
         let index: Int = versions.count - 1
         versions[index].bytes.removeLast(last.count)
+        versions[index].cuts.append(last.lowerBound)
         versions[index].flushed = last.lowerBound
         versions[index].failed = current.failed.map { $0.clamped(to: 0..<last.lowerBound) }
         versions[index].appends.removeAll { $0.offset >= last.lowerBound }

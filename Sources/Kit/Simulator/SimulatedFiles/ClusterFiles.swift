@@ -34,6 +34,7 @@ final class ClusterFiles: FileSimulation {
         self.syncFailure = syncFailure
         choices = world.stream(for: "files")
         losses = world.stream(for: "losses")
+        for fault in faults { _ = world.mark(fault.situation) }
     }
 
     subscript(platform: SimulatedPlatform) -> CachedDirectory {
@@ -53,6 +54,7 @@ final class ClusterFiles: FileSimulation {
         if faults.contains(.slowSync), !haveFaultsEnded,
             choices.chance(Self.slowSync.share, about: ChoiceTopic("slow", machine))
         {
+            world.mark(FileFault.slowSync.situation).reach()
             return .nanoseconds(choices.nanoseconds(in: Self.slowSync.time, about: ChoiceTopic("slow sync", machine)))
         }
         return .nanoseconds(choices.nanoseconds(in: Self.syncTime, about: ChoiceTopic("sync", machine)))
@@ -74,7 +76,13 @@ final class ClusterFiles: FileSimulation {
         let shrinks: Bool = losses.chance(0.5, about: ChoiceTopic("shrinks", machine))
         let filler: Filler = drawFiller(on: machine)
         guard let lost = directories[machine]?.evict(from: name, shrinks: shrinks, filling: filler) else { return }
+        world.mark(FileFault.eviction.situation).reach()
         recordLoss(on: machine, "the bytes of a failed sync: \(lost)")
+    }
+
+    /// Garbage matters only if the server reads it.
+    func didRead(_ name: String, on machine: Int) {
+        if directories[machine]?.hasGarbage(in: name) == true { world.mark(FileFault.garbage.situation).reach() }
     }
 
     private func drawFiller(on machine: Int) -> Filler {
@@ -151,6 +159,17 @@ final class ClusterFiles: FileSimulation {
         haveFaultsEnded = true
         aim = nil
         syncFailure = 0
+    }
+}
+
+extension FileFault {
+    /// The mark that shows how often a test got the fault that it asked for.
+    fileprivate var situation: String {
+        switch self {
+        case .eviction: "the bytes of a failed sync vanish"
+        case .garbage: "a server reads a file that got garbage"
+        case .slowSync: "a sync is slow"
+        }
     }
 }
 

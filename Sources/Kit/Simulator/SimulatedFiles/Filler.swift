@@ -5,7 +5,8 @@ package enum Filler {
     case zeros
     case garbage(seed: UInt64)
 
-    var word: String { if case .zeros = self { "zero" } else { "garbage" } }
+    var isGarbage: Bool { if case .zeros = self { false } else { true } }
+    var word: String { isGarbage ? "garbage" : "zero" }
 
     func fill(_ hole: Range<Int>, in bytes: inout [UInt8]) {
         guard case .garbage(let seed) = self else {

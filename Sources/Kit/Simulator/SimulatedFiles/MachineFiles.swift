@@ -16,7 +16,10 @@ struct MachineFiles: NodeFileSystem {
 
     func read(_ name: String) -> [UInt8] {
         guard exists(name, toBe: "read") else { return [] }
-        if platform.hasEffects { cluster.offerEviction(from: name, on: machine) }
+        if platform.hasEffects {
+            cluster.offerEviction(from: name, on: machine)
+            cluster.didRead(name, on: machine)
+        }
         return cluster[platform].read(name) ?? []
     }
 

@@ -66,8 +66,10 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     /// Waits for the machine's disk, which a clock that the test has slowed down does not affect.
     package func waitForDisk(for duration: Duration, isolation: isolated (any Actor)?) async throws {
         guard world.revision.syncsInTrueTime else { return try await pause(for: duration, isolation: isolation) }
-        let onClock: Duration = world.chosenClockRates[machine.number].map { duration * $0 } ?? duration
-        try await machine.waitForDevice(until: machine.localTime + onClock, isolation: isolation)
+        // The slight drift of every clock still applies, which keeps the runs of tests that set no rate.
+        let isSet: Bool = world.chosenClockRates[machine.number] != nil
+        let end: VirtualTime = isSet ? world.now + duration : machine.trueTime(ofLocal: machine.localTime + duration)
+        try await machine.waitForDevice(until: end, isolation: isolation)
     }
 
     package func nextRandom() -> UInt64 {
@@ -107,7 +109,10 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     ) {
         guard machine.isOnRunThread(), machine.isRunning else { return }
         handlers[ObjectIdentifier(RPCMethod<R>.self)] = Handler(actor: actor, answer: handler)
-        if !world.supervisors.isEmpty { world.servedMethods.insert(RPCMethod<R>.name) }
+        if let supervisor = world.supervisors[machine.number], !isTrial {
+            supervisor.serverIsAtWork(on: machine.number)
+            world.servedMethods.insert(RPCMethod<R>.name)
+        }
         // The requests that it missed came a moment too early.
         if firstMiss != nil { world.missingHandlers.removeAll { $0 == RPCMethod<R>.name } }
     }

@@ -9,12 +9,14 @@ package final class Supervisor: LifecycleObserver, StepObserver {
 
     private let numbers: [Int]
     private unowned let world: World
-    /// The servers that have restarted, and have sent no message since.
+    /// The servers that have restarted, and have neither registered a handler nor sent a message since.
     private var recovering: Set<Int> = []
     /// How many times in a row each server has stopped itself while it recovered.
     private var refusals: [Int: Int] = [:]
     /// How many losses of data each server had when it last recovered.
     private var survivedLosses: [Int: Int] = [:]
+    /// The servers that have stopped themselves without a failed sync. If the run stalls, that may be why.
+    private var unexplained: Set<Int> = []
     private var lastStops: [Int: VirtualTime] = [:]
 
     package init(of numbers: [Int], in world: World) {
@@ -29,14 +31,17 @@ package final class Supervisor: LifecycleObserver, StepObserver {
 
     package func serverDidStep(_ server: Int, isIsolated: Bool) {}
 
-    package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
-        guard !recovering.isEmpty, let machine = recovering.remove(numbers[server]) else { return }
+    package func messageDidLeave(_ server: Int, _ message: LeavingMessage) { serverIsAtWork(on: numbers[server]) }
+
+    func serverIsAtWork(on machine: Int) {
+        guard !recovering.isEmpty, recovering.remove(machine) != nil else { return }
         refusals[machine] = nil
         survivedLosses[machine] = world.files?.losses(of: machine).count
     }
 
     package func serverDidCrash(_ server: Int) {
         if !recovering.contains(numbers[server]) { lastStops[numbers[server]] = world.now }
+        refusals[numbers[server]] = nil
     }
 
     package func diskWasReplaced(of server: Int) { survivedLosses[numbers[server]] = nil }
@@ -44,37 +49,43 @@ package final class Supervisor: LifecycleObserver, StepObserver {
     /// Stops a server at its own request. A search starts it again.
     func stop(_ machine: Int, because reason: String) {
         world.note("stops itself: \(reason)", by: machine)
-        if recovering.contains(machine), world.files?.hasFailedSync(on: machine) == false {
-            refusals[machine, default: 0] += 1
-            guard refusals[machine, default: 0] < Self.mostRefusals else {
-                return reportRefusal(by: machine, "It stopped itself at \(Self.mostRefusals) restarts in a row", reason)
-            }
+        let hasFailedSync: Bool = world.files?.hasFailedSync(on: machine) == true
+        let refuses: Bool = recovering.contains(machine) && world.files != nil && !hasFailedSync
+        let count: Int = refuses ? refusals[machine, default: 0] + 1 : 0
+        guard count < Self.mostRefusals else {
+            return reportRefusal(by: machine, "It stopped itself at \(count) restarts in a row", reason)
         }
         world.setRunning(machine, false)
+        refusals[machine] = count
         guard world.searchSteps > 0 else {
             return world.hint("\(world.names[machine]) stopped itself (\(reason)). Only a search restarts it unasked.")
+        }
+        if !hasFailedSync, unexplained.insert(machine).inserted {
+            world.hint("\(world.names[machine]) stopped itself at \(world.now), and not after a failed sync: \(reason)")
         }
         world.after(.milliseconds(10) + world.nemesis.drawOutage()) { [world] in world.setRunning(machine, true) }
     }
 
-    /// - Returns: false if the error is an ordinary `runThrew`.
-    func handles(_ error: any Error, on machine: Int) -> Bool {
-        if error is NodeFiles.SyncError {
-            stop(machine, because: "run() threw the error of a failed sync")
-            return true
+    func runDidThrow(_ error: any Error, on machine: Int) {
+        if error is NodeFiles.SyncError { return stop(machine, because: "run() threw the error of a failed sync") }
+        // A step that sends and saves nothing would have no line to mark. This one stays out of the run's digest.
+        world.simulator.trace.notifyListener(.note, subject: machine, text: "run() throws \(error)")
+        if recovering.contains(machine), world.files != nil {
+            return reportRefusal(by: machine, "Its run() threw that error after a restart", "\(error)")
         }
-        // A step that sends and saves nothing would have no line to mark.
-        world.note("run() throws \(error)", by: machine)
-        guard recovering.contains(machine), world.files != nil else { return false }
-        reportRefusal(by: machine, "Its run() threw that error after a restart", "\(error)")
-        return true
+        let losses: [String] = world.files?.losses(of: machine).suffix(2) ?? []
+        let fact: String = "\(world.names[machine])'s run() threw an error: \(error)."
+        world.fail(
+            LabFailure(
+                .runThrew, nodes: [machine], message: ([fact] + losses).joined(separator: " "),
+                question: "Does the error show a bug? If the server should only exit and restart, call node.stop."))
     }
 
     private func reportRefusal(by machine: Int, _ fact: String, _ reason: String) {
         let name: String = world.names[machine]
         let losses: [String] = Array((world.files?.losses(of: machine) ?? []).dropFirst(survivedLosses[machine] ?? 0))
         let sentences: [String] =
-            ["\(name) refuses to recover, because: \(reason). \(fact), before it had sent a message."]
+            ["\(name) refuses to recover, because: \(reason). \(fact), before it began to serve."]
             + [lastStops[machine].map { "Its work was interrupted at \($0)." }].compactMap(\.self)
             + (losses.isEmpty ? ["It has lost no data since its last recovery."] : losses.suffix(3))
         world.fail(

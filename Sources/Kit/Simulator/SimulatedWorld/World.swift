@@ -389,7 +389,7 @@ public final class World: @unchecked Sendable {
             } catch {
                 guard platform.machine.isRunning else { return }
                 let machine: Int = platform.machine.number
-                if self.supervisors[machine]?.handles(error, on: machine) == true { return }
+                if let supervisor = self.supervisors[machine] { return supervisor.runDidThrow(error, on: machine) }
                 self.runDidThrow("\(error)", on: platform)
             }
         }

@@ -238,18 +238,19 @@ public final class Machine: @unchecked Sendable {
         }
     }
 
-    /// Like `sleep`, but a later change of the clock's rate does not move its end. The two share no code, because
+    /// Like `sleep`, but until the simulator's own time `end`. The two share no code, because
     /// another call within `sleep` would change the runs of versions 1 and 2.
-    package func waitForDevice(until deadline: VirtualTime, isolation: isolated (any Actor)?) async throws {
+    package func waitForDevice(until end: VirtualTime, isolation: isolated (any Actor)?) async throws {
         guard isOnRunThread(), isRunning, !Task.isCancelled, let simulator else {
-            return try await sleep(until: deadline, isolation: isolation)
+            return try await sleep(until: localTime, isolation: isolation)
         }
-        let sleeper: Sleeper = Sleeper(machine: self, deadline: deadline, isActorWaiting: isolation != nil)
+        let never: VirtualTime = VirtualTime(nanoseconds: .max)
+        let sleeper: Sleeper = Sleeper(machine: self, deadline: never, isActorWaiting: isolation != nil)
         sleeper.followsClock = false
         try await withTaskCancellationHandler {
             _ = isolation
             try await withUnsafeThrowingContinuation {
-                if sleeper.begin($0) { simulator.schedule(sleeper, at: trueTime(ofLocal: deadline)) }
+                if sleeper.begin($0) { simulator.schedule(sleeper, at: end) }
             }
         } onCancel: {
             sleeper.cancel()

@@ -93,11 +93,10 @@ public struct RunFile: Codable, Sendable {
         do {
             self = try JSONDecoder().decode(RunFile.self, from: data)
         } catch DecodingError.dataCorrupted(let context) {
-            throw Problem(
-                description: "\(path) is not a run file from 'labs shrink' or 'labs soak': \(context.debugDescription)."
-            )
+            let cause: String = context.debugDescription.trimmingCharacters(in: ["."])
+            throw Problem(description: "\(path) is not a run file: \(cause). Save the run again.")
         } catch {
-            throw Problem(description: "\(path) is not a run file: create one with 'labs shrink' or 'labs soak'.")
+            throw Problem(description: "\(path) is not a run file: save one with LAB_SHRINK=1 or 'labs shrink'.")
         }
         let isKnown =
             version == 1 ? profile == nil : (2...3).contains(version) && Profile.all.contains { $0.label == profile }

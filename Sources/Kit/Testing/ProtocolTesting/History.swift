@@ -57,8 +57,9 @@ public final class History<Object: Model>: @unchecked Sendable {
 
     /// The call is what the model says of an open operation, and the result is what it adds for a finished one.
     private func words(_ input: Object.Input, _ output: Object.Output?) -> (call: String, result: String?) {
-        let (open, unknown): (String, String) = (model.describe(input, nil), " → ?")
-        let call: Substring = open.dropLast(open.hasSuffix(unknown) ? unknown.count : 0)
+        let open: String = model.describe(input, nil)
+        // A value can contain an arrow too, so only a last word such as "?" or "pending" is taken for the result.
+        let call: Substring = open.firstMatch(of: /\s→\s[\w?…]*$/).map { open[..<$0.range.lowerBound] } ?? open[...]
         let whole: String = model.describe(input, output)
         let result: Substring = whole.trimmingPrefix(call).trimmingPrefix(" → ")
         return (String(call), result.isEmpty ? nil : String(result))
@@ -69,7 +70,7 @@ public final class History<Object: Model>: @unchecked Sendable {
         guard failure?.kind == .undecided else { return failure }
         failure?.question = """
             This is no evidence of a bug: the overlapping writes have too many orders. Can fewer of them overlap? \
-            Lower clients: in search, or read more often. Are the keys independent? Then implement partition(of:) in \
+            In search, pass read: and lower clients:. Are the keys independent? Then implement partition(of:) in \
             the model. For strings that are replaced or appended to, use KeyValueModel and unique values.
             """
         return failure

@@ -1,6 +1,7 @@
 import Experiments
 import Foundation
 import KitSupport
+import XCTest
 
 /// A run that is made in addition to the usual seeds, or instead of them.
 struct Pin: Sendable {
@@ -39,7 +40,10 @@ struct Pin: Sendable {
 extension LabTestCase {
     /// Makes the test also run a seed, before its usual ones. Call it before the scenario.
     /// - Parameter seed: the number after `LAB_SEED=` in a report.
-    public func pin(seed: UInt64) { pins.append(Pin(seed: seed)) }
+    public func pin(seed: UInt64) {
+        pins.append(Pin(seed: seed))
+        expectScenario()
+    }
 
     /// Makes the test also replay a saved run, before its usual seeds. Call it before the scenario.
     /// - Parameters:
@@ -48,6 +52,17 @@ extension LabTestCase {
     public func pin(run path: String, file: StaticString = #filePath) {
         do { pins.append(try Pin(run: path, of: SelectedTests.name(of: self), in: "\(file)")) } catch {
             mistakeInPins = mistakeInPins ?? .mistake("\(error)", in: "pin(run:)")
+        }
+        expectScenario()
+    }
+
+    /// A pin without a scenario after it would do nothing, and the test would pass.
+    private func expectScenario() {
+        nonisolated(unsafe) let test: LabTestCase = self
+        addTeardownBlock { @Sendable in
+            guard !test.pins.isEmpty || test.mistakeInPins != nil else { return }
+            (test.pins, test.mistakeInPins) = ([], nil)
+            XCTFail("the test calls pin after its last scenario, so nothing is pinned. Call pin before simulate.")
         }
     }
 }

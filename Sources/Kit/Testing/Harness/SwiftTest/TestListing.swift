@@ -1,4 +1,6 @@
+import Experiments
 import Foundation
+import KitSupport
 
 /// The list of tests that `swift test` asks for before it runs any.
 enum TestListing {
@@ -10,9 +12,11 @@ enum TestListing {
     /// Answers `swift test --parallel` without the extra tests that will not run, and exits. SwiftPM would report each
     /// of them as passed, because it sees only the status of their processes. Does nothing in any other process.
     static let answerIfAsked: Void = {
-        guard SelectedTests.filter == ["--dump-tests-json"],
-            let selected = ParallelRun(command: ParentProcess.command, among: SelectedTests.all)?.tests
-        else { return }
+        guard SelectedTests.filter == ["--dump-tests-json"] else { return }
+        LabEnvironment.demand(checkReplay)
+        guard let selected = ParallelRun(command: ParentProcess.command, among: SelectedTests.all)?.tests else {
+            return
+        }
         let dropped: [String] = selected.filter { ExtraTests.isDropped($0, from: selected) }
         guard !dropped.isEmpty else { return }
         var classes: [Suite] = []
@@ -24,4 +28,12 @@ enum TestListing {
         print(CrashNote.line(Suite(name: "All tests", tests: [Suite(name: "debug.xctest", tests: classes)])))
         exit(0)
     }()
+
+    /// If a filter matches no test, `swift test` runs nothing and succeeds. So this is the last chance to object.
+    private static func checkReplay() throws {
+        guard let path = ProcessInfo.processInfo.environment["LAB_REPLAY"], let run = try? RunFile(contentsOf: path),
+            SwiftTestCommand(ParentProcess.command)?.selects(run.test) == false
+        else { return }
+        throw Problem("\(path) is a run of \(run.test), which was not among these tests. Change the filter.")
+    }
 }

@@ -7,6 +7,8 @@ package struct CourseLab {
         let uses: [String]
         let mutantsAreHuntedBy: [String]?
         let randomTests: [String]?
+        let checkoffWords: [String]?
+        let provided: [String]?
         let contracts: [String]?
         let alsoSolves: [String]?
         let isWarmUp: Bool?
@@ -38,6 +40,11 @@ package struct CourseLab {
     /// The method names of the lab's chaos and churn tests. `labs bench-explore` uses them as a baseline for the
     /// adversary.
     package let randomTests: [String]
+    /// Parts of names that suggest the protocol, and not its plumbing. `labs checkoff` prefers lines that have them,
+    /// and covers only labs that list some.
+    package let checkoffWords: [String]
+    /// The files of the skeleton that are complete, and that students need not change.
+    package let provided: [String]
     /// The name prefixes of the tests to run against this lab's mutants; nil for all of the lab's tests.
     private let hunters: [String]?
 
@@ -74,6 +81,7 @@ package struct CourseLab {
                 isWarmUp: file.isWarmUp ?? false,
                 hasCode: file.hasCode ?? true, pages: file.pages ?? [], replacements: file.referenceUses ?? [:],
                 additions: file.addsTo ?? [:], randomTests: file.randomTests ?? [],
+                checkoffWords: file.checkoffWords ?? [], provided: file.provided ?? [],
                 hunters: file.mutantsAreHuntedBy)
         }
         guard !labs.isEmpty else {

@@ -5,7 +5,7 @@ import KitSupport
 /// Passes `--program` or `LAB_PROGRAM` on to the commands that can test a program, and keeps it from the others.
 enum ProgramChoice {
     /// These would otherwise work on the code in Labs, which the user may mistake for the program.
-    private static let refusing: [String] = ["grade", "pack", "play", "serve", "vet", "watch"]
+    private static let refusing: [String] = ["checkoff", "grade", "pack", "play", "serve", "vet", "watch"]
 
     /// - Returns: whether the command is to test a program.
     static func take(from arguments: inout Arguments, for command: Command) throws -> Bool {

@@ -92,7 +92,7 @@ extension Tool {
         let paths = (["Sources/Kit"] + KitSearch.toolFolders).flatMap { folder in
             (files.subpaths(atPath: "\(kit)/\(folder)") ?? []).map { "\(folder)/\($0)" }
         }
-        // No tool is built from these folders, and releases and installed kits omit them.
+        // No tool is built from these folders, and some releases and installed kits omit them.
         .filter { !["Sources/Tools/Mutator/", "Sources/Tools/DeprecatedNames/"].contains(where: $0.hasPrefix) }
         let suffixes = [".swift", ".c", ".h", ".js", ".css", ".html"]
         return (["Package.swift"] + paths.filter { suffixes.contains(where: $0.hasSuffix) }.sorted())

@@ -1,3 +1,5 @@
+import SwiftOperators
+import SwiftParser
 import SwiftSyntax
 
 /// A part of a file that the mutated copy repeats for each mutant: a function body, or an expression outside any body,
@@ -90,7 +92,10 @@ final class RegionFinder: SyntaxVisitor {
     private(set) var regions: [Region] = []
     private var types: [TypeInfo] = [TypeInfo()]
 
-    static func regions(of file: SourceFileSyntax) -> [Region] {
+    static func regions(of source: Source) -> [Region] {
+        let parsed: SourceFileSyntax = Parser.parse(source: source.text(0..<source.count))
+        // The parser ignores operator precedence, so apply it now.
+        let file: Syntax = OperatorTable.standardOperators.foldAll(parsed) { _ in }
         let finder = RegionFinder(viewMode: .sourceAccurate)
         finder.walk(file)
         return finder.regions

@@ -1,5 +1,3 @@
-import SwiftOperators
-import SwiftParser
 import SwiftSyntax
 
 /// Writes all mutants of a file into one copy of it (mutant schemata). Each function has a body for each mutant,
@@ -22,12 +20,9 @@ struct Weaver {
     /// - Parameter first: the number of the first mutant.
     init(_ source: Source, first: Int) {
         self.source = source
-        let file = Parser.parse(source: source.text(0..<source.count))
-        // The parser ignores operator precedence, so apply it now.
-        let folded = OperatorTable.standardOperators.foldAll(file) { _ in }.as(SourceFileSyntax.self) ?? file
         var id: Int = first
         var mutants: [Mutant] = []
-        regions = RegionFinder.regions(of: folded).map { region in
+        regions = RegionFinder.regions(of: source).map { region in
             let found =
                 MutationFinder.mutations(of: region).map { ($0, true) }
                 + Suspensions(actor: region.type).mutations(of: region)

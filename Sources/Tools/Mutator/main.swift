@@ -5,6 +5,10 @@
 //
 // prints the mutants as JSON. With --into it writes for each FOLDER of a solution, such as Sources/Lab2Raft/Reference,
 // the mutated copy FOLDER/Lab2Raft. IDS are the numbers of the mutants to leave out, as in 3,17.
+//
+//   mutator --edits FILE...
+//
+// prints a list of plain edits for each file, from which `labs checkoff` chooses.
 
 import Foundation
 
@@ -42,6 +46,19 @@ let activeMutant = """
     }
 
     """
+
+if CommandLine.arguments.dropFirst().first == "--edits" {
+    do {
+        let edits: [[PlainEdit]] = try CommandLine.arguments.dropFirst(2).map { path in
+            let text: String = String(decoding: try Data(contentsOf: URL(fileURLWithPath: path)), as: UTF8.self)
+            return PlainEdit.all(in: Source(name: path, text: text))
+        }
+        print(String(decoding: try JSONEncoder().encode(edits), as: UTF8.self))
+        exit(0)
+    } catch {
+        fail("\(error)")
+    }
+}
 
 var folders: [String] = []
 var copy: String?

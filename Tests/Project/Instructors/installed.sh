@@ -95,6 +95,9 @@ objects=$home/package/.build/debug
 holds "only Lab 2A was built" test "$(cd "$objects" && echo Lab*Tests.build Lab*Grading.build)" = \
     "Lab2ATests.build Lab2RaftGrading.build Lab2RaftMITGrading.build"
 
+expect 0 "The exercise: Checkoffs/students/alice" \
+    labs checkoff Lab2A --solution alice --to Checkoffs --home "$home" --allow-untested-compiler
+
 touch before
 cp -R "$checkout/Tests/Project/HiddenExample" Exam
 expect 0 "Lab2A: $((points + 10)) of $((points + 10)) points" "${grade[@]}" --solution alice --hidden Exam

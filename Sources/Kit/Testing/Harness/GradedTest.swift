@@ -36,7 +36,8 @@ struct GradedTest {
                 cluster == CustomCluster.self && !source.file.hasPrefix(LabEnvironment.kit + "/Tests/")
                 && !environment.isGradingSubmission
             let mistake: LabFailure? =
-                judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") } ?? mistakeInPins
+                judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") }
+                ?? (environment.isOneRun ? nil : mistakeInPins)
                 ?? mistakeOfPinning(judge)
             let series: Series = mistake.map { Series(failingWith: $0, judge: judge) } ?? makeSeries(judge)
             return SeedRunner(
@@ -53,6 +54,7 @@ struct GradedTest {
         case .experiments:
             let series: Series = runs().series
             ExperimentBench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : series.run($0) }
+        case .capture(let request): if isShared { RunCapture.send(request, of: runs().series, test: name) }
         case .worker: if points != nil || TestName.isExtra(name) { runs().work() }
         case .grading:
             guard points != nil || runsWithoutPoints() else { return .leftOut(reason: "it is not in \(excluder)") }

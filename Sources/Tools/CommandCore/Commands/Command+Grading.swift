@@ -1,5 +1,5 @@
 extension Command {
-    static let forGrading: [Command] = [grade, merge]
+    static let forGrading: [Command] = [grade, merge, checkoff]
 
     private static let grade: Command = Command(
         name: "grade", tool: .instructor, summary: "Grade a submission or a class in a sandbox",
@@ -41,16 +41,14 @@ extension Command {
             Option("--jobs N", "Run this many processes (default: one for each core)."),
             Option("--build-seconds N", "The time limit for building a submission (default 300)."),
             Option("--minutes N", "The time limit for running its tests (default 10, or 60 with --isolate)."),
-            Option("--allow NAME", "Let the static check accept this name; all turns the check off. May be repeated."),
-            Option("--require-sandbox", "Refuse to grade without the full sandbox."),
+            allow, requireSandbox,
             Option(
                 "--isolate",
                 """
                 Give each server its own process, so that no submitted code runs where results are made. This is \
                 slower, and not every lab supports it.
                 """),
-            Option("--home DIR", "Build here (default .build/grade in the kit)."),
-            Option("--allow-untested-compiler", "Accept a Swift version that Quorum was not tested with."),
+            home, allowUntestedCompiler,
         ],
         statuses: """
             0 graded, 1 a point was lost or an extra test failed (with --strict), 2 wrong usage or a broken \
@@ -70,6 +68,30 @@ extension Command {
             roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
         ])
 
+    private static let checkoff: Command = Command(
+        name: "checkoff", tool: .instructor, summary: "Plant a mistake in each student's code, as an exercise",
+        forms: ["LAB --solution PATH --to DIR", "LAB --class DIR --to DIR"],
+        details: """
+            Changes one line of a submission, so that it fails a test that it has passed. The student gets a page in \
+            DIR/students with the failing run and the changed file, and the answer is in DIR/assistants. Each student \
+            also gets a spare. Submitted code is built and run as in labs grade, and is never changed. The same \
+            command continues after an interruption. See Sources/Docs/checkoffs.md.
+            """,
+        options: [
+            Option("--solution PATH", "Use this submission: a folder, or a zip or tar archive."),
+            Option("--class DIR", "Use each submission in this folder."),
+            Option("--to DIR", "Write the pages and their seed into this folder."),
+            Option("--attempt N", "Make the exercises for a student's Nth attempt (default 1)."),
+            allow, requireSandbox, home, allowUntestedCompiler,
+        ],
+        statuses: "0 every submission has an exercise, 1 some have none, 2 wrong usage or a broken machine.")
+
+    private static let allow: Option = Option(
+        "--allow NAME", "Let the static check accept this name; all turns the check off. May be repeated.")
+    private static let requireSandbox: Option = Option("--require-sandbox", "Refuse to run without the full sandbox.")
+    private static let home: Option = Option("--home DIR", "Build here (default .build/grade in the kit).")
+    private static let allowUntestedCompiler: Option = Option(
+        "--allow-untested-compiler", "Accept a Swift version that Quorum was not tested with.")
     private static let roster: Option = Option(
         "--roster FILE",
         "Match submissions to this export of a course system, or any CSV, and write OUT/gradebook.csv for import.")

@@ -32,7 +32,8 @@ struct AllowList {
         ]
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
-        "building", "commands", "comparing", "concepts", "debugging", "determinism", "files", "histories", "installing",
+        "building", "checkoffs", "commands", "comparing", "concepts", "debugging", "determinism", "files", "histories",
+        "installing",
         "older-versions", "own-tests", "package", "playing", "puzzles", "scoring", "service-reports", "serving",
     ]
     /// The additional files of an installed kit, which instructors need for grading.
@@ -67,6 +68,8 @@ struct AllowList {
         let modules = folders.filter { folder in
             let name = folder.split(separator: "/").last ?? ""
             if name == "MITKit" { return needsMITKit }
+            // `labs checkoff` compiles it, and the manifest does not name it.
+            if name == "Mutator" { return true }
             if name == "DeprecatedNames" { return isInstalled }
             return ["\"\(name)\"", "\"\(folder)\""].contains(where: manifest.contains)
         }

@@ -85,10 +85,7 @@ private func prepare(_ options: GradeOptions, _ labs: [CourseLab]) throws -> any
     Interruption.watch()
     if options.isOfPuzzles { return try PuzzleGrading(options) }
     let (builder, notes) = try SubmissionBuilder.opened(for: options, labs: labs)
-    if options.requiresSandbox, let gap = builder.sandbox.gaps.first {
-        throw CommandError("--require-sandbox: \(gap).", status: 2)
-    }
-    let screen = options.allowed.contains("all") ? nil : try builder.screening.screen(allowing: options.allowed)
+    let screen: Screen? = try builder.screen(for: options)
     let grading = SubmissionGrading(builder: builder, options: options, screen: screen, notes: notes)
     guard !grading.exam.tests.isEmpty else {
         let labs = options.labs.joined(separator: ", ")

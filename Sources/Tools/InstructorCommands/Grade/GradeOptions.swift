@@ -4,7 +4,7 @@ import GradePolicy
 import Grading
 
 /// How `labs grade` was called.
-struct GradeOptions {
+struct GradeOptions: BuildOptions {
     /// What is graded.
     enum Subject {
         case solution(String)

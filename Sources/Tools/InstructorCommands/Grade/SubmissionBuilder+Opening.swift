@@ -2,6 +2,17 @@ import Foundation
 import GradePolicy
 import Grading
 
+/// What a command says about building submissions. `GradeOptions` describes each member.
+protocol BuildOptions {
+    var labs: [String] { get }
+    var hidden: [String] { get }
+    var home: String { get }
+    var isolatedLab: String? { get }
+    var requiresSandbox: Bool { get }
+    var allowsUntestedCompiler: Bool { get }
+    var allowed: Set<String> { get }
+}
+
 extension SubmissionBuilder {
     /// The programs that grading needs, apart from the decompressors for tar archives.
     private static let programs: [String] = SubmissionCheck.programs + ["prlimit", "setpriv", "ldd", "du"]
@@ -9,7 +20,7 @@ extension SubmissionBuilder {
     /// Checks the machine, builds the graders if they aren't up to date, and runs the self-test.
     /// - Returns: the builder, and what every score sheet must say about this machine.
     /// - Throws: `CommandError` if a program is missing or the compiler is not accepted; `Problem` if the build fails.
-    static func opened(for options: GradeOptions, labs: [CourseLab]) throws -> (
+    static func opened(for options: some BuildOptions, labs: [CourseLab]) throws -> (
         builder: SubmissionBuilder, notes: [String]
     ) {
         try Programs.require(programs + helpers + (options.requiresSandbox ? ["unshare"] : []))
@@ -45,6 +56,14 @@ extension SubmissionBuilder {
                     + "grading refuses public names that the tests also use. Students cannot foresee that: import the "
                     + "lab's Solution module instead, such as Lab2RaftSolution.")
         }
+        if options.requiresSandbox, let gap = builder.sandbox.gaps.first {
+            throw CommandError("--require-sandbox: \(gap).", status: 2)
+        }
         return (builder, builder.sandbox.gaps + [doubt].compactMap(\.self))
+    }
+
+    /// The static check; nil if it is turned off.
+    func screen(for options: some BuildOptions) throws -> Screen? {
+        options.allowed.contains("all") ? nil : try screening.screen(allowing: options.allowed)
     }
 }

@@ -1,14 +1,14 @@
 import Foundation
+import Weaving
 
 /// Makes one build that holds all mutants of a lab.
 ///
 /// `Tools/Mutator` finds the mutants with the toolchain's SwiftSyntax. It writes a copy of the source in which each
-/// function has one body for each of its mutants, behind a switch. The mutator is compiled here, because a manifest
-/// cannot name the toolchain's libraries. Mutants that do not compile are removed, and the rest is built again.
+/// function has one body for each of its mutants, behind a switch. Mutants that do not compile are removed, and the
+/// rest is built again.
 struct MutantMaker {
     static let home = Kit.path(".build/mutants")
     private static let mutator = home + "/mutator"
-    private static let mutatorSources = Kit.path("Sources/Tools/Mutator")
     private static let solution = home + "/solution"
     private static let scratch = home + "/build"
 
@@ -24,14 +24,14 @@ struct MutantMaker {
 
     /// All mutants, whether they compile or not.
     func list() throws -> [Mutant] {
-        try buildMutator()
+        try MutatorProgram.build(at: Self.mutator)
         return try Self.numbered(mutate([])).filter(lab.owns)
     }
 
     /// Builds the graders with the mutated copy.
     /// - Returns: the path of a separate copy of the bundle.
     mutating func build() throws -> String {
-        try buildMutator()
+        try MutatorProgram.build(at: Self.mutator)
         let files = FileManager.default
         try files.createDirectory(atPath: Self.solution, withIntermediateDirectories: true)
         try CourseLab.copyReference(to: Self.solution, for: lab.builtLabs, without: lab.mutated)
@@ -50,36 +50,11 @@ struct MutantMaker {
     func fingerprint() throws -> String {
         let numbers = lab.graders.map { CourseLab.number(in: $0) }
         var fingerprint = try CourseLab.fingerprint(of: CourseLab.all().filter { numbers.contains($0.number) })
-        try fingerprint.add(folder: Self.mutatorSources)
+        try fingerprint.add(folder: MutatorProgram.sources)
         return "\(fingerprint)"
     }
 
     // MARK: - The mutated copy
-
-    private func buildMutator() throws {
-        let folder = Self.mutatorSources
-        let sources = try FileManager.default.contentsOfDirectory(atPath: folder).sorted().map { "\(folder)/\($0)" }
-        try FileManager.default.createDirectory(atPath: Self.home, withIntermediateDirectories: true)
-        guard try sources.contains(where: { try !Folder.isNewer(Self.mutator, than: $0) }) else { return }
-        progress("building the mutator")
-        let info = try Shell.run(["swiftc", "-print-target-info"])
-        guard let target = try? JSONDecoder().decode(TargetInfo.self, from: Data(info.output.utf8)) else {
-            throw CommandError("swiftc did not report the path of its libraries: \(info.output)")
-        }
-        let host = target.paths.runtimeResourcePath + "/host"
-        let libraries = ["SwiftSyntax", "SwiftParser", "SwiftOperators"].map { "-l\($0)" }
-        let built = try Shell.run(
-            ["swiftc", "-wmo", "-swift-version", "6", "-I", host, "-L", host, "-Xlinker", "-rpath", "-Xlinker", host]
-                + libraries + sources + ["-o", Self.mutator])
-        guard built.status == 0 else { throw CommandError("\(folder) does not compile:\n\(built.output)") }
-    }
-
-    private struct TargetInfo: Decodable {
-        struct Paths: Decodable {
-            let runtimeResourcePath: String
-        }
-        let paths: Paths
-    }
 
     private func mutate(_ options: [String]) throws -> [Mutant] {
         // Copy each reference to a folder named after its lab, because the mutator reports files as FOLDER/FILE.
@@ -119,7 +94,7 @@ struct MutantMaker {
     /// - Returns: the compiler's error for each mutant that was removed.
     private func refusals(_ all: [Mutant], without others: Set<Int>) throws -> [Int: String] {
         var sources = Fingerprint()
-        for folder in [MutantLab.reference, Self.mutatorSources] { try sources.add(folder: folder) }
+        for folder in [MutantLab.reference, MutatorProgram.sources] { try sources.add(folder: folder) }
         let file = URL(fileURLWithPath: "\(Self.home)/\(lab.name).refused.json")
         let known = (try? Data(contentsOf: file)).flatMap { try? JSONDecoder().decode(Refusals.self, from: $0) }
         var reasons = known?.sources == "\(sources)" ? known?.reasons ?? [:] : [:]

@@ -13,8 +13,9 @@ package struct Causes: Sendable {
 
     /// A description of one step of a machine.
     package struct Entry: Sendable {
-        /// The time, and what happened.
-        package let cause: String
+        let moment: Moment
+        /// What happened.
+        let words: String
         /// What the machine did in response; empty if it did nothing.
         package let consequences: String
         package let isViolation: Bool
@@ -29,6 +30,9 @@ package struct Causes: Sendable {
         let repetition: (words: String, copies: [Int])?
         /// Whether its consequences are shown at any length.
         let isWhole: Bool
+
+        /// The time, and what happened.
+        package var cause: String { "\(moment.seconds) s  \(words)" }
     }
 
     /// The selected steps, in chronological order.
@@ -53,10 +57,11 @@ package struct Causes: Sendable {
     ///   - departure: the departure from the paper that the report shows.
     ///   - isAtStep: whether a particular step caused the failure. False for a stall.
     ///   - limit: the most steps to select; nil for the usual number.
+    ///   - moments: instants at which a machine's steps are shown in any case.
     ///   - isExplained: whether the report already names the stuck server and its exchange, and so needs less.
     package init(
         in record: [UInt8], of failure: RecordValue, after departure: Departure? = nil, isAtStep: Bool,
-        limit: Int? = nil, isExplained: Bool = false, detail: Detail = .usual
+        limit: Int? = nil, isExplained: Bool = false, detail: Detail = .usual, moments: [Moment] = []
     ) {
         let (events, isComplete) = Self.events(
             in: record, before: failure, around: departure,
@@ -64,6 +69,7 @@ package struct Causes: Sendable {
         let run = RecordedRun(events: events)
         var selector: StepSelector = StepSelector(
             run, failure: failure, departure: departure, isAtStep: isAtStep, limit: limit ?? Self.usualLimit)
+        for moment in moments { selector.addSteps(at: moment) }
         if detail >= .notes { selector.addNotes() }
         if detail >= .crashes { selector.addCrashesOfRestarts() }
         let steps = selector.steps
@@ -79,9 +85,9 @@ package struct Causes: Sendable {
                 let times: String = "\(isComplete ? "" : "at least ")\(copies.count) times since \(since) s"
                 return (times + (isExact ? "" : ", with other values"), copies)
             }
-            let time = secondsText(steps[index].time)
             return Entry(
-                cause: "\(time) s  \(cause)", consequences: consequences, isViolation: isViolation,
+                moment: Moment(machine: steps[index].machine, time: steps[index].time), words: cause,
+                consequences: consequences, isViolation: isViolation,
                 isEvidence: selector.evidence.contains(index),
                 followsGap: selector.omitsOperation(between: previous, and: index),
                 rank: isViolation || index == selector.excerpt ? 0 : selector.ranks[index] ?? 0, step: index,
@@ -94,7 +100,7 @@ package struct Causes: Sendable {
             ? Self.hints(aboutHandlers: steps.filter(\.handlerReturnedNil)) : []
         guard let entry = zip(chosen, entries).first(where: { $0.0 == selector.excerpt })?.1 else { return }
         excerpt =
-            Self.clipped(cause(of: entry, among: [entry]))
+            Self.clipped(entry.cause + repetition(of: entry, among: [entry]))
             + (entry.consequences.isEmpty ? "" : " => " + entry.consequences.escaped)
     }
 
@@ -129,7 +135,7 @@ package struct Causes: Sendable {
         for entry in entries {
             if entry.followsGap { lines.append("    …") }
             let mark: String = entry.isViolation ? "  > " : entry.isEvidence ? "  * " : "    "
-            lines.append(mark + Self.clipped(cause(of: entry, among: entries)))
+            lines.append(mark + Self.clipped(entry.cause + repetition(of: entry, among: entries)))
             let consequences: String = entry.isWhole ? entry.consequences.escaped : Self.clipped(entry.consequences)
             if !consequences.isEmpty { lines.append("                  => " + consequences) }
         }
@@ -137,15 +143,15 @@ package struct Causes: Sendable {
     }
 
     /// Says how often a step has happened, in a way that cannot be added to the copies that are shown too.
-    private func cause(of entry: Entry, among shown: [Entry]) -> String {
-        guard let (words, copies) = entry.repetition else { return entry.cause }
+    func repetition(of entry: Entry, among shown: [Entry]) -> String {
+        guard let (words, copies) = entry.repetition else { return "" }
         let count: Int = shown.count { copies.contains($0.step) }
-        if count == copies.count { return entry.cause }
-        return "\(entry.cause)  (\(words)\(count > 1 ? ", including those above" : ""))"
+        if count == copies.count { return "" }
+        return "  (\(words)\(count > 1 ? ", including those above" : ""))"
     }
 
     /// Shortens the text of a large message, such as one with a whole shard. `labs replay` shows the rest.
-    private static func clipped(_ text: String) -> String {
+    static func clipped(_ text: String) -> String {
         (text.count <= 400 ? text : "\(text.prefix(280)) [a part is left out] \(text.suffix(110))").escaped
     }
 

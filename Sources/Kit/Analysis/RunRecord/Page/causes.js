@@ -3,8 +3,8 @@
 /* exported causeList, causeMessages, departures, drawCauses, firstView, handOver, isInvolved, laterEvent */
 // The steps that led to a failure. The first view is framed on them, and they have the same numbers in the lanes and in the list.
 
-/** More steps than this would crowd the first view, so it shows the latest ones. */
-const mostFramedSteps = 6;
+/** More steps than this would crowd the first view, so it shows the latest ones. An exercise on paper has no other view. */
+const mostFramedSteps = run.header.isExercise ? 10 : 6;
 
 /** The events up to a time, and those of them on the machines that the failure names. */
 function eventsUntil(time) {

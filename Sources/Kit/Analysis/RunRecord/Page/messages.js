@@ -213,7 +213,7 @@ function drawVeil() {
 function drawVerdict() {
   const failure = run.verdict.failure;
   if (!failure) return;
-  drawMark(failure.t, `✗ ${failure.kind}`, run.laterFailure ? -1 : 1);
+  drawMark(failure.t, `✗ ${failure.kind ?? 'end'}`, run.laterFailure ? -1 : 1);
   if (run.laterFailure) drawMark(run.laterFailure.t, `✗ ${run.laterFailure.kind}`, 1);
   if (isTime(failure.since)) drawMark(failure.since, 'problem begins', -1);
   if (departures.length && departures[0].t !== failure.t) drawMark(departures[0].t, `${departures[0].on} departs from the paper`, 1);

@@ -19,6 +19,17 @@ function link(event, text = `${seconds(event.t)}  ${sentence(event)}`) {
 // --- The head
 
 function showHead() {
+  // The page of a check-off has its own words around this one, and must not explain the run.
+  if (run.header.isExercise) {
+    document.body.className = 'exercise';
+    // It is in a frame, whose links would otherwise lead to that page.
+    document.head.append(Object.assign(element('base'), { href: 'about:srcdoc' }));
+    new ResizeObserver(() => { window.frameElement?.style.setProperty('height', `${document.body.offsetHeight + 2}px`); }).observe(document.body);
+    by('end').textContent = 'end';
+    by('beginning').hidden = true;
+    by('failure').append(element('div', { style: 'causes' }, ...causeList().filter(Boolean)));
+    return;
+  }
   const { test = 'a run', seed = '', options = '', replay = '' } = run.header;
   const { passed, failure } = run.verdict;
   const name = test.split('/').at(-1);
@@ -114,6 +125,7 @@ function momentList(event) {
 
 /** What else there is to know of an election or a read, which no message tells. */
 function background(event) {
+  if (run.header.isExercise) return [];
   const write = writeBefore(run.operations.get(event.kind === 'return' ? event.id : undefined)?.call);
   if (write) {
     return [element('p', { text: 'The last write that completed before this read began', style: 'facts' }),

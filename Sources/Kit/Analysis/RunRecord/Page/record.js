@@ -274,7 +274,7 @@ function sentence(event) {
     case 'disk': case 'power': return `${event.on} ${event.text}`;
     case 'test': return `${event.on} ${reworded(event.text ?? '')}`;
     case 'gap': return `${event.count} earlier messages are omitted because the run is long`;
-    case 'verdict': return event.passed ? 'the run passes' : `the run fails: ${event.failure?.kind}`;
+    case 'verdict': return event.passed ? 'the run passes' : `the run fails${event.failure?.kind ? `: ${event.failure.kind}` : ''}`;
     default: return event.kind;
   }
 }

@@ -249,6 +249,15 @@ package final class SubmissionBuilder {
         return RunProgram(bundle: ownBundle, guest: product)
     }
 
+    /// Copies the program of the submission that was built last, so that it can still run after later builds.
+    package func setAside() throws -> RunProgram {
+        let copy: String = "\(home)/aside/graders.xctest"
+        try Mirror.removeLeftover("\(home)/aside")
+        try FileManager.default.createDirectory(atPath: "\(home)/aside", withIntermediateDirectories: true)
+        try graders.copy(to: copy)
+        return RunProgram(bundle: copy)
+    }
+
     /// Makes the fast build of the submission that was built last. Call `prepareFast` first.
     /// - Returns: nil if that fails, which is not the submission's fault.
     package func buildFast(

@@ -35,6 +35,13 @@ package struct Submission: Sendable {
     /// A submission without files.
     package init() {}
 
+    /// The same submission, with other contents in one file.
+    package func replacing(_ path: String, with contents: Data) -> Submission {
+        var changed: Submission = self
+        changed.files[path] = contents
+        return changed
+    }
+
     /// Adds the solutions of puzzles.
     package mutating func add(moves: Data, named name: String) { files["\(Course.puzzlePart)/\(name)"] = moves }
 

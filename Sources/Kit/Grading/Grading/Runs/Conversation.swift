@@ -26,12 +26,12 @@ package struct Conversation {
         case givenUp
     }
 
-    private static let lineLimit = 65_536
     private static let errorOutputLimit = 4096
 
     private let child: ChildProcess
     /// The limit on the total size of the result lines: 1 MB plus 256 times the order's size, or about 5 kB per run.
     private let limit: Int
+    private let lineLimit: Int
     private var order: Descriptor?
     private let report: Descriptor
     private let errors: Descriptor
@@ -42,8 +42,10 @@ package struct Conversation {
     private var errorOutput: [UInt8] = []
 
     /// Starts the process, with `environment` as its whole environment.
+    /// - Parameter lineLimit: the most bytes of one line.
     /// - Throws: `Problem`.
-    package init(_ command: [String], environment: [String: String], order: Data) throws {
+    package init(_ command: [String], environment: [String: String], order: Data, lineLimit: Int = 65_536) throws {
+        self.lineLimit = lineLimit
         // Otherwise a child that closes descriptor 3 would kill this process with SIGPIPE.
         signal(SIGPIPE, SIG_IGN)
         let devNull = try Descriptor.devNull()
@@ -60,7 +62,7 @@ package struct Conversation {
         report = reports.read
         self.errors = errors.read
         unwritten = ArraySlice(order)
-        limit = 1 << 20 + 256 * order.count
+        limit = max(lineLimit, 1 << 20 + 256 * order.count)
     }
 
     /// Exchanges data until the process ends or has to be killed.
@@ -128,7 +130,7 @@ package struct Conversation {
                 if lineIsTooLong || !line.isEmpty, take(lineIsTooLong ? nil : Data(line)) { hasNewResult = true }
                 line.removeAll(keepingCapacity: true)
                 lineIsTooLong = false
-            } else if line.count < Self.lineLimit {
+            } else if line.count < lineLimit {
                 line.append(byte)
             } else {
                 lineIsTooLong = true

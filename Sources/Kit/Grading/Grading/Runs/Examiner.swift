@@ -40,7 +40,7 @@ package final class Examiner: Sendable {
     }
 
     /// These variables make the graders read their `RunOrder` from descriptor 3, and write results to descriptor 4.
-    static let orderVariables: [String: String] = ["LAB_ORDER": "1", "LAB_RESULTS": "/proc/self/fd/4"]
+    package static let orderVariables: [String: String] = ["LAB_ORDER": "1", "LAB_RESULTS": "/proc/self/fd/4"]
 
     private let rules: Rules
     private let seeds: [UInt64]

@@ -104,7 +104,7 @@ struct LabEnvironment: Sendable {
         self.course = course
         emptiesScenarios = order == nil && variables["LAB_EMPTY_SCENARIOS"] == "1"
         audit = variables[AuditLine.variable].flatMap { $0.isEmpty ? nil : $0 }
-        mode = ProcessMode(variables)
+        mode = order?.capture.map(ProcessMode.capture) ?? ProcessMode(variables)
         self.reruns = Int(reruns ?? 1)
         self.events = events.map { $0 == 1 ? TraceReport.usualLength : Int($0) }
         self.order = order

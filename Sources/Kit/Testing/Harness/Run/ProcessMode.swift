@@ -1,3 +1,4 @@
+import Experiments
 import Foundation
 
 /// What this process does with its tests.
@@ -12,6 +13,8 @@ enum ProcessMode {
     case play(any PlayHook.Type)
     /// Makes the runs that `labs` asks for.
     case experiments
+    /// Records one run for `labs checkoff`.
+    case capture(Experiment)
 
     init(_ variables: [String: String]) {
         if let path = variables[SurveyLine.variable], !path.isEmpty {

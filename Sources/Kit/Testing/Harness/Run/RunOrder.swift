@@ -1,4 +1,5 @@
 import CRunOrder
+import Experiments
 import Foundation
 import KitSupport
 
@@ -12,6 +13,9 @@ struct RunOrder: Decodable, Sendable {
     package let seeds: [UInt64]
     /// The secrets of each test, one for each seed.
     private let proofs: [String: [String]]
+
+    /// The run that `labs checkoff` wants recorded instead. See `RunCapture`.
+    let capture: Experiment?
 
     /// The secret of a run; nil if that run was not requested.
     package func proof(of test: String, seed: UInt64) -> String? {

@@ -15,6 +15,8 @@ struct PropertyDump {
     private let subjects: [String]
     /// A line for the server, and one for each of the solution's structures and objects in it, the outermost first.
     private(set) var lines: [String] = []
+    /// The same properties, by a path such as `S0.log.entries`.
+    private(set) var values: [String: String] = [:]
     private let traversal: Traversal
 
     private static let longestValue: Int = 400
@@ -43,8 +45,9 @@ struct PropertyDump {
                 if case .fields(let inner, isOwn: true) = opened.contents {
                     objects.append(("\(object.path).\(name)", inner))
                 } else if let text = text(of: opened, level: 0) {
-                    parts.append(
-                        "\(name) = \(text.prefix(Self.longestValue))\(text.count > Self.longestValue ? "…" : "")")
+                    let shown: String = text.prefix(Self.longestValue) + (text.count > Self.longestValue ? "…" : "")
+                    parts.append("\(name) = \(shown)")
+                    values["\(object.path).\(name)"] = shown
                     room -= parts[parts.count - 1].count
                 }
             }

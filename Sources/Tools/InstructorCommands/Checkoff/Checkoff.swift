@@ -1,0 +1,64 @@
+import Bookkeeping
+import Foundation
+import GradePolicy
+import Grading
+
+/// `labs checkoff`: makes two exercises from each submission.
+/// - Returns: the exit status: 0 if every submission has an exercise, and otherwise 1.
+func checkoff(_ arguments: inout Arguments) throws -> Int32 {
+    try withCommandErrors {
+        let options: CheckoffOptions = try CheckoffOptions(&arguments)
+        let labs: [CourseLab] = try CourseLab.all()
+        let submissions: [(name: String, intake: Submission.Intake)] = try read(options, labs: labs)
+        let folder: CheckoffFolder = try CheckoffFolder(options)
+        Interruption.watch()
+        var maker: ExerciseMaker?
+        var records: [(name: String, record: CheckoffFolder.Record)] = []
+        do {
+            for (number, (name, intake)) in submissions.enumerated() {
+                let title: String = "\(number + 1) of \(submissions.count): \(name.capped)"
+                let digest: String = GradeRecord.Basis.digest(of: intake)
+                if let record = try folder.finishedRecord(of: name, submission: digest) {
+                    records.append((name, record))
+                    continue
+                }
+                let result: ExerciseMaker.Result
+                switch intake {
+                case .failure(let refusal): result = .init(lack: "it is refused: \(refusal.sentence)")
+                case .success(let submission):
+                    // Opening it builds the graders, which a finished class does not need.
+                    let opened: ExerciseMaker = try maker ?? ExerciseMaker(options, labs: labs)
+                    maker = opened
+                    result = try opened.exercises(
+                        from: submission, dice: folder.dice(for: name), avoiding: folder.usedLines(of: name),
+                        title: title)
+                }
+                let record: CheckoffFolder.Record = try folder.store(result, of: name, submission: digest)
+                note("\(title): \(record.summary)")
+                records.append((name, record))
+            }
+        } catch is Interruption.Notice {
+            throw CommandError("interrupted. The same command continues from here.", status: 130)
+        }
+        for line in folder.summary(of: records) { print(line) }
+        return records.contains { $0.record.lines.isEmpty } ? 1 : 0
+    }
+}
+
+private func read(_ options: CheckoffOptions, labs: [CourseLab]) throws -> [(name: String, intake: Submission.Intake)] {
+    let folders: LabFolders = LabFolders(grading: options.labs, of: labs)
+    switch options.subject {
+    case .solution(let path):
+        guard FileManager.default.fileExists(atPath: path) else {
+            throw CommandError("there is no submission \(path.debugDescription): check --solution.", status: 2)
+        }
+        return [(URL(fileURLWithPath: absolute(path)).lastPathComponent, try Submission.read(path, labs: folders))]
+    case .all(let directory):
+        guard absolute(directory) != absolute(options.out) else {
+            throw CommandError("--to names the folder of the submissions. Name another one.", status: 2)
+        }
+        let list: ClassList = try ClassList(absolute(directory), besides: [options.out, options.home])
+        for sentence in list.skipped { note("skipped: \(sentence.capped)") }
+        return try list.entries.map { ($0.name, try $0.read(folders)) }
+    }
+}

@@ -1,0 +1,134 @@
+import Bookkeeping
+import Foundation
+import GradePolicy
+import Grading
+
+/// The folder of `labs checkoff --to`: a seed, the students' pages, and the assistants' pages with their records.
+struct CheckoffFolder {
+    /// What became of one submission in one attempt. It is written last, so it vouches for the pages.
+    struct Record: Codable {
+        fileprivate var version: Int = 1
+        /// The digest of the submission.
+        let submission: String
+        /// The settings that can turn a submission without exercises into one with them.
+        let settings: String
+        /// The original line of each exercise, as `Mistake.place` names it.
+        let lines: [String]
+        /// Why it has fewer than two exercises.
+        let lack: String?
+
+        var summary: String {
+            guard let lack else { return "an exercise and a spare" }
+            return "\(lines.isEmpty ? "no exercise" : "no spare"), because \(lack)"
+        }
+    }
+
+    private let options: CheckoffOptions
+    private let seed: UInt64
+
+    private var path: String { options.out }
+    private var settings: String {
+        ([options.profile.label, "\(KitVersion.current)"] + options.allowed.sorted()).joined(separator: ", ")
+    }
+
+    /// Locks the folder, and gives it a seed if it has none.
+    init(_ options: CheckoffOptions) throws {
+        self.options = options
+        try FolderLock.acquire(options.out) { note($0) }
+        let file: String = "\(options.out)/checkoff-seed"
+        if !FileManager.default.fileExists(atPath: file) {
+            let text: String =
+                "# With this seed and a submission, labs checkoff finds the answers. Keep it from students.\n"
+                + "0x\(String(UInt64.random(in: 1 ... .max), radix: 16))\n"
+            try Self.write(text, to: file, permissions: 0o600)
+        }
+        let seeds: [UInt64] = try SeedList.read(file)
+        guard seeds.count == 1 else { throw Problem("\(file) has \(seeds.count) seeds: keep only one.") }
+        seed = seeds[0]
+    }
+
+    func dice(for student: String) -> CheckoffDice {
+        CheckoffDice(parts: ["\(seed)", student, options.lab, "\(options.attempt)"])
+    }
+
+    // MARK: - Records
+
+    private func stem(_ side: String, _ student: String, attempt: Int? = nil) -> String {
+        "\(path)/\(side)/\(student)/\(options.lab)-\(attempt ?? options.attempt)"
+    }
+
+    private func pages(_ side: String, of student: String) -> [String] {
+        ["", "-spare"].map { stem(side, student) + $0 + ".html" }
+    }
+
+    private func record(of student: String, attempt: Int? = nil) throws -> Record? {
+        let file: String = stem("assistants", student, attempt: attempt) + ".json"
+        guard FileManager.default.fileExists(atPath: file) else { return nil }
+        guard let data = FileManager.default.contents(atPath: file),
+            let record = try? JSONDecoder().decode(Record.self, from: data), record.version == 1
+        else { throw Problem("\(file) is damaged, or from a newer kit. Delete it to make those exercises again.") }
+        return record
+    }
+
+    /// Nil if the submission must be worked on. Pages may have been printed, so only a new submission replaces them.
+    func finishedRecord(of student: String, submission: String) throws -> Record? {
+        guard let record = try record(of: student) else { return nil }
+        guard record.submission == submission else {
+            if !record.lines.isEmpty { note("note: \(student.capped) has changed, so its pages are replaced.") }
+            return nil
+        }
+        let files: [String] = ["students", "assistants"].flatMap { pages($0, of: student).prefix(record.lines.count) }
+        let isCurrent: Bool = !record.lines.isEmpty || record.settings == settings
+        return isCurrent && files.allSatisfy(FileManager.default.fileExists) ? record : nil
+    }
+
+    /// The lines that the student's earlier attempts have changed.
+    func usedLines(of student: String) throws -> Set<String> {
+        Set(try (1..<options.attempt).flatMap { try record(of: student, attempt: $0)?.lines ?? [] })
+    }
+
+    func store(_ result: ExerciseMaker.Result, of student: String, submission: String) throws -> Record {
+        let file: String = stem("assistants", student) + ".json"
+        let (questions, answers) = (pages("students", of: student), pages("assistants", of: student))
+        for old in [file] + questions + answers { unlink(old) }
+        for (index, exercise) in result.exercises.enumerated() {
+            let heading: CheckoffPage.Heading = CheckoffPage.Heading(
+                student: student, lab: options.lab, attempt: options.attempt, isSpare: index > 0)
+            try Self.write(CheckoffPage.forStudent(exercise, heading), to: questions[index])
+            try Self.write(CheckoffPage.forAssistant(exercise, heading), to: answers[index])
+        }
+        let record: Record = Record(
+            submission: submission, settings: settings, lines: result.exercises.map(\.mistake.place), lack: result.lack)
+        let encoder: JSONEncoder = JSONEncoder()
+        encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
+        try Self.write(String(decoding: try encoder.encode(record), as: UTF8.self) + "\n", to: file)
+        return record
+    }
+
+    /// Lists each submission that lacks an exercise or a spare, also if an earlier command found that.
+    func summary(of records: [(name: String, record: Record)]) -> [String] {
+        let ready: [String] = records.filter { !$0.record.lines.isEmpty }.map(\.name)
+        var lines: [String] = records.filter { $0.record.lack != nil }.map { "\($0.name.capped): \($0.record.summary)" }
+        if records.count == 1, let name = ready.first {
+            lines.append("The exercise: \(pages("students", of: name)[0])")
+            lines.append("Its answer:   \(pages("assistants", of: name)[0])")
+        } else if records.count > 1 {
+            lines.append(
+                "\(ready.count) of \(records.count) submissions have an exercise in \(path)/students. The answers are "
+                    + "in \(path)/assistants.")
+        }
+        return lines
+    }
+
+    private static func write(_ text: String, to file: String, permissions: Int? = nil) throws {
+        let url: URL = URL(fileURLWithPath: file)
+        do {
+            try FileManager.default.createDirectory(
+                at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try Data(text.utf8).write(to: url, options: .atomic)
+            if let permissions { chmod(file, mode_t(permissions)) }
+        } catch {
+            throw Problem("\(file) cannot be written: check its permissions and the free space.")
+        }
+    }
+}

@@ -1,0 +1,94 @@
+import GradePolicy
+import RunRecord
+
+extension CheckoffPage {
+    static func forAssistant(_ exercise: Exercise, _ heading: Heading) -> String {
+        let own: String =
+            "<p>The submission also fails \(counted(exercise.ownFailures, "test")) as it is, so the student may find "
+            + "another mistake, which is their own. It passes this run.</p>"
+        return page(
+            "Answer: \(heading.text)",
+            ["<p>This page is for the assistant. Do not show it to the student.</p>"]
+                + (exercise.ownFailures > 0 ? [own] : []) + change(exercise) + violation(exercise)
+                + firstEffect(exercise) + goodAnswer(exercise, heading) + [
+                    "<h2>The events on the student's page</h2>",
+                    events(of: exercise.run, marking: exercise.effect.moment),
+                ])
+    }
+
+    private static func facts(_ rows: [(label: String, html: String?)]) -> String {
+        let cells: [String] = rows.compactMap { label, html in html.map { "<tr><th>\(label)<td>\($0)" } }
+        return "<table class=\"facts\">\n\(cells.joined(separator: "\n"))\n</table>"
+    }
+
+    /// Line numbers are those of the student's page.
+    private static func place(of mistake: Mistake) -> String {
+        (mistake.changed == nil ? "between the lines \(mistake.line - 1) and \(mistake.line)" : "line \(mistake.line)")
+            + " of \(code(mistake.file)), in \(code(mistake.function))"
+    }
+
+    private static func change(_ exercise: Exercise) -> [String] {
+        let mistake: Mistake = exercise.mistake
+        let index: Int = mistake.line - 1
+        return [
+            "<h2>The change</h2>",
+            facts([
+                ("Where", place(of: mistake)), ("As submitted", code(mistake.original.trimmed)),
+                ("On the page", mistake.changed.map { code($0.trimmed) } ?? "The line is removed."),
+            ]), "<p></p>",
+            listing(
+                exercise.code, index - 7..<index + 7, marking: mistake.changed == nil ? [index - 1, index] : [index]),
+        ]
+    }
+
+    private static func violation(_ exercise: Exercise) -> [String] {
+        func field(_ name: String) -> String { text((exercise.failure[name]?.text ?? "").replacing("\n", with: " ")) }
+        return [
+            "<h2>The violated requirement</h2>",
+            facts([
+                ("Requirement", "\(field("requirement")): \(field("requirementText"))"),
+                ("Failure", "\(field("kind")) (\(field("severity"))) at \(exercise.end) s: \(field("message"))"),
+                ("Departure", exercise.departure.map { text("\($0.fact) The rule: \($0.rule)") }),
+                ("Test", text(TestName(exercise.test).method + ", cut down to a short run")),
+            ]),
+        ]
+    }
+
+    private static func firstEffect(_ exercise: Exercise) -> [String] {
+        let effect: FirstEffect = exercise.effect
+        func side(_ steps: [String], _ values: [(name: String, value: String)]) -> String {
+            let actions: [String] = steps.isEmpty ? ["\(effect.moment.machine) has no event at this time."] : steps
+            let variables: [String] = values.prefix(6).map { code("\($0) = \($1.isEmpty ? "(absent)" : $1)") }
+            return (actions.prefix(6).map(text) + variables).map { "<p>\($0)</p>" }.joined()
+        }
+        return [
+            "<h2>The step at which the change acts</h2>",
+            "<p>The run was repeated with the submitted code. The two runs are first seen to differ at "
+                + "\(effect.moment.seconds) s, on \(text(effect.moment.machine)). The line can act again later.</p>",
+            facts([
+                ("With the change", side(effect.steps.changed, effect.variables.map { ($0.name, $0.changed) })),
+                ("As submitted", side(effect.steps.original, effect.variables.map { ($0.name, $0.original) })),
+            ]),
+        ]
+    }
+
+    private static func goodAnswer(_ exercise: Exercise, _ heading: Heading) -> [String] {
+        let (mistake, moment): (Mistake, Moment) = (exercise.mistake, exercise.effect.moment)
+        return [
+            """
+            <h2>A good answer</h2>
+            <ol>
+            <li>It points to the place: \(place(of: mistake)).
+            <li>It says what goes wrong, as under Failure above, in the student's own words. The student need not \
+            cite the requirement.
+            <li>It connects the two: it names a step in which this code makes a machine act wrongly, such as that of \
+            \(text(moment.machine)) at \(moment.seconds) s, and follows the effect to the end of the run.
+            <li>Its fix restores the line as it was submitted, or has the same effect.
+            </ol>
+            <p>A student can spot a line from memory or from a comment, so give the explanation the most weight. To \
+            enter a mark, add a row of the kind \(code("points")) for \(text(heading.lab)) to \
+            \(code("adjustments.csv")) in the folder of grades, and run \(code("labs merge")).</p>
+            """
+        ]
+    }
+}

@@ -1,0 +1,56 @@
+#!/usr/bin/env bash
+# labs checkoff makes exercises for an untidy class, keeps their answers apart, and resumes.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Runner/expect.sh
+work=$PWD/.build/checkoff-check
+rm -rf "$work"
+mkdir -p "$work"/Class/{ann,bad,cheat,skeleton} "$work/Out"
+cp -R Sources/Lab2Raft/Reference "$work/Class/ann/Lab2Raft"
+mkdir "$work/Class/ann/Lab2Raft/Core"
+mv "$work/Class/ann/Lab2Raft"/{RaftCore.swift,Core}
+# shellcheck disable=SC2016 # It is sed's address.
+find "$work/Class/ann" -name '*.swift' -exec sed -i '$a // </table><script>alert(1)</script>' {} +
+for name in bad cheat skeleton; do cp -R Labs/Lab2Raft "$work/Class/$name"; done
+echo 'let mistake: Int = "one"' >"$work/Class/bad/Lab2Raft/More.swift"
+printf 'import Foundation\nfunc cheat() { _ = fopen("/etc/hostname", "r") }\n' >"$work/Class/cheat/Lab2Raft/More.swift"
+cp -R "$work/Class" "$work/Before"
+echo 0x1 >"$work/Out/checkoff-seed"
+home=${GRADE_HOME:-$PWD/.build/grade}
+checkoff=("$project_labs" checkoff Lab2A --class "$work/Class" --to "$work/Out" --home "$home")
+
+expect 2 "do not cover Lab5A" "${checkoff[@]/Lab2A/Lab5A}"
+expect 1 "1 of 4 submissions have an exercise" "${checkoff[@]}"
+for line in "bad: no exercise, because it does not build" "cheat: no exercise, because it is refused" \
+    "skeleton: no exercise, because it fails its tests"; do
+    holds "$line" grep -q "^$line" "$work/output"
+done
+holds "the submissions are as they were" diff -r "$work/Before" "$work/Class"
+holds "the students' folder has only their pages" \
+    test "$(cd "$work/Out/students" && echo */*)" = "ann/Lab2A-1-spare.html ann/Lab2A-1.html"
+
+# code PAGE: prints the lines of a page's listing.
+code() { sed -n '/^<table class="code">/,/^<\/table>/s/^<tr><td>[0-9]*<td>//p' "$1" | unescaped; }
+unescaped() { sed 's/&lt;/</g; s/&gt;/>/g; s/&quot;/"/g; s/&amp;/\&/g'; }
+# fact LABEL PAGE: prints a row of the assistant's page, without its markup.
+fact() { sed -n "s/^<tr><th>$1<td>//p" "$2" | head -n 1 | sed 's/<[^>]*>//g' | unescaped; }
+for name in Lab2A-1 Lab2A-1-spare; do
+    page=$work/Out/students/ann/$name.html answer=$work/Out/assistants/ann/$name.html
+    file=$work/Class/ann/$(fact Where "$answer" | sed -E 's/.* of (.*\.swift), in .*/\1/')
+    holds "one line differs, and the answer names it" \
+        test "$(diff "$file" <(code "$page") | sed -n 's/^< *//p')" = "$(fact 'As submitted' "$answer")"
+    for secret in "$(fact Failure "$answer" | cut -d ' ' -f 1)" "$(fact Test "$answer" | cut -d , -f 1)" \
+        "$(fact Requirement "$answer")" 'class="marked"' '<script>alert'; do
+        holds "the student's page lacks $secret" test -z "$(grep -oF -- "$secret" "$page")"
+    done
+done
+
+cp -R "$work/Out" "$work/First"
+expect 1 "skeleton: no exercise" "${checkoff[@]}"
+holds "a repeated command tries nothing" lacks "of 4: "
+rm "$work/Out/assistants/ann/Lab2A-1.json"
+expect 1 "1 of 4: ann: an exercise and a spare" "${checkoff[@]}"
+holds "the same seed gives the same pages" diff -r "$work/First" "$work/Out"
+expect 0 "Lab2A-2.html" "$project_labs" checkoff Lab2A --solution "$work/Class/ann" --to "$work/Out" --home "$home" --attempt 2
+holds "a second attempt changes other lines" \
+    test -z "$(grep -h '\.swift: ' "$work"/Out/assistants/ann/*.json | sed 's/,$//' | sort | uniq -d)"

@@ -130,11 +130,12 @@ final class OwnProtocolTests: XCTestCase {
 
     func testEachRunCountsForTheMarksThatItReaches() {
         nonisolated(unsafe) var runs = 0
-        let result = runCells { cluster, _, _ in
+        let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(1)) { cluster in
             runs += 1
             cluster.world.mark("often").reach(if: runs != 2)
             cluster.world.mark("late").reach(if: runs == 4)
         }
+        let result = Series(retries: true) { _ in scenario }.run(seed: 1)
         XCTAssertEqual(result.verdict.coverage.runs, 4)
         XCTAssertEqual(result.verdict.coverage.reached, ["often": 3, "late": 1])
     }

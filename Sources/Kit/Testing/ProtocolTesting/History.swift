@@ -58,8 +58,9 @@ public final class History<Object: Model>: @unchecked Sendable {
     /// The call is what the model says of an open operation, and the result is what it adds for a finished one.
     private func words(_ input: Object.Input, _ output: Object.Output?) -> (call: String, result: String?) {
         let open: String = model.describe(input, nil)
-        // A value can contain an arrow too, so only a last word such as "?" or "pending" is taken for the result.
-        let call: Substring = open.firstMatch(of: /\s→\s[\w?…]*$/).map { open[..<$0.range.lowerBound] } ?? open[...]
+        // A value can contain an arrow too, so only these endings are taken for a missing result.
+        let call: Substring =
+            open.firstMatch(of: /\s→\s(?:[?…]|pending|unknown)$/).map { open[..<$0.range.lowerBound] } ?? open[...]
         let whole: String = model.describe(input, output)
         let result: Substring = whole.trimmingPrefix(call).trimmingPrefix(" → ")
         return (String(call), result.isEmpty ? nil : String(result))

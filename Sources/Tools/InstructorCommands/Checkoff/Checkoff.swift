@@ -18,7 +18,7 @@ func checkoff(_ arguments: inout Arguments) throws -> Int32 {
             for (number, (name, intake)) in submissions.enumerated() {
                 let title: String = "\(number + 1) of \(submissions.count): \(name.capped)"
                 let digest: String = GradeRecord.Basis.digest(of: intake)
-                if let record = try folder.finishedRecord(of: name, submission: digest) {
+                if let record = try folder.finalRecord(of: name, submission: digest) {
                     records.append((name, record))
                     continue
                 }
@@ -41,7 +41,7 @@ func checkoff(_ arguments: inout Arguments) throws -> Int32 {
             throw CommandError("interrupted. The same command continues from here.", status: 130)
         }
         for line in folder.summary(of: records) { print(line) }
-        return records.contains { $0.record.lines.isEmpty } ? 1 : 0
+        return records.allSatisfy(\.record.isReady) ? 0 : 1
     }
 }
 
@@ -52,13 +52,31 @@ private func read(_ options: CheckoffOptions, labs: [CourseLab]) throws -> [(nam
         guard FileManager.default.fileExists(atPath: path) else {
             throw CommandError("there is no submission \(path.debugDescription): check --solution.", status: 2)
         }
-        return [(URL(fileURLWithPath: absolute(path)).lastPathComponent, try Submission.read(path, labs: folders))]
+        try checkIsOutside(options.out, of: path, depth: 0)
+        // A class names an archive without its suffix too, and a second attempt must find the first.
+        let name: String = URL(fileURLWithPath: absolute(path)).lastPathComponent
+        let stem: String? = Archive.stem(of: name).flatMap { $0.allSatisfy { $0 == "." } ? nil : $0 }
+        return [(stem ?? name, try Submission.read(path, labs: folders))]
     case .all(let directory):
         guard absolute(directory) != absolute(options.out) else {
             throw CommandError("--to names the folder of the submissions. Name another one.", status: 2)
         }
+        try checkIsOutside(options.out, of: directory, depth: 1)
         let list: ClassList = try ClassList(absolute(directory), besides: [options.out, options.home])
         for sentence in list.skipped { note("skipped: \(sentence.capped)") }
         return try list.entries.map { ($0.name, try $0.read(folders)) }
     }
+}
+
+/// A hidden folder, such as `.labs`, is not part of a submission.
+/// - Parameter depth: how far below `folder` the submissions are.
+private func checkIsOutside(_ out: String, of folder: String, depth: Int) throws {
+    let (inner, outer): ([Substring], [Substring]) = (
+        absolute(out).split(separator: "/"), absolute(folder).split(separator: "/")
+    )
+    let rest: ArraySlice<Substring> = inner.dropFirst(outer.count)
+    guard inner.starts(with: outer), depth == 0 || rest.count > depth, !rest.contains(where: { $0.first == "." })
+    else { return }
+    throw CommandError(
+        "--to \(out) is inside a submission, where its student could find the answers. Name another folder.", status: 2)
 }

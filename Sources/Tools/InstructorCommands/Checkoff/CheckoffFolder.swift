@@ -10,14 +10,22 @@ struct CheckoffFolder {
         fileprivate var version: Int = 1
         /// The digest of the submission.
         let submission: String
-        /// The settings that can turn a submission without exercises into one with them.
-        let settings: String
+        /// The settings that can turn a submission without exercises into one with them. Nil to try again anyway.
+        let settings: String?
         /// The original line of each exercise, as `Mistake.place` names it.
         let lines: [String]
         /// Why it has fewer than two exercises.
         let lack: String?
+        /// Whether the submission has changed since. It is never stored.
+        var isOutdated: Bool?
+
+        var isReady: Bool { !lines.isEmpty && isOutdated == nil }
 
         var summary: String {
+            guard isOutdated == nil else {
+                return
+                    "its pages are of another version of the submission, and are kept. For new ones, raise --attempt."
+            }
             guard let lack else { return "an exercise and a spare" }
             return "\(lines.isEmpty ? "no exercise" : "no spare"), because \(lack)"
         }
@@ -35,6 +43,7 @@ struct CheckoffFolder {
     init(_ options: CheckoffOptions) throws {
         self.options = options
         try FolderLock.acquire(options.out) { note($0) }
+        mkdir("\(options.out)/assistants", 0o750)
         let file: String = "\(options.out)/checkoff-seed"
         if !FileManager.default.fileExists(atPath: file) {
             let text: String =
@@ -70,21 +79,23 @@ struct CheckoffFolder {
         return record
     }
 
-    /// Nil if the submission must be worked on. Pages may have been printed, so only a new submission replaces them.
-    func finishedRecord(of student: String, submission: String) throws -> Record? {
-        guard let record = try record(of: student) else { return nil }
-        guard record.submission == submission else {
-            if !record.lines.isEmpty { note("note: \(student.capped) has changed, so its pages are replaced.") }
-            return nil
+    /// Nil if the submission must be worked on. Pages may have been handed out, so nothing replaces their answers.
+    func finalRecord(of student: String, submission: String) throws -> Record? {
+        guard var record = try record(of: student) else { return nil }
+        guard !record.lines.isEmpty else {
+            return record.submission == submission && record.settings == settings ? record : nil
         }
-        let files: [String] = ["students", "assistants"].flatMap { pages($0, of: student).prefix(record.lines.count) }
-        let isCurrent: Bool = !record.lines.isEmpty || record.settings == settings
-        return isCurrent && files.allSatisfy(FileManager.default.fileExists) ? record : nil
+        record.isOutdated = record.submission == submission ? nil : true
+        return record
     }
 
     /// The lines that the student's earlier attempts have changed.
     func usedLines(of student: String) throws -> Set<String> {
-        Set(try (1..<options.attempt).flatMap { try record(of: student, attempt: $0)?.lines ?? [] })
+        let earlier: [Record] = try (1..<options.attempt).compactMap { try record(of: student, attempt: $0) }
+        if earlier.isEmpty, options.attempt > 1 {
+            note("note: \(path) has no earlier attempt under the name \(student.capped), so no line is avoided.")
+        }
+        return Set(earlier.flatMap(\.lines))
     }
 
     func store(_ result: ExerciseMaker.Result, of student: String, submission: String) throws -> Record {
@@ -98,7 +109,8 @@ struct CheckoffFolder {
             try Self.write(CheckoffPage.forAssistant(exercise, heading), to: answers[index])
         }
         let record: Record = Record(
-            submission: submission, settings: settings, lines: result.exercises.map(\.mistake.place), lack: result.lack)
+            submission: submission, settings: result.isFinal ? settings : nil,
+            lines: result.exercises.map(\.mistake.place), lack: result.lack)
         let encoder: JSONEncoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         try Self.write(String(decoding: try encoder.encode(record), as: UTF8.self) + "\n", to: file)
@@ -107,8 +119,10 @@ struct CheckoffFolder {
 
     /// Lists each submission that lacks an exercise or a spare, also if an earlier command found that.
     func summary(of records: [(name: String, record: Record)]) -> [String] {
-        let ready: [String] = records.filter { !$0.record.lines.isEmpty }.map(\.name)
-        var lines: [String] = records.filter { $0.record.lack != nil }.map { "\($0.name.capped): \($0.record.summary)" }
+        let ready: [String] = records.filter(\.record.isReady).map(\.name)
+        var lines: [String] = records.filter { $0.record.lack != nil || !$0.record.isReady }.map {
+            "\($0.name.capped): \($0.record.summary)"
+        }
         if records.count == 1, let name = ready.first {
             lines.append("The exercise: \(pages("students", of: name)[0])")
             lines.append("Its answer:   \(pages("assistants", of: name)[0])")

@@ -10,7 +10,7 @@ extension CheckoffPage {
             "Answer: \(heading.text)",
             ["<p>This page is for the assistant. Do not show it to the student.</p>"]
                 + (exercise.ownFailures > 0 ? [own] : []) + change(exercise) + violation(exercise)
-                + firstEffect(exercise) + goodAnswer(exercise, heading) + [
+                + firstEffect(exercise) + goodAnswer(exercise) + [
                     "<h2>The events on the student's page</h2>",
                     events(of: exercise.run, marking: exercise.effect.moment),
                 ])
@@ -64,7 +64,7 @@ extension CheckoffPage {
         return [
             "<h2>The step at which the change acts</h2>",
             "<p>The run was repeated with the submitted code. The two runs are first seen to differ at "
-                + "\(effect.moment.seconds) s, on \(text(effect.moment.machine)). The line can act again later.</p>",
+                + "\(effect.moment.seconds) s, on \(text(effect.moment.machine)). The harm can come later.</p>",
             facts([
                 ("With the change", side(effect.steps.changed, effect.variables.map { ($0.name, $0.changed) })),
                 ("As submitted", side(effect.steps.original, effect.variables.map { ($0.name, $0.original) })),
@@ -72,7 +72,7 @@ extension CheckoffPage {
         ]
     }
 
-    private static func goodAnswer(_ exercise: Exercise, _ heading: Heading) -> [String] {
+    private static func goodAnswer(_ exercise: Exercise) -> [String] {
         let (mistake, moment): (Mistake, Moment) = (exercise.mistake, exercise.effect.moment)
         return [
             """
@@ -81,12 +81,12 @@ extension CheckoffPage {
             <li>It points to the place: \(place(of: mistake)).
             <li>It says what goes wrong, as under Failure above, in the student's own words. The student need not \
             cite the requirement.
-            <li>It connects the two: it names a step in which this code makes a machine act wrongly, such as that of \
-            \(text(moment.machine)) at \(moment.seconds) s, and follows the effect to the end of the run.
+            <li>It connects the two: it names a step that the change affects, and follows the effect to the end of \
+            the run. The first such step is that of \(text(moment.machine)) at \(moment.seconds) s.
             <li>Its fix restores the line as it was submitted, or has the same effect.
             </ol>
             <p>A student can spot a line from memory or from a comment, so give the explanation the most weight. To \
-            enter a mark, add a row of the kind \(code("points")) for \(text(heading.lab)) to \
+            enter a mark, add a row of the kind \(code("points")) for the graded assignment to \
             \(code("adjustments.csv")) in the folder of grades, and run \(code("labs merge")).</p>
             """
         ]

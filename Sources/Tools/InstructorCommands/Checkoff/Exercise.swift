@@ -32,9 +32,9 @@ struct Exercise {
         let departure: Departure? = Conformance(verdict: run.record?.verdict?.fields)?.departures.first
         let moments: [Moment] = [departure.map { Moment(machine: $0.machine, time: $0.time) }, effect.moment]
             .compactMap(\.self)
-        guard let unmarked = UnmarkedRun(lines: run.lines, showing: moments), !unmarked.events.isEmpty else {
-            return nil
-        }
+        guard let unmarked = UnmarkedRun(lines: run.lines, showing: moments),
+            unmarked.events.contains(where: { $0.moment == effect.moment })
+        else { return nil }
         (self.mistake, self.code, self.test) = (mistake, code, test)
         (self.failure, self.departure, self.effect, self.run) = (failure, departure, effect, unmarked)
     }
@@ -55,5 +55,21 @@ struct Exercise {
 }
 
 extension RunCapture {
-    var record: RecordedRun? { try? RecordedRun(reading: Array(lines.joined(separator: "\n").utf8)) }
+    /// Nil unless it is a valid record. Submitted code has shared a process with its writer.
+    var record: RecordedRun? {
+        let record: RecordedRun? = try? RecordedRun(reading: Array(lines.joined(separator: "\n").utf8))
+        return record?.events.allSatisfy(\.fields.hasOnlyOrdinaryNumbers) == true ? record : nil
+    }
+}
+
+extension RecordValue {
+    /// A record writes larger numbers as text, and its readers calculate with the others.
+    fileprivate var hasOnlyOrdinaryNumbers: Bool {
+        switch self {
+        case .number(let number): number.magnitude <= 1 << 53
+        case .list(let values): values.allSatisfy(\.hasOnlyOrdinaryNumbers)
+        case .fields(let fields): fields.allSatisfy(\.1.hasOnlyOrdinaryNumbers)
+        case .none, .flag, .text: true
+        }
+    }
 }

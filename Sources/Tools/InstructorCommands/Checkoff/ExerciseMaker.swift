@@ -11,6 +11,8 @@ struct ExerciseMaker {
         var exercises: [Exercise] = []
         /// Why there are fewer than two.
         var lack: String?
+        /// Whether a repeated command can rely on it. A build is quick to repeat, and may have met a busy machine.
+        var isFinal: Bool = false
     }
 
     /// Why some code cannot run.
@@ -43,6 +45,9 @@ struct ExerciseMaker {
         }
         choice = MistakeChoice(labs: options.changed, mutator: absolute(options.home) + "/mutator", builder: builder)
         try MutatorProgram.build(at: choice.mutator)
+        guard try builder.sandbox.output(ofTool: [choice.mutator, "--edits"], isGivenUp: { false }) != nil else {
+            throw Problem("\(choice.mutator) does not run. If the toolchain has changed, delete that file.")
+        }
     }
 
     /// - Parameters:
@@ -62,10 +67,9 @@ struct ExerciseMaker {
         let original: SandboxedGraders = graders(in: try builder.setAside())
         let mistakes: [Mistake]? = try choice.mistakes(in: submission, dice: dice)
         let seed: UInt64 = dice.number(for: "runs") >> 16
-        let passes: [ResultLine] = try passes(of: original, seed: seed)
-        guard 2 * passes.count > tests.count else {
+        guard let passes = try passes(of: original, seed: seed) else {
             try builder.runSelfTest()
-            return Result(lack: "it fails its tests: it passes only \(passes.count) of \(tests.count).")
+            return Result(lack: "it fails its tests: at least half of the \(tests.count).", isFinal: true)
         }
         guard let mistakes else { return Result(lack: "the mutator cannot read its files.") }
         let batches: [[String]] = batches(of: passes)
@@ -85,10 +89,11 @@ struct ExerciseMaker {
             let isEnough: Bool = found.count(where: \.isUnsafe) == 2 || found.count >= 2 && tries >= Self.choosyTries
             if isEnough || tries == Self.mostTries { break }
         }
+        if found.count < 2 { try builder.runSelfTest() }
         let lack: String =
             "it has no \(found.isEmpty ? "" : "other ")suitable mutant: "
             + "it was tried with \(counted(tries, "change"))."
-        return Result(exercises: Array(found.prefix(2)), lack: found.count < 2 ? lack : nil)
+        return Result(exercises: Array(found.prefix(2)), lack: found.count < 2 ? lack : nil, isFinal: true)
     }
 
     // MARK: - Building and running
@@ -116,17 +121,24 @@ struct ExerciseMaker {
         SandboxedGraders(program: program, sandbox: builder.sandbox, profile: options.profile)
     }
 
-    /// A crash ends the process, so the other tests get a new one. It stops once half of the tests have failed.
-    private func passes(of graders: SandboxedGraders, seed: UInt64) throws -> [ResultLine] {
-        var all: [ResultLine] = []
-        func isHopeless(_ results: [ResultLine]) -> Bool { 2 * results.count { !$0.passed } >= tests.count }
-        while all.count < tests.count, !isHopeless(all) {
-            let rest: [String] = tests.filter { test in !all.contains { $0.test == test } }
-            let new: [ResultLine] = try graders.results(of: rest, seed: seed) { isHopeless(all + $0) }
-            if new.isEmpty { break }
-            all += new
+    /// The results of the tests that pass; nil once half of all tests have failed.
+    private func passes(of graders: SandboxedGraders, seed: UInt64) throws -> [ResultLine]? {
+        var passes: [ResultLine] = []
+        var rest: [String] = tests
+        var isOneByOne: Bool = false
+        func isHopeless(after results: [ResultLine]) -> Bool {
+            2 * (tests.count - rest.count - passes.count + results.count { !$0.passed }) >= tests.count
         }
-        return all.filter(\.passed)
+        // A crash ends the process, so the other tests get a new one.
+        while !rest.isEmpty, !isHopeless(after: []) {
+            let batch: [String] = isOneByOne ? [rest[0]] : rest
+            let results: [ResultLine] = try graders.results(of: batch, seed: seed, until: isHopeless)
+            passes += results.filter(\.passed)
+            rest.removeAll(where: (isOneByOne ? batch : results.map(\.test)).contains)
+            // A process that gives no result does not say which test it was in.
+            isOneByOne = isOneByOne || results.isEmpty
+        }
+        return isHopeless(after: []) ? nil : passes
     }
 
     /// The shortest of the tests that pass, part by part. The earliest part that fails has the simplest runs.

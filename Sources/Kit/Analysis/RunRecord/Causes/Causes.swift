@@ -31,8 +31,8 @@ package struct Causes: Sendable {
         /// Whether its consequences are shown at any length.
         let isWhole: Bool
 
-        /// The time, and what happened.
-        package var cause: String { "\(moment.seconds) s  \(words)" }
+        /// The time, what happened, and how often.
+        package var cause: String { "\(moment.seconds) s  \(words)" + (repetition.map { "  (\($0.words))" } ?? "") }
     }
 
     /// The selected steps, in chronological order.
@@ -100,7 +100,7 @@ package struct Causes: Sendable {
             ? Self.hints(aboutHandlers: steps.filter(\.handlerReturnedNil)) : []
         guard let entry = zip(chosen, entries).first(where: { $0.0 == selector.excerpt })?.1 else { return }
         excerpt =
-            Self.clipped(entry.cause + repetition(of: entry, among: [entry]))
+            Self.clipped(entry.cause)
             + (entry.consequences.isEmpty ? "" : " => " + entry.consequences.escaped)
     }
 
@@ -135,7 +135,8 @@ package struct Causes: Sendable {
         for entry in entries {
             if entry.followsGap { lines.append("    …") }
             let mark: String = entry.isViolation ? "  > " : entry.isEvidence ? "  * " : "    "
-            lines.append(mark + Self.clipped(entry.cause + repetition(of: entry, among: entries)))
+            let cause: String = "\(entry.moment.seconds) s  \(entry.words)\(repetition(of: entry))"
+            lines.append(mark + Self.clipped(cause))
             let consequences: String = entry.isWhole ? entry.consequences.escaped : Self.clipped(entry.consequences)
             if !consequences.isEmpty { lines.append("                  => " + consequences) }
         }
@@ -143,9 +144,9 @@ package struct Causes: Sendable {
     }
 
     /// Says how often a step has happened, in a way that cannot be added to the copies that are shown too.
-    func repetition(of entry: Entry, among shown: [Entry]) -> String {
+    func repetition(of entry: Entry) -> String {
         guard let (words, copies) = entry.repetition else { return "" }
-        let count: Int = shown.count { copies.contains($0.step) }
+        let count: Int = entries.count { copies.contains($0.step) }
         if count == copies.count { return "" }
         return "  (\(words)\(count > 1 ? ", including those above" : ""))"
     }

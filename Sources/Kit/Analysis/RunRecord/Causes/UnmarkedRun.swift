@@ -33,7 +33,7 @@ package struct UnmarkedRun {
             in: Array(body.utf8), of: failure, isAtStep: failure["violation"]?.list?.isEmpty == false, moments: moments)
         events = causes.entries.map {
             Event(
-                moment: $0.moment, cause: Causes.clipped($0.words + causes.repetition(of: $0, among: causes.entries)),
+                moment: $0.moment, cause: Causes.clipped($0.words + causes.repetition(of: $0)),
                 consequences: Causes.clipped($0.consequences))
         }
         let header: String = #"{"t":0,"kind":"run","version":\#(RecordWriter.version),"isExercise":true}"#

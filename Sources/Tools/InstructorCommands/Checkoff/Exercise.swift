@@ -46,7 +46,8 @@ struct Exercise {
 
     /// Nil unless the run is short, and its failure shows a mistake in the protocol.
     static func failure(of run: RunCapture) -> RecordValue? {
-        guard let failure = run.record?.failure, let time = failure["t"]?.number, (0...longestRun).contains(time),
+        guard let record = run.record, !record.messages.isEmpty, let failure = record.failure,
+            let time = failure["t"]?.number, (0...longestRun).contains(time),
             let severity = failure["severity"]?.text.flatMap(Severity.init),
             shows(Citation(kind: "", severity: severity, requirement: failure["requirement"]?.text, sentence: nil))
         else { return nil }

@@ -24,10 +24,11 @@ struct FirstEffect {
 
     private static func firstDifference(_ one: RecordedRun, _ other: RecordedRun) -> Moment? {
         guard let pair = zip(one.events, other.events).first(where: { $0.fields != $1.fields }) else { return nil }
-        let events: [RecordEvent] = [pair.0, pair.1].filter { $0.kind != .verdict && $0.machine != nil }
+        let candidates: [(moment: Moment, rank: Int)] = [(pair.0, one), (pair.1, other)].compactMap { event, run in
+            run.moment(of: event).map { ($0, event.kind == .receive ? 1 : 0) }
+        }
         // The earlier event is the one that the other run lacks. An arrival is an effect, and not a cause.
-        return events.min { ($0.time, $0.kind == .receive ? 1 : 0) < ($1.time, $1.kind == .receive ? 1 : 0) }
-            .map { Moment(machine: $0.machine ?? "", time: $0.time) }
+        return candidates.min { ($0.moment.time, $0.rank) < ($1.moment.time, $1.rank) }?.moment
     }
 
     /// Compares the properties at the end of each instant.

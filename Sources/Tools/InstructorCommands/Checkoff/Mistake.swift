@@ -104,7 +104,7 @@ private struct Rewrite {
             if after.hasPrefix(", ") { return (before + after.dropFirst(2), 1) }
             if before.hasSuffix(", ") { return (before.dropLast(2) + after, 1) }
             return before.trimmed == "guard" && after.trimmed.hasSuffix("}") ? (nil, 0.9) : nil
-        case "statement removed" where before.trimmed.isEmpty && after.trimmed.isEmpty: return (nil, 0.8)
+        case "statement removed" where before.trimmed.isEmpty && after.trimmed.isEmpty: return (nil, 0.4)
         default: return nil
         }
     }

@@ -8,8 +8,8 @@ struct MistakeChoice {
     let mutator: String
     let builder: SubmissionBuilder
 
-    /// A change to these would make a server misreport its state, or change only its output.
-    private static let reporting: [String] = ["inspect", "description", "debug", "summary", "status"]
+    /// A change to these makes a server misreport something to the test, which says little about the protocol.
+    private static let reporting: [String] = ["start(", "inspect", "description", "debug", "summary", "status"]
 
     /// Call it right after the submission has been built, while the builder has its files.
     /// - Returns: at most one for each line; nil if the mutator cannot read the files.

@@ -23,6 +23,11 @@ extension StepSelector {
 }
 
 extension RecordedRun {
+    /// The test's own call of a server, and its result, are steps of that server. Nil for an event without a machine.
+    package func moment(of event: RecordEvent) -> Moment? {
+        (operation(of: event)?.call["at"]?.text ?? event.machine).map { Moment(machine: $0, time: event.time) }
+    }
+
     /// A sentence for each step that a machine takes at an instant.
     package func steps(at moment: Moment) -> [String] {
         let earlier: RecordedRun = RecordedRun(events: events.filter { $0.time <= moment.time })

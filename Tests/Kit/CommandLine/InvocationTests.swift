@@ -31,7 +31,7 @@ final class InvocationTests: XCTestCase {
         XCTAssertLessThanOrEqual(lines.count, 24)
         XCTAssertEqual(lines.filter { $0.count > 80 }, [])
         let listed = lines.filter { $0.hasPrefix("  ") }.compactMap { $0.split(separator: " ").first.map(String.init) }
-        XCTAssertEqual(listed, (Command.forStudents + Command.forInstructors).map(\.name))
+        XCTAssertEqual(listed, (Command.forStudents + Command.forInstructors.dropLast()).map(\.name))
         XCTAssertEqual(Command.all.map(\.name).filter { name in !lines.contains { $0.contains(name) } }, [])
     }
 

@@ -14,15 +14,17 @@ enum Help {
     }
 
     private static var overview: String {
-        func list(_ commands: [Command]) -> [String] { table(commands.map { ($0.name, $0.summary) }, column: 11) }
+        func list(_ commands: [Command]) -> [String] { table(commands.map { ($0.name, $0.summary) }, column: 12) }
         func names(_ title: String, _ commands: [Command]) -> [String] {
             wrapped("\(title): " + commands.map(\.name).joined(separator: ", "))
         }
+        // The overview must fit into 24 rows, so the last of the instructors' commands is only named.
         let lines: [[String]] = [
             ["usage: labs COMMAND [OPTION...], or labs help COMMAND|variables|completion"],
             list(Command.forStudents),
-            ["For instructors:"], list(Command.forInstructors),
-            names("For maintainers", Command.forMaintainers), names("Benchmarks", Command.benchmarks),
+            ["For instructors:"], list(Command.forInstructors.dropLast()),
+            names("For maintainers", Command.forMaintainers),
+            names("Others", Command.forInstructors.suffix(1) + Command.benchmarks),
         ]
         return lines.joined().joined(separator: "\n")
     }

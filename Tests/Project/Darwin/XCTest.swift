@@ -6,7 +6,10 @@ open class XCTest: NSObject { open var name: String { "" } }
 open class XCTestSuite: XCTest {
     open class var `default`: XCTestSuite { fatalError() }; open var tests: [XCTest] { [] }
 }
-open class XCTestCase: XCTest { open func invokeTest() {}; open func record(_ issue: XCTIssue) {} }
+open class XCTestCase: XCTest {
+    open func invokeTest() {}; open func record(_ issue: XCTIssue) {}
+    public func addTeardownBlock(_ block: @escaping @Sendable () -> Void) {}
+}
 public class XCTSourceCodeLocation {
     public let fileURL: URL, lineNumber: Int; public init(filePath: String, lineNumber: Int) { fatalError() }
 }

@@ -30,7 +30,8 @@ package struct UnmarkedRun {
             }
         let body: String = kept.map { ($0.text ?? #"{"t":\#($0.time),"kind":""}"#) + "\n" }.joined()
         let causes: Causes = Causes(
-            in: Array(body.utf8), of: failure, isAtStep: failure["violation"]?.list?.isEmpty == false, moments: moments)
+            in: Array(body.utf8), of: failure, isAtStep: failure["violation"]?.list?.isEmpty == false, detail: .crashes,
+            moments: moments)
         events = causes.entries.map {
             Event(
                 moment: $0.moment, cause: Causes.clipped($0.words + causes.repetition(of: $0)),

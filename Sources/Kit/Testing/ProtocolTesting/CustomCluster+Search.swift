@@ -16,18 +16,41 @@ extension CustomCluster {
     ///   - servers: the group that the clients call.
     ///   - makeClient: creates a client from its node and those servers. A client has one operation at a time.
     ///   - limit: the most operations that run at once. The default is five.
-    ///   - isLeader: whether a server believes that it leads. The search then keeps terms short. It applies to every
-    ///     group of this type of server.
     ///   - crashes: whether servers crash and restart.
     ///   - steps: the simulator's steps after which a seed starts no further run.
     ///   - write: an operation that changes something.
     ///   - read: an operation that observes the writes, if the protocol has one.
     ///   - progress: gets a new client, and must return within 30 s.
+    public func search<Client: NodeActor, Server>(
+        _ servers: ReplicaGroup<Server>, client makeClient: @escaping (_ node: Node, _ peers: [Peer]) -> Client,
+        clients limit: Int? = nil, crashes: Bool = true, steps: Int = 20_000,
+        write: @escaping (Client) async throws -> Void, read: ((Client) async throws -> Void)? = nil,
+        progress: @escaping (Client) async throws -> Void
+    ) async throws {
+        try await runSearch(
+            servers, client: makeClient, clients: limit, leaders: nil, crashes: crashes, steps: steps, write: write,
+            read: read, progress: progress)
+    }
+
+    /// The same search for a protocol with leaders, whose terms it keeps short.
+    ///
+    /// `isLeader` says whether a server believes that it leads. It applies to every group of this type of server.
     public func search<Client: NodeActor, Server: LabActor>(
         _ servers: ReplicaGroup<Server>, client makeClient: @escaping (_ node: Node, _ peers: [Peer]) -> Client,
-        clients limit: Int? = nil, isLeader: ((isolated Server) -> Bool)? = nil,
+        clients limit: Int? = nil, isLeader: ((isolated Server) -> Bool)?,
         crashes: Bool = true, steps: Int = 20_000, write: @escaping (Client) async throws -> Void,
         read: ((Client) async throws -> Void)? = nil, progress: @escaping (Client) async throws -> Void
+    ) async throws {
+        try await runSearch(
+            servers, client: makeClient, clients: limit, leaders: isLeader.map { targets(isLeader: $0) },
+            crashes: crashes, steps: steps, write: write, read: read, progress: progress)
+    }
+
+    private func runSearch<Client: NodeActor, Server>(
+        _ servers: ReplicaGroup<Server>, client makeClient: @escaping (_ node: Node, _ peers: [Peer]) -> Client,
+        clients limit: Int?, leaders: @autoclosure () -> [Target]?, crashes: Bool, steps: Int,
+        write: @escaping (Client) async throws -> Void, read: ((Client) async throws -> Void)?,
+        progress: @escaping (Client) async throws -> Void
     ) async throws {
         try world.require("steps", steps, atLeast: 1)
         try world.require("clients", limit ?? 1, atLeast: 1)
@@ -43,12 +66,13 @@ extension CustomCluster {
         var model: FaultModel = FaultModel(.service, crashes: crashes)
         // A protocol of one's own may rightly let its state expire.
         model.hasRareFaults = false
-        if isLeader != nil {
+        let aimed: [Target]? = leaders()
+        if aimed != nil {
             model.knowsOnlyLeaders = true
             // Elections take many steps, and several short runs find more than a long one.
             model.stepLimit = world.simulator.steps + 15_000
         }
-        let adversary: Adversary = Adversary(against: targets(isLeader: isLeader), within: model, in: world)
+        let adversary: Adversary = Adversary(against: aimed ?? groups.map { Target($0) }, within: model, in: world)
         let dice: Dice = adversary.dice
         let clients: ClientPool<Client> = ClientPool(of: dice.pick(2, 3, 6), for: adversary, make: newClient) {
             ($0.node.platform as? SimulatedPlatform)?.machine.number ?? MachineNames.tester
@@ -82,8 +106,7 @@ extension CustomCluster {
     }
 
     /// The groups with leaders come first, because the adversary chooses its moves for the first group.
-    private func targets<Server: LabActor>(isLeader: ((isolated Server) -> Bool)?) -> [Target] {
-        guard let isLeader else { return groups.map { Target($0) } }
+    private func targets<Server: LabActor>(isLeader: @escaping (isolated Server) -> Bool) -> [Target] {
         let led: [Target] = groups.compactMap { $0 as? ReplicaGroup<Server> }.map { group in
             let leaders: ObservedLeaders = ObservedLeaders(of: group.numbers, in: world) { [unowned group] in
                 group.look(at: $0, isLeader) == true

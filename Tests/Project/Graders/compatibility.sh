@@ -35,7 +35,7 @@ rm -r "${first_parts[@]/*\//Tests/Hidden/First}"
 for part in "${parts[@]}"; do cp -R "$part" "$hidden${part##*/}"; done
 cp -R "$work/tree/Tests/Project/HiddenExample" "${hidden}Example"
 cp -R "$stored/FourTypes" "${hidden}FourTypes"
-build_spare LAB_SOLUTION="$work/solution" LAB_ONLY=Lab1A,Lab2A,Lab4A,Released
+build_spare LAB_SOLUTION="$work/solution" LAB_ONLY=Lab1A,Lab2A,Lab4A,Released,ProtocolTesting
 expect 0 "2 of 2 tests" env LAB_SEEDS=1 "$graders" \
     ReleasedExample.Lab2AHiddenLeaderTests,ReleasedFourTypes.Lab4BFourTypesTests
 
@@ -48,7 +48,8 @@ maps=()
 for map in "$products"/C*.build/module.modulemap; do maps+=(-Xcc "-fmodule-map-file=$map"); done
 mkdir "$work/graphs"
 for module in Simulation Experiments GradePolicy Wire LabRPC LabKit SimulatedWorld Harness Adversary Linearizability{,Core} \
-    KeyValueClients DeprecatedNames RunRecord MITKit $(printf '%s\n' Sources/*/Rules | cut -d / -f 2- | tr -d /) \
+    ProtocolTesting SimulatedFiles KeyValueClients DeprecatedNames RunRecord MITKit \
+    $(printf '%s\n' Sources/*/Rules | cut -d / -f 2- | tr -d /) \
     $(printf '%sGrading\n' Sources/{Lab,MIT}* | cut -d / -f 2); do
     "$tools/swift-symbolgraph-extract" -module-name "$module" -target "$target" -I "$products/Modules" "${maps[@]}" \
         -module-cache-path "$products/ModuleCache" -skip-synthesized-members -output-dir "$work/graphs"

@@ -12,14 +12,15 @@ public enum FileFault: Sendable, CaseIterable {
 
 extension World {
     /// Lets the nodes use `node.files`. Call it before any server starts.
-    /// - Parameters:
-    ///   - syncFailure: the probability that the sync of a file fails.
-    ///   - faults: what else the files may do.
-    public func allowFiles(syncFailure: Double = 0, faults: [FileFault] = []) {
+    /// - Parameter syncFailure: the probability that the sync of a file fails.
+    public func allowFiles(syncFailure: Double = 0) { allowFiles(syncFailure: syncFailure, faults: []) }
+
+    /// The same, with faults that the files otherwise do not have.
+    public func allowFiles(syncFailure: Double = 0, faults: [FileFault]) {
         guard accepts((0...1).contains(syncFailure), "\(syncFailure) is not a probability from 0 to 1."),
             accepts(
                 syncFailure > 0 || !faults.contains(.eviction),
-                "only the bytes of a failed sync are evicted, so pass a syncFailure above 0 too."),
+                ".eviction affects only failed syncs. Pass a syncFailure above 0."),
             accepts(files == nil, "call it only once.")
         else { return }
         files = ClusterFiles(in: self, syncFailure: syncFailure, faults: faults)

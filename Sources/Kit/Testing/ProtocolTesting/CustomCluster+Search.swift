@@ -15,7 +15,6 @@ extension CustomCluster {
     /// - Parameters:
     ///   - servers: the group that the clients call.
     ///   - makeClient: creates a client from its node and those servers. A client has one operation at a time.
-    ///   - limit: the most operations that run at once. The default is five.
     ///   - crashes: whether servers crash and restart.
     ///   - steps: the simulator's steps after which a seed starts no further run.
     ///   - write: an operation that changes something.
@@ -23,21 +22,21 @@ extension CustomCluster {
     ///   - progress: gets a new client, and must return within 30 s.
     public func search<Client: NodeActor, Server>(
         _ servers: ReplicaGroup<Server>, client makeClient: @escaping (_ node: Node, _ peers: [Peer]) -> Client,
-        clients limit: Int? = nil, crashes: Bool = true, steps: Int = 20_000,
-        write: @escaping (Client) async throws -> Void, read: ((Client) async throws -> Void)? = nil,
-        progress: @escaping (Client) async throws -> Void
+        crashes: Bool = true, steps: Int = 20_000, write: @escaping (Client) async throws -> Void,
+        read: ((Client) async throws -> Void)? = nil, progress: @escaping (Client) async throws -> Void
     ) async throws {
         try await runSearch(
-            servers, client: makeClient, clients: limit, leaders: nil, crashes: crashes, steps: steps, write: write,
+            servers, client: makeClient, clients: nil, leaders: nil, crashes: crashes, steps: steps, write: write,
             read: read, progress: progress)
     }
 
-    /// The same search for a protocol with leaders, whose terms it keeps short.
-    ///
-    /// `isLeader` says whether a server believes that it leads. It applies to every group of this type of server.
+    /// The same search, with a limit on the clients, or aimed at a protocol's leaders, whose terms it keeps short.
+    /// - Parameters:
+    ///   - limit: the most operations that run at once. The default is five.
+    ///   - isLeader: whether a server believes that it leads. It applies to every group of this type of server.
     public func search<Client: NodeActor, Server: LabActor>(
         _ servers: ReplicaGroup<Server>, client makeClient: @escaping (_ node: Node, _ peers: [Peer]) -> Client,
-        clients limit: Int? = nil, isLeader: ((isolated Server) -> Bool)?,
+        clients limit: Int? = nil, isLeader: ((isolated Server) -> Bool)? = nil,
         crashes: Bool = true, steps: Int = 20_000, write: @escaping (Client) async throws -> Void,
         read: ((Client) async throws -> Void)? = nil, progress: @escaping (Client) async throws -> Void
     ) async throws {
@@ -147,25 +146,4 @@ private final class UnreadWrites: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     var count: Int = 0
-}
-
-/// A closure of the test, which may capture the test's variables.
-private struct Work<Client: NodeActor>: @unchecked Sendable {
-    // @unchecked: used on the run's thread only.
-
-    private let body: (Client) async throws -> Void
-
-    init(_ body: @escaping (Client) async throws -> Void) { self.body = body }
-
-    /// - Throws: a `LabFailure` for any error, so that none is lost in the background.
-    func run(on client: Client) async throws {
-        do { try await client.hosted { try await body(client) } } catch let failure as LabFailure {
-            throw failure
-        } catch {
-            throw LabFailure(
-                .testError, message: "an operation of \(client.node.name) threw an error: \(error)",
-                question: "May a client give up? Then write try? before history.record, and the operation stays open."
-            ).citing("Kit.4")
-        }
-    }
 }

@@ -90,7 +90,7 @@ final class EnvironmentTests: XCTestCase {
         XCTAssertNil(try LabEnvironment(["LAB_REPLAY": ""]).replay)
         assertProblem(
             ["LAB_REPLAY": path + "x"],
-            "LAB_REPLAY: \(path)x can't be read: name a run that LAB_SHRINK=1 or 'labs' has saved.")
+            "LAB_REPLAY: \(path)x can't be read: check the path, or save a run with LAB_SHRINK=1 or 'labs shrink'.")
     }
 
     func testJobCountIsParsedAndValidated() throws {

@@ -50,9 +50,10 @@ final class FailingServerTests: XCTestCase {
     }
 
     func testARefusedRecoveryNamesTheLoss() {
-        for throwsError in [false, true] {
+        for (throwsError, servesFirst) in [(false, false), (true, false), (false, true)] {
             let failures = (1...8).compactMap { seed in
                 run(seed: seed) { node in
+                    if servesFirst { node.serve(Store.self) { _ in nil } }
                     guard node.files.list().contains("log") else {
                         node.files.append([1, 2, 3], to: "log")
                         return try await node.files.syncDirectory()
@@ -68,20 +69,21 @@ final class FailingServerTests: XCTestCase {
                 }.failure
             }
             XCTAssertEqual(Set(failures.map(\.kind.rawValue)), ["recoveryFailed"])
-            for text in ["because: Damaged()", "W0 lost power, and with it"] {
+            for text in ["Damaged()", "W0 lost power, and with it"] {
                 XCTAssert(failures.allSatisfy { $0.message.contains(text) }, text)
             }
         }
     }
 
-    func testAServerThatHasBegunToServeHasRecovered() {
+    func testAServerThatHasServedForASecondHasRecovered() {
         let result = run { node in
             node.serve(Store.self) { _ in nil }
+            try await node.clock.sleep(for: .seconds(1))
             node.stop("nobody calls")
         } scenario: { cluster, group in
             for _ in 0..<5 {
                 group.start(0)
-                try await cluster.world.sleep(for: .seconds(1))
+                try await cluster.world.sleep(for: .seconds(2))
             }
         }
         XCTAssertNil(result.failure)

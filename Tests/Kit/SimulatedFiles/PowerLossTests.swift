@@ -1,6 +1,7 @@
-import SimulatedFiles
 import Simulation
 import XCTest
+
+@testable import SimulatedFiles
 
 final class PowerLossTests: XCTestCase {
     /// The model and the rules, after the same short random sequence of calls.
@@ -72,6 +73,20 @@ final class PowerLossTests: XCTestCase {
         directory.end(syncs[1])
         directory.losePower(taking: .everything) { _ in 0 }
         XCTAssertEqual(directory.read("a"), [])
+    }
+
+    func testAnEvictionSaysWhatItLeavesAndATruncationRemovesItsGarbage() {
+        var directory = CachedDirectory(["a": [1]])
+        for bytes: [UInt8] in [[2], [3, 4]] {
+            directory.append(bytes, to: "a")
+            directory.end(directory.beginSync(of: "a")!, hasFailed: true)
+        }
+        XCTAssertEqual(
+            directory.evict(from: "a", shrinks: true, filling: .garbage(seed: 1)),
+            "3 bytes of a from offset 1 on (partly garbage now, and the file is shorter)")
+        XCTAssert(directory.hasGarbage(in: "a"))
+        directory.truncate("a", to: 1)
+        XCTAssertFalse(directory.hasGarbage(in: "a"))
     }
 
     func testTheOutcomesAreExactlyTheAllowedOnes() {

@@ -82,18 +82,25 @@ cp .labs/runs/*.json Runs/stale.json
 pin 'pin(run: "Runs/stale.json")'
 expect 1 "LAB_REPLAY=Runs/stale.json swift test" swift test --filter 'testSearch$'
 cp "$example"/Sources/Register/* Sources/Register
-expect 0 "So did 1 pinned run" swift test --filter 'testSearch$'
+expect 0 "1 pinned run passed" swift test --filter 'testSearch$'
 holds "a fix that keeps the run's faults gets no note" lacks "no longer repeats"
 expect 0 "no longer fails with notLinearizable" bash -c "$replay"
+expect 0 Testing bash -c "${replay%% --filter*} --parallel"
+sed 's/testSearch/testRenamed/' Runs/stale.json >Runs/renamed.json
+expect 1 "which does not exist" env LAB_REPLAY=Runs/renamed.json swift test --filter testRenamed
 sed -i 's/"choices" : {/& "a topic that is gone" : "0:1",/' Runs/stale.json
 expect 0 "no longer repeats" swift test --filter 'testSearch$'
 pin 'pin(run: "Runs/missing.json")'
 expect 1 "Runs/missing.json can't be read" swift test --filter 'testSearch$'
-expect 0 "1 of 1 scenario passed" env LAB_SEED=1 swift test --filter 'testSearch$'
+expect 1 "Runs/missing.json can't be read" bash -c "$(suggested LAB_SEED=)"
+expect 0 "nothing to shrink" env LAB_SHRINK=1 LAB_SEED=1 swift test --filter 'testSearch$'
+pin 'pin(seed: 1); guard Int("x") != nil else { return XCTFail("not today") }'
+expect 1 "not today" swift test --filter 'testSearch$'
+holds "a test that ends early is not blamed for its pin" lacks "nothing is pinned"
 pin 'defer { pin(seed: 1) }'
 expect 1 "nothing is pinned" swift test --filter 'testSearch$'
 pin 'pin(seed: 0xbeef)'
-expect 0 "So did 1 pinned run" env LAB_RESULTS=results swift test --filter 'testSearch$'
+expect 0 "1 pinned run passed" env LAB_RESULTS=results swift test --filter 'testSearch$'
 holds "the pinned seed has run" grep -q '"seed":48879' results
 
 for patch in "$bugs"/*.patch; do

@@ -2,7 +2,8 @@
 // swift-format-ignore-file: AlwaysUseLowerCamelCase, AllPublicDeclarationsHaveDocumentation
 
 @_exported import Foundation
-open class XCTest: NSObject { open var name: String { "" } }
+open class XCTest: NSObject { open var name: String { "" }; open var testRun: XCTestRun? { nil } }
+open class XCTestRun: NSObject { open var hasBeenSkipped: Bool { false }; open var totalFailureCount: Int { 0 } }
 open class XCTestSuite: XCTest {
     open class var `default`: XCTestSuite { fatalError() }; open var tests: [XCTest] { [] }
 }

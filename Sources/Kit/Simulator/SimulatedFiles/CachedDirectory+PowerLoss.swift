@@ -35,7 +35,8 @@ extension CachedDirectory {
             let remains: Remains = Remains(
                 of: file, after: loss, sectorSize: sectorSize, filler: filler, choose: choose)
             contents[number] = remains.bytes
-            if filler.isGarbage, !remains.holes.isEmpty { garbled.insert(number) }
+            forgetGarbage(in: number, from: remains.bytes.count)
+            for hole in remains.holes { didFill(number, at: hole.lowerBound, with: filler) }
             lost += remains.losses(of: name)
         }
         reset(to: numbers, contents)

@@ -28,8 +28,8 @@ package struct CachedDirectory {
     private(set) var files: [Int: CachedFile] = [:]
     private(set) var syncedNumbers: [String: Int] = [:]
     private(set) var unsyncedChanges: [NameChange] = []
-    /// The files whose holes have been filled with garbage.
-    var garbled: Set<Int> = []
+    /// The offset of the first byte of garbage in each file that has any.
+    private var garbled: [Int: Int] = [:]
     /// How many changes of names there have been.
     package private(set) var changeCount: Int = 0
 
@@ -54,6 +54,7 @@ package struct CachedDirectory {
     package mutating func truncate(_ name: String, to size: Int, at time: VirtualTime = .zero) {
         let number: Int = open(name)
         files[number]?.truncate(to: size, at: time)
+        forgetGarbage(in: number, from: size)
     }
 
     package mutating func rename(_ name: String, to newName: String) {
@@ -101,14 +102,27 @@ package struct CachedDirectory {
         guard let number = numbers[name], let size = files[number]?.current.bytes.count,
             let lost = files[number]?.evict(shrinks: shrinks, filling: filler), let first = lost.first
         else { return nil }
-        let hasHole: Bool = read(name)?.count == size
-        if hasHole, filler.isGarbage { garbled.insert(number) }
-        let result: String = hasHole ? "now \(filler.word)" : "the file is shorter again"
+        let newSize: Int = read(name)?.count ?? 0
+        let hasHole: Bool = first.lowerBound < newSize
+        forgetGarbage(in: number, from: newSize)
+        if hasHole { didFill(number, at: first.lowerBound, with: filler) }
+        let result: String =
+            !hasHole
+            ? "the file is shorter again"
+            : newSize == size ? "now \(filler.word)" : "partly \(filler.word) now, and the file is shorter"
         let amount: String = counted(bytes: lost.reduce(0) { $0 + $1.count })
         return "\(amount) of \(name) from offset \(first.lowerBound) on (\(result))"
     }
 
-    func hasGarbage(in name: String) -> Bool { numbers[name].map(garbled.contains) == true }
+    func hasGarbage(in name: String) -> Bool { numbers[name].flatMap { garbled[$0] } != nil }
+
+    mutating func didFill(_ number: Int, at offset: Int, with filler: Filler) {
+        if filler.isGarbage { garbled[number] = min(offset, garbled[number] ?? .max) }
+    }
+
+    mutating func forgetGarbage(in number: Int, from offset: Int) {
+        if let first = garbled[number], first >= offset { garbled[number] = nil }
+    }
 
     /// Whether a power loss could take anything.
     var isDirty: Bool {

@@ -167,7 +167,7 @@ extension FileFault {
     fileprivate var situation: String {
         switch self {
         case .eviction: "the bytes of a failed sync vanish"
-        case .garbage: "a server reads a file that got garbage"
+        case .garbage: "a server reads a file that contains garbage"
         case .slowSync: "a sync is slow"
         }
     }

@@ -110,7 +110,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         guard machine.isOnRunThread(), machine.isRunning else { return }
         handlers[ObjectIdentifier(RPCMethod<R>.self)] = Handler(actor: actor, answer: handler)
         if let supervisor = world.supervisors[machine.number], !isTrial {
-            supervisor.serverIsAtWork(on: machine.number)
+            supervisor.serverDidServe(on: machine.number)
             world.servedMethods.insert(RPCMethod<R>.name)
         }
         // The requests that it missed came a moment too early.
@@ -157,8 +157,8 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         guard machine.isOnRunThread(), machine.isRunning, !isTrial else { return }
         guard let supervisor = world.supervisors[machine.number], world.server(on: machine.number) != nil else {
             return refuse(
-                "\(name) called node.stop. Only a server in a test of your own protocol may do that, once its "
-                    + "run() has begun.")
+                "\(name) called node.stop, which is not available in init, to a client, or in a lab. In a test of your "
+                    + "own protocol, call it from a server's run() or from a handler.")
         }
         supervisor.stop(machine.number, because: reason)
     }

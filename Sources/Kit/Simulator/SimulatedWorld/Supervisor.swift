@@ -6,11 +6,15 @@ import Simulation
 package final class Supervisor: LifecycleObserver, StepObserver {
     /// A server may rightly stop once or twice while it recovers, for example after it has converted its files.
     private static let mostRefusals: Int = 3
+    /// A server may register its handlers before it reads its files, so it must also stay up for a while.
+    private static let leastUptime: Duration = .seconds(1)
 
     private let numbers: [Int]
     private unowned let world: World
-    /// The servers that have restarted, and have neither registered a handler nor sent a message since.
+    /// The servers that have restarted, and have not yet shown that they work.
     private var recovering: Set<Int> = []
+    /// When each of those registered its first handler, and how many losses of data it had then.
+    private var serving: [Int: (since: VirtualTime, losses: Int?)] = [:]
     /// How many times in a row each server has stopped itself while it recovered.
     private var refusals: [Int: Int] = [:]
     /// How many losses of data each server had when it last recovered.
@@ -26,22 +30,37 @@ package final class Supervisor: LifecycleObserver, StepObserver {
     }
 
     package func serverDidStart(_ server: Int, isRestart: Bool) {
+        serving[numbers[server]] = nil
         if isRestart { recovering.insert(numbers[server]) } else { recovering.remove(numbers[server]) }
     }
 
     package func serverDidStep(_ server: Int, isIsolated: Bool) {}
 
-    package func messageDidLeave(_ server: Int, _ message: LeavingMessage) { serverIsAtWork(on: numbers[server]) }
+    package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
+        guard !recovering.isEmpty, recovering.contains(numbers[server]) else { return }
+        endRecovery(of: numbers[server], losses: world.files?.losses(of: numbers[server]).count)
+    }
 
-    func serverIsAtWork(on machine: Int) {
-        guard !recovering.isEmpty, recovering.remove(machine) != nil else { return }
-        refusals[machine] = nil
-        survivedLosses[machine] = world.files?.losses(of: machine).count
+    func serverDidServe(on machine: Int) {
+        guard recovering.contains(machine), serving[machine] == nil else { return }
+        serving[machine] = (world.now, world.files?.losses(of: machine).count)
+    }
+
+    private func endRecoveryIfServed(by machine: Int) {
+        guard let (since, losses) = serving[machine], world.now - since >= Self.leastUptime else { return }
+        endRecovery(of: machine, losses: losses)
+    }
+
+    private func endRecovery(of machine: Int, losses: Int?) {
+        recovering.remove(machine)
+        (serving[machine], refusals[machine], survivedLosses[machine]) = (nil, nil, losses)
     }
 
     package func serverDidCrash(_ server: Int) {
-        if !recovering.contains(numbers[server]) { lastStops[numbers[server]] = world.now }
-        refusals[numbers[server]] = nil
+        let machine: Int = numbers[server]
+        endRecoveryIfServed(by: machine)
+        if !recovering.contains(machine) || serving[machine] != nil { lastStops[machine] = world.now }
+        refusals[machine] = nil
     }
 
     package func diskWasReplaced(of server: Int) { survivedLosses[numbers[server]] = nil }
@@ -49,19 +68,22 @@ package final class Supervisor: LifecycleObserver, StepObserver {
     /// Stops a server at its own request. A search starts it again.
     func stop(_ machine: Int, because reason: String) {
         world.note("stops itself: \(reason)", by: machine)
+        endRecoveryIfServed(by: machine)
+        serving[machine] = nil
         let hasFailedSync: Bool = world.files?.hasFailedSync(on: machine) == true
         let refuses: Bool = recovering.contains(machine) && world.files != nil && !hasFailedSync
         let count: Int = refuses ? refusals[machine, default: 0] + 1 : 0
         guard count < Self.mostRefusals else {
-            return reportRefusal(by: machine, "It stopped itself at \(count) restarts in a row", reason)
+            return reportRefusal(by: machine, "it stopped itself after \(count) restarts in a row (\(reason))")
         }
         world.setRunning(machine, false)
         refusals[machine] = count
         guard world.searchSteps > 0 else {
-            return world.hint("\(world.names[machine]) stopped itself (\(reason)). Only a search restarts it unasked.")
+            return world.hint(
+                "\(world.names[machine]) stopped itself (\(reason)). It stays down until the test starts it again.")
         }
         if !hasFailedSync, unexplained.insert(machine).inserted {
-            world.hint("\(world.names[machine]) stopped itself at \(world.now), and not after a failed sync: \(reason)")
+            world.hint("\(world.names[machine]) stopped itself at \(world.now) although no sync had failed: \(reason)")
         }
         world.after(.milliseconds(10) + world.nemesis.drawOutage()) { [world] in world.setRunning(machine, true) }
     }
@@ -70,23 +92,23 @@ package final class Supervisor: LifecycleObserver, StepObserver {
         if error is NodeFiles.SyncError { return stop(machine, because: "run() threw the error of a failed sync") }
         // A step that sends and saves nothing would have no line to mark. This one stays out of the run's digest.
         world.simulator.trace.notifyListener(.note, subject: machine, text: "run() throws \(error)")
-        if recovering.contains(machine), world.files != nil {
-            return reportRefusal(by: machine, "Its run() threw that error after a restart", "\(error)")
+        if recovering.contains(machine), serving[machine] == nil, world.files != nil {
+            return reportRefusal(by: machine, "after a restart, its run() threw \(error) before it began to serve")
         }
         let losses: [String] = world.files?.losses(of: machine).suffix(2) ?? []
         let fact: String = "\(world.names[machine])'s run() threw an error: \(error)."
         world.fail(
             LabFailure(
                 .runThrew, nodes: [machine], message: ([fact] + losses).joined(separator: " "),
-                question: "Does the error show a bug? If the server should only exit and restart, call node.stop."))
+                question: "Does the error show a bug? If it is expected, call node.stop instead of throwing it."))
     }
 
-    private func reportRefusal(by machine: Int, _ fact: String, _ reason: String) {
+    private func reportRefusal(by machine: Int, _ fact: String) {
         let name: String = world.names[machine]
         let losses: [String] = Array((world.files?.losses(of: machine) ?? []).dropFirst(survivedLosses[machine] ?? 0))
         let sentences: [String] =
-            ["\(name) refuses to recover, because: \(reason). \(fact), before it began to serve."]
-            + [lastStops[machine].map { "Its work was interrupted at \($0)." }].compactMap(\.self)
+            ["\(name) could not recover: \(fact)."]
+            + [lastStops[machine].map { "It last crashed while serving, at \($0)." }].compactMap(\.self)
             + (losses.isEmpty ? ["It has lost no data since its last recovery."] : losses.suffix(3))
         world.fail(
             LabFailure(

@@ -389,7 +389,9 @@ public final class World: @unchecked Sendable {
             } catch {
                 guard platform.machine.isRunning else { return }
                 let machine: Int = platform.machine.number
-                if let supervisor = self.supervisors[machine] { return supervisor.runDidThrow(error, on: machine) }
+                if self.revision.supervisesErrors, let supervisor = self.supervisors[machine] {
+                    return supervisor.runDidThrow(error, on: machine)
+                }
                 self.runDidThrow("\(error)", on: platform)
             }
         }

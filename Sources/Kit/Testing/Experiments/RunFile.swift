@@ -80,15 +80,16 @@ public struct RunFile: Codable, Sendable {
     /// Says how a replay has departed from the saved run; nil if it has used all of its choices.
     package func divergence(unusedChoices unused: Int) -> String? {
         guard unused > 0, let choices else { return nil }
-        return "the run never came to \(unused) of its \(choices.oddChoices) saved faults and other choices, so it may "
-            + "miss the situation that it was saved for."
+        return "the replay did not use \(unused) of its \(choices.oddChoices) saved choices, so it may no longer "
+            + "reach the situation that it was saved for."
     }
 
     /// Reads a file.
     /// - Throws: `Problem` if the file is missing or is not a run file.
     public init(contentsOf path: String) throws {
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw Problem(description: "\(path) can't be read: name a run that LAB_SHRINK=1 or 'labs' has saved.")
+            throw Problem(
+                description: "\(path) can't be read: check the path, or save a run with LAB_SHRINK=1 or 'labs shrink'.")
         }
         do {
             self = try JSONDecoder().decode(RunFile.self, from: data)

@@ -59,6 +59,8 @@ extension Revision {
     package var hasRareFaults: Bool { self >= .seventh }
     /// Whether the search of a `CustomCluster` aims its crashes at files, and keeps its history easy to decide.
     package var aimsCustomSearches: Bool { self >= .seventh }
+    /// Whether a `SyncError` from the `run()` of a `CustomCluster`'s server stops it, and a failed recovery is named.
+    package var supervisesErrors: Bool { self >= .seventh }
     /// Whether a sync takes as long on a machine whose clock the test has changed as on any other.
     package var syncsInTrueTime: Bool { self >= .seventh }
     /// Whether the event of a partition names the earlier cuts that remain within its sides.

@@ -25,7 +25,7 @@ extension GradedTest {
 
     private func shrink(_ original: Outcome, seed: UInt64, of series: Series) {
         let path: String = ".labs/runs/\(name.replacing("/", with: ".")).json"
-        Reporter.remark("Each improvement replaces \(path), so you can interrupt this.")
+        Reporter.remark("The smallest run so far is kept in \(path), so you can interrupt at any time.")
         func save(_ run: Shrinker.Run) -> RunFile? {
             Progress.willShrink("shrinking: \(run.outcome.eventCount) of \(original.eventCount) events are left")
             let file: RunFile = RunFile(
@@ -46,7 +46,7 @@ extension GradedTest {
             Reporter.remark("note: shrinking has used its \(ForkedExperiments.budget) s of processor time.")
         }
         Reporter.remark(
-            "The shrunk run is saved there. It has \(best.outcome.eventCount) of \(original.eventCount) events.")
+            "The shrunk run is saved in \(path). It has \(best.outcome.eventCount) of \(original.eventCount) events.")
         LabEnvironment.pin = Pin(file, at: path)
     }
 }

@@ -35,9 +35,10 @@ struct GradedTest {
             judge.isOutsideKit =
                 cluster == CustomCluster.self && !source.file.hasPrefix(LabEnvironment.kit + "/Tests/")
                 && !environment.isGradingSubmission
+            // Shrinking is how a pinned file that is missing or stale is made again.
             let mistake: LabFailure? =
                 judge.mistakeInNames.map { .mistake($0, in: "isAbout(_:)") }
-                ?? (environment.isOneRun ? nil : mistakeInPins)
+                ?? (environment.shrinks || environment.replay != nil ? nil : mistakeInPins)
                 ?? mistakeOfPinning(judge)
             let series: Series = mistake.map { Series(failingWith: $0, judge: judge) } ?? makeSeries(judge)
             return SeedRunner(
@@ -158,7 +159,9 @@ struct GradedTest {
             if result.finding != nil { return (runner, result) }
             scorekeeper.entry.pins += 1
             if let (file, run) = pin.saved, let sentence = run.divergence(unusedChoices: result.unusedChoices) {
-                remark("note: \(file) passes, but no longer repeats: \(sentence) Put the bug back to try the pin.")
+                remark(
+                    "note: \(file) passes, but no longer repeats: \(sentence) To check that it still catches the bug, "
+                        + "put the bug back and run the test.")
             }
             LabEnvironment.pin = nil
         }

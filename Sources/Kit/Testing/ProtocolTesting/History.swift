@@ -58,9 +58,9 @@ public final class History<Object: Model>: @unchecked Sendable {
     /// The call is what the model says of an open operation, and the result is what it adds for a finished one.
     private func words(_ input: Object.Input, _ output: Object.Output?) -> (call: String, result: String?) {
         let open: String = model.describe(input, nil)
-        // A value can contain an arrow too, so only these endings are taken for a missing result.
+        // A value can contain an arrow too, but then a quote or a bracket closes after it.
         let call: Substring =
-            open.firstMatch(of: /\s→\s(?:[?…]|pending|unknown)$/).map { open[..<$0.range.lowerBound] } ?? open[...]
+            open.firstMatch(of: /\s→\s(?:[^→"()\[\]]*|\([^()"]*\))$/).map { open[..<$0.range.lowerBound] } ?? open[...]
         let whole: String = model.describe(input, output)
         let result: Substring = whole.trimmingPrefix(call).trimmingPrefix(" → ")
         return (String(call), result.isEmpty ? nil : String(result))
@@ -70,9 +70,10 @@ public final class History<Object: Model>: @unchecked Sendable {
         var failure: LabFailure? = history.failure(question: nil, section: nil)
         guard failure?.kind == .undecided else { return failure }
         failure?.question = """
-            This is no evidence of a bug: the overlapping writes have too many orders. Can fewer of them overlap? \
-            In search, pass read: and lower clients:. Are the keys independent? Then implement partition(of:) in \
-            the model. For strings that are replaced or appended to, use KeyValueModel and unique values.
+            This does not indicate a bug: too many writes overlap for the checker. Can fewer of them overlap? Pass a \
+            read: closure or a smaller clients: to search. Are the keys independent? Then implement \
+            partition(of:) in the model. For strings that are replaced or appended to, use KeyValueModel and \
+            unique values.
             """
         return failure
     }

@@ -52,6 +52,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
         }
         guard !Reporter.scoreIsKnown(summary) else { return }
         if let replay = environment.replay, all.isEmpty {
+            if ParallelRun.current?.tests.contains(replay.run.test) == true { return }
             Reporter.remark("error: \(replay.file) is a run of \(replay.run.test), which was not among these tests.")
             _exit(2)
         } else if let excluder {

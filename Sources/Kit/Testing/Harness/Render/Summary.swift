@@ -85,7 +85,7 @@ struct Summary {
         let passed: Int = ownEntries.count { $0.worst == nil }
         let total: String = counted(ownEntries.count, "scenario")
         let pins: Int = ownEntries.reduce(0) { $0 + $1.pins }
-        let pinned: String = pins == 0 ? "" : " So did \(counted(pins, "pinned run"))."
+        let pinned: String = pins == 0 ? "" : " \(counted(pins, "pinned run")) passed."
         let count: [String] =
             isOver && ownEntries.contains(where: \.isOutsideKit)
             ? ["", "\(passed) of \(total) passed, with \(counted(seeds, "seed")) for each.\(pinned)"] : []

@@ -62,6 +62,7 @@ extension LabTestCase {
         addTeardownBlock { @Sendable in
             guard !test.pins.isEmpty || test.mistakeInPins != nil else { return }
             (test.pins, test.mistakeInPins) = ([], nil)
+            guard test.testRun?.hasBeenSkipped != true, test.testRun?.totalFailureCount ?? 0 == 0 else { return }
             XCTFail("the test calls pin after its last scenario, so nothing is pinned. Call pin before simulate.")
         }
     }

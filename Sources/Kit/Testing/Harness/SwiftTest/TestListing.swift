@@ -31,9 +31,17 @@ enum TestListing {
 
     /// If a filter matches no test, `swift test` runs nothing and succeeds. So this is the last chance to object.
     private static func checkReplay() throws {
-        guard let path = ProcessInfo.processInfo.environment["LAB_REPLAY"], let run = try? RunFile(contentsOf: path),
-            SwiftTestCommand(ParentProcess.command)?.selects(run.test) == false
+        guard let path = ProcessInfo.processInfo.environment["LAB_REPLAY"], !path.isEmpty else { return }
+        let test: String = try RunFile(contentsOf: path).test
+        if SwiftTestCommand(ParentProcess.command)?.selects(test) == false {
+            throw Problem("\(path) is a run of \(test), which was not among these tests. Change the filter.")
+        }
+        // Each module can have a test program of its own, which knows nothing of the others.
+        let module: Substring = test.prefix { $0 != "." }
+        guard SelectedTests.all.contains(where: { $0.hasPrefix(module + ".") }), !SelectedTests.all.contains(test)
         else { return }
-        throw Problem("\(path) is a run of \(run.test), which was not among these tests. Change the filter.")
+        throw Problem(
+            "\(path) is a run of \(test), which does not exist. If you have renamed the test, change \"test\" in that file."
+        )
     }
 }

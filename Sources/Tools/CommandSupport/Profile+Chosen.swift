@@ -5,7 +5,7 @@ extension Profile {
     /// The profile that `--profile` or `LAB_PROFILE` names, or else the course's.
     package static var chosen: Profile { chosen(default: Course.current.effectiveProfile) }
 
-    /// The same for `labs init` and `vet`, whose default is a published version.
+    /// The same for `labs init`, `vet` and `checkoff`, whose default is a published version.
     package static var chosenForGrading: Profile { chosen(default: Course.current.gradingProfile) }
 
     /// - Parameter usual: the default profile. It also supplies the version if the user names a profile without one.

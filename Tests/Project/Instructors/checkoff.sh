@@ -48,16 +48,25 @@ done
 cp -R "$work/Out" "$work/First"
 expect 1 "skeleton: no exercise" "${checkoff[@]}"
 holds "a repeated command tries nothing again that took long" test -z "$(grep -E 'of 4: (ann|skeleton)' "$work/output")"
-rm "$work/Out/assistants/ann/Lab2A-1.json"
+rm "$work/Out/students/ann/Lab2A-1.html"
 expect 1 "1 of 4: ann: an exercise and a spare" "${checkoff[@]}"
 holds "the same seed gives the same pages" diff -r "$work/First" "$work/Out"
 
 one=("$project_labs" checkoff Lab2A --home "$home" --solution)
 expect 2 "is inside a submission" "${one[@]}" "$work/Class/ann" --to "$work/Class/ann/out"
+mv "$work/Out/checkoff-seed" "$work"
+expect 2 "checkoff-seed is missing" "${checkoff[@]}"
+mv "$work/checkoff-seed" "$work/Out"
 echo "// A later version." >>"$work/Class/ann/Lab2Raft/Log.swift"
 tar -czf "$work/ann.tar.gz" -C "$work/Class" ann
 expect 1 "its pages are of another version" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out"
 holds "and they are kept" diff -r "$work/First" "$work/Out"
+mkdir "$work/Unfinished"
+cp -R "$work/Class/bad" "$work/Unfinished/ann"
+mv "$work/Out/assistants/ann/Lab2A-1.json" "$work"
+expect 1 "its pages are of another version" "${one[@]}" "$work/Unfinished/ann" --to "$work/Out"
+mv "$work/Lab2A-1.json" "$work/Out/assistants/ann"
+holds "also without their record" diff -r "$work/First" "$work/Out"
 expect 0 "students/ann/Lab2A-2.html" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out" --attempt 2
 holds "a second attempt changes other lines" \
     test -z "$(grep -h '\.swift: ' "$work"/Out/assistants/ann/*.json | sed 's/,$//' | sort | uniq -d)"

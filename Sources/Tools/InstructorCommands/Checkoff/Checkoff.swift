@@ -34,11 +34,11 @@ func checkoff(_ arguments: inout Arguments) throws -> Int32 {
                         title: title)
                 }
                 let record: CheckoffFolder.Record = try folder.store(result, of: name, submission: digest)
-                note("\(title): \(record.summary)")
+                if submissions.count > 1 { note("\(title): \(record.summary)") }
                 records.append((name, record))
             }
         } catch is Interruption.Notice {
-            throw CommandError("interrupted. The same command continues from here.", status: 130)
+            throw CommandError("interrupted. The same command starts again with this submission.", status: 130)
         }
         for line in folder.summary(of: records) { print(line) }
         return records.allSatisfy(\.record.isReady) ? 0 : 1

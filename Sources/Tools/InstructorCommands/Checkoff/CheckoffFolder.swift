@@ -16,7 +16,7 @@ struct CheckoffFolder {
         let lines: [String]
         /// Why it has fewer than two exercises.
         let lack: String?
-        /// Whether the submission has changed since. It is never stored.
+        /// Whether its pages differ from those that would be made now. It is never stored.
         var isOutdated: Bool?
 
         var isReady: Bool { !lines.isEmpty && isOutdated == nil }
@@ -24,7 +24,8 @@ struct CheckoffFolder {
         var summary: String {
             guard isOutdated == nil else {
                 return
-                    "its pages are of another version of the submission, and are kept. For new ones, raise --attempt."
+                    "its pages are of another version of the submission or of the tests, and are kept. For new ones, "
+                    + "raise --attempt."
             }
             guard let lack else { return "an exercise and a spare" }
             return "\(lines.isEmpty ? "no exercise" : "no spare"), because \(lack)"
@@ -42,10 +43,19 @@ struct CheckoffFolder {
     /// Locks the folder, and gives it a seed if it has none.
     init(_ options: CheckoffOptions) throws {
         self.options = options
+        var isFolder: ObjCBool = false
+        if FileManager.default.fileExists(atPath: options.out, isDirectory: &isFolder), !isFolder.boolValue {
+            throw Problem("\(options.out) is a file. Name a folder with --to.")
+        }
         try FolderLock.acquire(options.out) { note($0) }
         mkdir("\(options.out)/assistants", 0o750)
         let file: String = "\(options.out)/checkoff-seed"
         if !FileManager.default.fileExists(atPath: file) {
+            guard !FileManager.default.fileExists(atPath: "\(options.out)/students") else {
+                throw Problem(
+                    "\(file) is missing, and the pages in this folder were made with it. Restore it, or name another "
+                        + "folder with --to.")
+            }
             let text: String =
                 "# With this seed and a submission, labs checkoff finds the answers. Keep it from students.\n"
                 + "0x\(String(UInt64.random(in: 1 ... .max), radix: 16))\n"
@@ -75,18 +85,24 @@ struct CheckoffFolder {
         guard FileManager.default.fileExists(atPath: file) else { return nil }
         guard let data = FileManager.default.contents(atPath: file),
             let record = try? JSONDecoder().decode(Record.self, from: data), record.version == 1
-        else { throw Problem("\(file) is damaged, or from a newer kit. Delete it to make those exercises again.") }
+        else { throw Problem("\(file) is damaged, or from a newer kit. Delete it: its pages are kept.") }
         return record
     }
 
-    /// Nil if the submission must be worked on. Pages may have been handed out, so nothing replaces their answers.
+    /// Nil if the submission must be worked on, which includes making a lost page again.
     func finalRecord(of student: String, submission: String) throws -> Record? {
         guard var record = try record(of: student) else { return nil }
         guard !record.lines.isEmpty else {
             return record.submission == submission && record.settings == settings ? record : nil
         }
         record.isOutdated = record.submission == submission ? nil : true
-        return record
+        let files: [String] = ["students", "assistants"].flatMap { pages($0, of: student).prefix(record.lines.count) }
+        return record.isReady && files.contains { Self.page(at: $0) == nil } ? nil : record
+    }
+
+    /// Nil if the file is missing or empty.
+    private static func page(at file: String) -> Data? {
+        FileManager.default.contents(atPath: file).flatMap { $0.isEmpty ? nil : $0 }
     }
 
     /// The lines that the student's earlier attempts have changed.
@@ -98,19 +114,26 @@ struct CheckoffFolder {
         return Set(earlier.flatMap(\.lines))
     }
 
+    /// Pages may have been handed out, so it stores nothing if that would change one of them.
     func store(_ result: ExerciseMaker.Result, of student: String, submission: String) throws -> Record {
         let file: String = stem("assistants", student) + ".json"
         let (questions, answers) = (pages("students", of: student), pages("assistants", of: student))
-        for old in [file] + questions + answers { unlink(old) }
+        var texts: [String: String] = [:]
         for (index, exercise) in result.exercises.enumerated() {
             let heading: CheckoffPage.Heading = CheckoffPage.Heading(
                 student: student, lab: options.lab, attempt: options.attempt, isSpare: index > 0)
-            try Self.write(CheckoffPage.forStudent(exercise, heading), to: questions[index])
-            try Self.write(CheckoffPage.forAssistant(exercise, heading), to: answers[index])
+            texts[questions[index]] = CheckoffPage.forStudent(exercise, heading)
+            texts[answers[index]] = CheckoffPage.forAssistant(exercise, heading)
         }
-        let record: Record = Record(
+        var record: Record = Record(
             submission: submission, settings: result.isFinal ? settings : nil,
             lines: result.exercises.map(\.mistake.place), lack: result.lack)
+        for page in questions + answers {
+            guard let old = Self.page(at: page), old != texts[page].map({ Data($0.utf8) }) else { continue }
+            record.isOutdated = true
+            return record
+        }
+        for (page, text) in texts.sorted(by: { $0.key < $1.key }) { try Self.write(text, to: page) }
         let encoder: JSONEncoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         try Self.write(String(decoding: try encoder.encode(record), as: UTF8.self) + "\n", to: file)

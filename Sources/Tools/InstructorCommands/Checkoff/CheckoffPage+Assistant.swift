@@ -3,13 +3,17 @@ import RunRecord
 
 extension CheckoffPage {
     static func forAssistant(_ exercise: Exercise, _ heading: Heading) -> String {
+        let failed: [String] = exercise.ownFailures.map { "\(TestName($0).method) (\(TestName($0).coursePart))" }
+        let names: String = (failed.prefix(8) + (failed.count > 8 ? ["and others"] : [])).joined(separator: ", ")
         let own: String =
-            "<p>The submission also fails \(counted(exercise.ownFailures, "test")) as it is, so the student may find "
-            + "another mistake, which is their own. It passes this run.</p>"
+            "<p>The submitted code passes this run, but fails \(counted(failed.count, "other test")): \(text(names)). "
+            + "So the student may find another mistake, which is their own.</p>"
+        let warning: String =
+            "<p>This page is for the assistant. Do not show it to the student. Take the student's page back "
+            + "afterwards, because a comparison with another exercise in the same file shows both lines.</p>"
         return page(
             "Answer: \(heading.text)",
-            ["<p>This page is for the assistant. Do not show it to the student.</p>"]
-                + (exercise.ownFailures > 0 ? [own] : []) + change(exercise) + violation(exercise)
+            (failed.isEmpty ? [warning] : [warning, own]) + change(exercise) + violation(exercise)
                 + firstEffect(exercise) + goodAnswer(exercise) + [
                     "<h2>The events on the student's page</h2>",
                     events(of: exercise.run, marking: exercise.effect.moment),
@@ -24,7 +28,7 @@ extension CheckoffPage {
     /// Line numbers are those of the student's page.
     private static func place(of mistake: Mistake) -> String {
         (mistake.changed == nil ? "between the lines \(mistake.line - 1) and \(mistake.line)" : "line \(mistake.line)")
-            + " of \(code(mistake.file)), in \(code(mistake.function))"
+            + " of \(code(mistake.file)), in \(code(String(mistake.function.prefix { $0 != "(" })))"
     }
 
     private static func change(_ exercise: Exercise) -> [String] {
@@ -43,13 +47,15 @@ extension CheckoffPage {
 
     private static func violation(_ exercise: Exercise) -> [String] {
         func field(_ name: String) -> String { text((exercise.failure[name]?.text ?? "").replacing("\n", with: " ")) }
+        let waits: String =
+            exercise.isUnsafe ? "" : " The test's waits vary, so the run can end a little before a limit named above."
         return [
             "<h2>The violated requirement</h2>",
             facts([
                 ("Requirement", "\(field("requirement")): \(field("requirementText"))"),
                 ("Failure", "\(field("kind")) (\(field("severity"))) at \(exercise.end) s: \(field("message"))"),
                 ("Departure", exercise.departure.map { text("\($0.fact) The rule: \($0.rule)") }),
-                ("Test", text(TestName(exercise.test).method + ", cut down to a short run")),
+                ("Test", text(TestName(exercise.test).method + ", cut down to a short run." + waits)),
             ]),
         ]
     }
@@ -79,15 +85,15 @@ extension CheckoffPage {
             <h2>A good answer</h2>
             <ol>
             <li>It points to the place: \(place(of: mistake)).
-            <li>It says what goes wrong, as under Failure above, in the student's own words. The student need not \
-            cite the requirement.
+            <li>It says what goes wrong, in the student's own words: the failure above, or any other harm that the \
+            change causes in these events. The student need not cite the requirement.
             <li>It connects the two: it names a step that the change affects, and follows the effect to the end of \
             the run. The first such step is that of \(text(moment.machine)) at \(moment.seconds) s.
             <li>Its fix restores the line as it was submitted, or has the same effect.
             </ol>
             <p>A student can spot a line from memory or from a comment, so give the explanation the most weight. To \
             enter a mark, add a row of the kind \(code("points")) for the graded assignment to \
-            \(code("adjustments.csv")) in the folder of grades, and run \(code("labs merge")).</p>
+            \(code("adjustments.csv")) in the folder of grades, and run \(code("labs merge Grades --to Grades")).</p>
             """
         ]
     }

@@ -16,8 +16,8 @@ struct Exercise {
     let departure: Departure?
     let effect: FirstEffect
     let run: UnmarkedRun
-    /// How many tests the submission fails without the mistake.
-    var ownFailures: Int = 0
+    /// The tests that the submission fails without the mistake.
+    var ownFailures: [String] = []
 
     /// Whether the run ends at a wrong step, and not after a wait.
     var isAtStep: Bool { failure["violation"]?.list?.isEmpty == false }

@@ -79,10 +79,11 @@ struct ExerciseMaker {
             // A student who has seen the first exercise should learn nothing about the spare.
             guard !found.contains(where: { $0.mistake.isNear(mistake) && $0.isUnsafe }) else { continue }
             tries += 1
-            progress.sayAndLog("\(title): trying change \(tries), \(min(found.count, 2)) of 2 exercises found")
+            let state: String = found.count < 2 ? "\(found.count) of 2 exercises found" : "to find a better exercise"
+            progress.sayAndLog("\(title): trying change \(tries), \(state)")
             let needsStall: Bool = found.count < 2 && !found.contains { $0.mistake.isNear(mistake) }
             if var new = try exercise(with: mistake, in: submission, original, batches, seed, takesStall: needsStall) {
-                new.ownFailures = tests.count - passes.count
+                new.ownFailures = tests.filter { test in !passes.contains { $0.test == test } }
                 found.removeAll { $0.mistake.isNear(mistake) }
                 found.insert(new, at: new.isUnsafe ? found.count(where: \.isUnsafe) : found.count)
             }

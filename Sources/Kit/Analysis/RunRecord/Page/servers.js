@@ -25,7 +25,7 @@ function votesOf(on, number) {
 
 /**
  * For each server that voted for a candidate in a term the number of the event with which its vote arrived. A vote is a
- * reply from a server whose votedFor names the candidate, or a reply that explicitly grants it.
+ * reply that explicitly grants it, or one from a server whose votedFor names the candidate, unless it explicitly refuses.
  */
 function votesIn(on, term) {
   on.votes ??= new Map();
@@ -38,7 +38,7 @@ function votesIn(on, term) {
     const voter = machine(reply.on);
     const isAskedForIt = variable(on, 'role', request.i) === 'candidate' && variable(on, 'term', request.i) === term;
     const hasVoted = variable(voter, 'term', reply.i) === term && variable(voter, 'votedFor', reply.i) === on.name;
-    if (isAskedForIt && (hasVoted || grantsVote(request, reply))) votes.set(voter.name, event.i);
+    if (isAskedForIt && (hasVoted && reply.body?.voteGranted !== false || grantsVote(request, reply))) votes.set(voter.name, event.i);
   }
   on.votes.set(term, votes);
   return votes;

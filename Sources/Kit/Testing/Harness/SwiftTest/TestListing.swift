@@ -41,7 +41,8 @@ enum TestListing {
         guard SelectedTests.all.contains(where: { $0.hasPrefix(module + ".") }), !SelectedTests.all.contains(test)
         else { return }
         throw Problem(
-            "\(path) is a run of \(test), which does not exist. If you have renamed the test, change \"test\" in that file."
+            "\(path) is a run of \(test), which does not exist. "
+                + "If you have renamed the test, change \"test\" in that file."
         )
     }
 }

@@ -44,10 +44,10 @@ actor CellClient: NodeActor {
 
 /// Runs a scenario with two cells and a client, for one seed.
 func runCells(
-    saves: Bool = true, seed: UInt64 = 1,
+    saves: Bool = true, seed: UInt64 = 1, judge: Judge = .strict,
     _ body: @escaping @Sendable (CustomCluster, ReplicaGroup<Cell>, CellClient) async throws -> Void
 ) -> RunResult {
-    let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(120)) { cluster in
+    let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(120), judge: judge) { cluster in
         let servers = cluster.addServers(["S0", "S1"]) { node, _, _ in Cell(node: node, saves: saves) }
         let client = cluster.addClient("C0", of: servers, make: CellClient.init)
         try await cluster.world.sleep(for: .milliseconds(1))

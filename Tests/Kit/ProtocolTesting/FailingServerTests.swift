@@ -17,11 +17,11 @@ private struct Damaged: Error {}
 
 final class FailingServerTests: XCTestCase {
     private func run(
-        seed: UInt64 = 1, syncFailure: Double = 0, faults: [FileFault] = [],
+        seed: UInt64 = 1, syncFailure: Double = 0, faults: [FileFault] = [], judge: Judge = .strict,
         server: @escaping @Sendable (Node) async throws -> Void,
         scenario: @escaping @Sendable (CustomCluster, ReplicaGroup<Script>) async throws -> Void
     ) -> RunResult {
-        runCells(seed: seed) { cluster, _, _ in
+        runCells(seed: seed, judge: judge) { cluster, _, _ in
             cluster.world.allowFiles(syncFailure: syncFailure, faults: faults)
             let group = cluster.addServers(["W0"]) { node, _, _ in Script(node: node, body: server) }
             try await cluster.world.sleep(for: .seconds(2))
@@ -47,6 +47,16 @@ final class FailingServerTests: XCTestCase {
             }
             XCTAssertNil(result.failure)
         }
+    }
+
+    func testAPublishedProfileStillFailsAnyErrorFromRun() {
+        let judge = Judge(test: "", rubric: .kit, profile: Profile(.strict, at: .sixth))
+        let result = run(syncFailure: 1, judge: judge) { node in
+            node.files.append([1], to: "log")
+            try await node.files.sync("log")
+        } scenario: { _, _ in
+        }
+        XCTAssertEqual(result.failure?.kind, .runThrew)
     }
 
     func testARefusedRecoveryNamesTheLoss() {

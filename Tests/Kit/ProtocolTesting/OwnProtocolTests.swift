@@ -113,19 +113,28 @@ final class OwnProtocolTests: XCTestCase {
         XCTAssertEqual(result.failure?.nodes.dropFirst().map(result.evidence.name), ["S1.10", "node one"])
     }
 
-    func testAnOperationKeepsAnArrowInItsValue() {
-        let result = runCells { cluster, _, client in
-            let history = cluster.addHistory(of: KeyValueModel())
-            try await cluster.search(
-                cluster.addServers(["W0"]) { node, _, _ in Cell(node: node) }, client: CellClient.init, write: { _ in },
-                progress: { _ in
-                    try await history.record(.put(key: "x", value: "a → b"), by: client) {
-                        try await cluster.world.sleep(for: .seconds(60))
-                        return .done
-                    }
-                })
+    func testAnOpenCallLosesItsMissingResultButKeepsAnArrowInItsValue() {
+        struct Verbatim: Model {
+            let initialState = 0
+            func step(_ state: Int, _ input: String, _ output: Int?) -> Int? { state }
+            func describe(_ input: String, _ output: Int?) -> String { input }
         }
-        XCTAssertEqual(result.failure?.message.contains(#"its put(x, "a → b") since"#), true)
+        for call in ["read", #"put(x, "a → b")"#] {
+            for ending in ["", " → ?", " → no reply", " → (open)"] {
+                let result = runCells { cluster, servers, client in
+                    let history = cluster.addHistory(of: Verbatim())
+                    try await cluster.search(
+                        servers, client: CellClient.init, write: { _ in },
+                        progress: { _ in
+                            try await history.record(call + ending, by: client) {
+                                try await cluster.world.sleep(for: .seconds(60))
+                                return 0
+                            }
+                        })
+                }
+                XCTAssertEqual(result.failure?.message.contains("its \(call) since"), true, call + ending)
+            }
+        }
     }
 
     func testEachRunCountsForTheMarksThatItReaches() {

@@ -95,7 +95,8 @@ expect 1 "Runs/missing.json can't be read" swift test --filter 'testSearch$'
 expect 1 "Runs/missing.json can't be read" bash -c "$(suggested LAB_SEED=)"
 expect 0 "nothing to shrink" env LAB_SHRINK=1 LAB_SEED=1 swift test --filter 'testSearch$'
 pin 'pin(seed: 1); guard Int("x") != nil else { return XCTFail("not today") }'
-expect 1 "not today" swift test --filter 'testSearch$'
+sed -i '1i import XCTest' Tests/RegisterTests/RegisterTests.swift
+expect 1 "failed - not today" swift test --filter 'testSearch$'
 holds "a test that ends early is not blamed for its pin" lacks "nothing is pinned"
 pin 'defer { pin(seed: 1) }'
 expect 1 "nothing is pinned" swift test --filter 'testSearch$'

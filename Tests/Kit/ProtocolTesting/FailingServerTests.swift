@@ -18,12 +18,16 @@ private struct Damaged: Error {}
 final class FailingServerTests: XCTestCase {
     private func run(
         seed: UInt64 = 1, syncFailure: Double = 0, faults: [FileFault] = [], judge: Judge = .strict,
+        servesInInit: Bool = false,
         server: @escaping @Sendable (Node) async throws -> Void,
         scenario: @escaping @Sendable (CustomCluster, ReplicaGroup<Script>) async throws -> Void
     ) -> RunResult {
         runCells(seed: seed, judge: judge) { cluster, _, _ in
             cluster.world.allowFiles(syncFailure: syncFailure, faults: faults)
-            let group = cluster.addServers(["W0"]) { node, _, _ in Script(node: node, body: server) }
+            let group = cluster.addServers(["W0"]) { node, _, _ in
+                if servesInInit { node.serve(Store.self) { _ in nil } }
+                return Script(node: node, body: server)
+            }
             try await cluster.world.sleep(for: .seconds(2))
             try await scenario(cluster, group)
         }
@@ -60,10 +64,14 @@ final class FailingServerTests: XCTestCase {
     }
 
     func testARefusedRecoveryNamesTheLoss() {
-        for (throwsError, servesFirst) in [(false, false), (true, false), (false, true)] {
+        for (throwsError, first) in [(false, ""), (true, ""), (false, "serve"), (false, "send")] {
             let failures = (1...8).compactMap { seed in
                 run(seed: seed) { node in
-                    if servesFirst { node.serve(Store.self) { _ in nil } }
+                    if first == "serve" { node.serve(Store.self) { _ in nil } }
+                    if first == "send" {
+                        _ = await Peer(from: node, to: 0, name: "S0").call(
+                            Store(value: nil), timeout: .milliseconds(50))
+                    }
                     guard node.files.list().contains("log") else {
                         node.files.append([1, 2, 3], to: "log")
                         return try await node.files.syncDirectory()
@@ -86,17 +94,19 @@ final class FailingServerTests: XCTestCase {
     }
 
     func testAServerThatHasServedForASecondHasRecovered() {
-        let result = run { node in
-            node.serve(Store.self) { _ in nil }
-            try await node.clock.sleep(for: .seconds(1))
-            node.stop("nobody calls")
-        } scenario: { cluster, group in
-            for _ in 0..<5 {
-                group.start(0)
-                try await cluster.world.sleep(for: .seconds(2))
+        for servesInInit in [false, true] {
+            let result = run(servesInInit: servesInInit) { node in
+                if !servesInInit { node.serve(Store.self) { _ in nil } }
+                try await node.clock.sleep(for: .seconds(1))
+                node.stop("nobody calls")
+            } scenario: { cluster, group in
+                for _ in 0..<5 {
+                    group.start(0)
+                    try await cluster.world.sleep(for: .seconds(2))
+                }
             }
+            XCTAssertNil(result.failure)
         }
-        XCTAssertNil(result.failure)
     }
 
     func testOnlyTheFaultsThatATestAsksForChangeWhatAFailedSyncLeaves() {

@@ -87,6 +87,12 @@ final class PowerLossTests: XCTestCase {
         XCTAssert(directory.hasGarbage(in: "a"))
         directory.truncate("a", to: 1)
         XCTAssertFalse(directory.hasGarbage(in: "a"))
+        var restored = CachedDirectory(["a": []])
+        restored.append([1, 2], to: "a")
+        restored.losePower(taking: .lastRecord, filling: .garbage(seed: 1)) { $0 - 1 }
+        restored.truncate("a", to: 0)
+        restored.losePower(taking: .everything) { _ in 0 }
+        XCTAssert(restored.hasGarbage(in: "a"), "a power loss undoes the truncation")
     }
 
     func testTheOutcomesAreExactlyTheAllowedOnes() {

@@ -87,7 +87,9 @@ holds "a fix that keeps the run's faults gets no note" lacks "no longer repeats"
 expect 0 "no longer fails with notLinearizable" bash -c "$replay"
 expect 0 Testing bash -c "${replay%% --filter*} --parallel"
 sed 's/testSearch/testRenamed/' Runs/stale.json >Runs/renamed.json
-expect 1 "which does not exist" env LAB_REPLAY=Runs/renamed.json swift test --filter testRenamed
+for name in testRenamed testSearch; do
+    expect 1 "which does not exist" env LAB_REPLAY=Runs/renamed.json swift test --filter "$name"
+done
 sed -i 's/"choices" : {/& "a topic that is gone" : "0:1",/' Runs/stale.json
 expect 0 "no longer repeats" swift test --filter 'testSearch$'
 pin 'pin(run: "Runs/missing.json")'

@@ -29,14 +29,12 @@ extension CachedDirectory {
             }
         }
         var lost: [String] = []
-        var contents: [Int: [UInt8]] = [:]
+        var contents: [Int: CachedFile] = [:]
         for (name, number) in numbers.sorted(by: { $0.key < $1.key }) {
             guard let file = files[number] else { continue }
             let remains: Remains = Remains(
                 of: file, after: loss, sectorSize: sectorSize, filler: filler, choose: choose)
-            contents[number] = remains.bytes
-            forgetGarbage(in: number, from: remains.bytes.count)
-            for hole in remains.holes { didFill(number, at: hole.lowerBound, with: filler) }
+            contents[number] = remains.file
             lost += remains.losses(of: name)
         }
         reset(to: numbers, contents)
@@ -74,8 +72,8 @@ private struct Remains {
     private let version: CachedFile.Version
     private let isRestored: Bool
     private let filler: Filler
-    private(set) var holes: [Range<Int>] = []
-    private(set) var bytes: [UInt8]
+    private var holes: [Range<Int>] = []
+    private var bytes: [UInt8]
 
     init(of file: CachedFile, after loss: PowerLoss, sectorSize: Int, filler: Filler, choose: CachedDirectory.Chooser) {
         self.filler = filler
@@ -110,6 +108,11 @@ private struct Remains {
             return unsynced.map { $0.clamped(to: range) }.filter { !$0.isEmpty }
         }
         for hole in holes { filler.fill(hole, in: &bytes) }
+    }
+
+    var file: CachedFile {
+        let offsets: [Int?] = [version.garbage, filler.isGarbage ? holes.first?.lowerBound : nil]
+        return CachedFile(synced: bytes, garbage: offsets.compactMap(\.self).filter { $0 < bytes.count }.min())
     }
 
     private static func sectors(of ranges: [Range<Int>], size: Int) -> [Int] {

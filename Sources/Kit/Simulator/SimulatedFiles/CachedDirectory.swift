@@ -28,8 +28,6 @@ package struct CachedDirectory {
     private(set) var files: [Int: CachedFile] = [:]
     private(set) var syncedNumbers: [String: Int] = [:]
     private(set) var unsyncedChanges: [NameChange] = []
-    /// The offset of the first byte of garbage in each file that has any.
-    private var garbled: [Int: Int] = [:]
     /// How many changes of names there have been.
     package private(set) var changeCount: Int = 0
 
@@ -37,7 +35,7 @@ package struct CachedDirectory {
     package init(_ contents: [String: [UInt8]] = [:], sectorSize: Int = 512) {
         self.sectorSize = sectorSize
         for name in contents.keys.sorted() { append(contents[name] ?? [], to: name) }
-        reset(to: numbers, files.mapValues(\.current.bytes))
+        reset(to: numbers, files.mapValues { CachedFile(synced: $0.current.bytes) })
     }
 
     package var names: [String] { numbers.keys.sorted() }
@@ -54,7 +52,6 @@ package struct CachedDirectory {
     package mutating func truncate(_ name: String, to size: Int, at time: VirtualTime = .zero) {
         let number: Int = open(name)
         files[number]?.truncate(to: size, at: time)
-        forgetGarbage(in: number, from: size)
     }
 
     package mutating func rename(_ name: String, to newName: String) {
@@ -104,8 +101,6 @@ package struct CachedDirectory {
         else { return nil }
         let newSize: Int = read(name)?.count ?? 0
         let hasHole: Bool = first.lowerBound < newSize
-        forgetGarbage(in: number, from: newSize)
-        if hasHole { didFill(number, at: first.lowerBound, with: filler) }
         let result: String =
             !hasHole
             ? "the file is shorter again"
@@ -114,15 +109,7 @@ package struct CachedDirectory {
         return "\(amount) of \(name) from offset \(first.lowerBound) on (\(result))"
     }
 
-    func hasGarbage(in name: String) -> Bool { numbers[name].flatMap { garbled[$0] } != nil }
-
-    mutating func didFill(_ number: Int, at offset: Int, with filler: Filler) {
-        if filler.isGarbage { garbled[number] = min(offset, garbled[number] ?? .max) }
-    }
-
-    mutating func forgetGarbage(in number: Int, from offset: Int) {
-        if let first = garbled[number], first >= offset { garbled[number] = nil }
-    }
+    func hasGarbage(in name: String) -> Bool { numbers[name].flatMap { files[$0]?.current.garbage } != nil }
 
     /// Whether a power loss could take anything.
     var isDirty: Bool {
@@ -139,10 +126,10 @@ package struct CachedDirectory {
     }
 
     /// Replaces everything with synced files.
-    mutating func reset(to numbers: [String: Int], _ contents: [Int: [UInt8]]) {
+    mutating func reset(to numbers: [String: Int], _ files: [Int: CachedFile]) {
         self.numbers = numbers
         syncedNumbers = numbers
         unsyncedChanges = []
-        files = contents.mapValues(CachedFile.init(synced:))
+        self.files = files
     }
 }

@@ -17,6 +17,8 @@ struct CachedFile {
         /// The sizes to which evictions have shortened it.
         var cuts: [Int] = []
         var appends: [(offset: Int, time: VirtualTime)] = []
+        /// The offset of the first byte of garbage.
+        var garbage: Int?
 
         var unsynced: [Range<Int>] { (failed + [flushed..<bytes.count]).filter { !$0.isEmpty } }
 
@@ -37,8 +39,8 @@ struct CachedFile {
     /// Any of them can be on the disk. A process sees the last.
     private(set) var versions: [Version]
 
-    init(synced bytes: [UInt8] = []) {
-        versions = [Version(number: 0, inherited: 0, bytes: bytes, flushed: bytes.count)]
+    init(synced bytes: [UInt8] = [], garbage: Int? = nil) {
+        versions = [Version(number: 0, inherited: 0, bytes: bytes, flushed: bytes.count, garbage: garbage)]
     }
 
     var current: Version { versions[versions.count - 1] }
@@ -61,7 +63,8 @@ struct CachedFile {
                 number: old.number + 1, inherited: size, bytes: Array(old.bytes.prefix(size)),
                 flushed: min(old.flushed, size), failed: old.failed.map { $0.clamped(to: 0..<size) },
                 cached: old.cached.map { $0.clamped(to: 0..<size) }.filter { !$0.isEmpty },
-                appends: old.appends.filter { $0.offset < size }))
+                appends: old.appends.filter { $0.offset < size }, garbage: old.garbage.flatMap { $0 < size ? $0 : nil })
+        )
     }
 
     mutating func endSync(of coverage: Coverage, hasFailed: Bool) {
@@ -88,6 +91,9 @@ struct CachedFile {
         let lost: [Range<Int>] = current.cached
         for index in versions.indices {
             for hole in versions[index].cached { filler.fill(hole, in: &versions[index].bytes) }
+            if filler.isGarbage, let first = versions[index].cached.first?.lowerBound {
+                versions[index].garbage = min(first, versions[index].garbage ?? .max)
+            }
             versions[index].cached = []
         }
         guard shrinks, let last = lost.last, last.upperBound == current.bytes.count else { return lost }
@@ -98,6 +104,7 @@ struct CachedFile {
         versions[index].failed = current.failed.map { $0.clamped(to: 0..<last.lowerBound) }
         versions[index].appends.removeAll { $0.offset >= last.lowerBound }
         versions[index].inherited = min(current.inherited, last.lowerBound)
+        versions[index].garbage = current.garbage.flatMap { $0 < last.lowerBound ? $0 : nil }
         return lost
     }
 }

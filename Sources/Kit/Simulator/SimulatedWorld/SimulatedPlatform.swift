@@ -110,7 +110,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         guard machine.isOnRunThread(), machine.isRunning else { return }
         handlers[ObjectIdentifier(RPCMethod<R>.self)] = Handler(actor: actor, answer: handler)
         if let supervisor = world.supervisors[machine.number], !isTrial {
-            supervisor.serverDidServe(on: machine.number)
+            supervisor.serverIsAtWork(on: machine.number)
             world.servedMethods.insert(RPCMethod<R>.name)
         }
         // The requests that it missed came a moment too early.

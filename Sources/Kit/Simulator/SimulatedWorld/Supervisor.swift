@@ -6,15 +6,15 @@ import Simulation
 package final class Supervisor: LifecycleObserver, StepObserver {
     /// A server may rightly stop once or twice while it recovers, for example after it has converted its files.
     private static let mostRefusals: Int = 3
-    /// A server may register its handlers before it reads its files, so it must also stay up for a while.
+    /// A server may serve or send before it has read its files, so only staying up shows that it has recovered.
     private static let leastUptime: Duration = .seconds(1)
 
     private let numbers: [Int]
     private unowned let world: World
-    /// The servers that have restarted, and have not yet shown that they work.
-    private var recovering: Set<Int> = []
-    /// When each of those registered its first handler, and how many losses of data it had then.
-    private var serving: [Int: (since: VirtualTime, losses: Int?)] = [:]
+    /// The servers whose current life is a restart.
+    private var restarted: Set<Int> = []
+    /// When each server first served or sent in its current life, and how many losses of data it had then.
+    private var working: [Int: (since: VirtualTime, losses: Int?)] = [:]
     /// How many times in a row each server has stopped itself while it recovered.
     private var refusals: [Int: Int] = [:]
     /// How many losses of data each server had when it last recovered.
@@ -29,37 +29,28 @@ package final class Supervisor: LifecycleObserver, StepObserver {
         for number in numbers { world.supervisors[number] = self }
     }
 
+    package func serverWillStart(_ server: Int) { working[numbers[server]] = nil }
+
     package func serverDidStart(_ server: Int, isRestart: Bool) {
-        serving[numbers[server]] = nil
-        if isRestart { recovering.insert(numbers[server]) } else { recovering.remove(numbers[server]) }
+        if isRestart { restarted.insert(numbers[server]) } else { restarted.remove(numbers[server]) }
     }
 
     package func serverDidStep(_ server: Int, isIsolated: Bool) {}
 
-    package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
-        guard !recovering.isEmpty, recovering.contains(numbers[server]) else { return }
-        endRecovery(of: numbers[server], losses: world.files?.losses(of: numbers[server]).count)
+    package func messageDidLeave(_ server: Int, _ message: LeavingMessage) { serverIsAtWork(on: numbers[server]) }
+
+    func serverIsAtWork(on machine: Int) {
+        if working[machine] == nil { working[machine] = (world.now, world.files?.losses(of: machine).count) }
     }
 
-    func serverDidServe(on machine: Int) {
-        guard recovering.contains(machine), serving[machine] == nil else { return }
-        serving[machine] = (world.now, world.files?.losses(of: machine).count)
-    }
-
-    private func endRecoveryIfServed(by machine: Int) {
-        guard let (since, losses) = serving[machine], world.now - since >= Self.leastUptime else { return }
-        endRecovery(of: machine, losses: losses)
-    }
-
-    private func endRecovery(of machine: Int, losses: Int?) {
-        recovering.remove(machine)
-        (serving[machine], refusals[machine], survivedLosses[machine]) = (nil, nil, losses)
+    private func hasStayedUp(_ machine: Int) -> Bool {
+        working[machine].map { world.now - $0.since >= Self.leastUptime } ?? false
     }
 
     package func serverDidCrash(_ server: Int) {
         let machine: Int = numbers[server]
-        endRecoveryIfServed(by: machine)
-        if !recovering.contains(machine) || serving[machine] != nil { lastStops[machine] = world.now }
+        if hasStayedUp(machine) { survivedLosses[machine] = working[machine]?.losses }
+        if working[machine] != nil { lastStops[machine] = world.now }
         refusals[machine] = nil
     }
 
@@ -68,14 +59,17 @@ package final class Supervisor: LifecycleObserver, StepObserver {
     /// Stops a server at its own request. A search starts it again.
     func stop(_ machine: Int, because reason: String) {
         world.note("stops itself: \(reason)", by: machine)
-        endRecoveryIfServed(by: machine)
-        serving[machine] = nil
+        let isRecovering: Bool = restarted.contains(machine) && !hasStayedUp(machine)
         let hasFailedSync: Bool = world.files?.hasFailedSync(on: machine) == true
-        let refuses: Bool = recovering.contains(machine) && world.files != nil && !hasFailedSync
+        let refuses: Bool = isRecovering && world.files != nil && !hasFailedSync
         let count: Int = refuses ? refusals[machine, default: 0] + 1 : 0
         guard count < Self.mostRefusals else {
-            return reportRefusal(by: machine, "it stopped itself after \(count) restarts in a row (\(reason))")
+            return reportRefusal(
+                by: machine,
+                "it stopped itself after \(count) restarts in a row, before it had served for a second (\(reason))")
         }
+        // A refusal is not the crash that caused it.
+        if refuses { working[machine] = nil }
         world.setRunning(machine, false)
         refusals[machine] = count
         guard world.searchSteps > 0 else {
@@ -92,7 +86,7 @@ package final class Supervisor: LifecycleObserver, StepObserver {
         if error is NodeFiles.SyncError { return stop(machine, because: "run() threw the error of a failed sync") }
         // A step that sends and saves nothing would have no line to mark. This one stays out of the run's digest.
         world.simulator.trace.notifyListener(.note, subject: machine, text: "run() throws \(error)")
-        if recovering.contains(machine), serving[machine] == nil, world.files != nil {
+        if restarted.contains(machine), working[machine] == nil, world.files != nil {
             return reportRefusal(by: machine, "after a restart, its run() threw \(error) before it began to serve")
         }
         let losses: [String] = world.files?.losses(of: machine).suffix(2) ?? []

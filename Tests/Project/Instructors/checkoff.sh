@@ -54,9 +54,14 @@ holds "the same seed gives the same pages" diff -r "$work/First" "$work/Out"
 
 one=("$project_labs" checkoff Lab2A --home "$home" --solution)
 expect 2 "is inside a submission" "${one[@]}" "$work/Class/ann" --to "$work/Class/ann/out"
-mv "$work/Out/checkoff-seed" "$work"
+mv "$work"/Out/{checkoff-seed,students} "$work"
 expect 2 "checkoff-seed is missing" "${checkoff[@]}"
-mv "$work/checkoff-seed" "$work/Out"
+mv "$work"/{checkoff-seed,students} "$work/Out"
+rm "$work"/Out/*/ann/*.html
+expect 1 "is lost, and was not made again" env LAB_PROFILE='standard 1' "${one[@]}" "$work/Class/ann" --to "$work/Out"
+holds "other settings put nothing else in the place of lost pages" \
+    test -z "$(diff -rq "$work/First" "$work/Out" | grep -vF "Only in $work/First")"
+cp -R "$work/First/." "$work/Out"
 echo "// A later version." >>"$work/Class/ann/Lab2Raft/Log.swift"
 tar -czf "$work/ann.tar.gz" -C "$work/Class" ann
 expect 1 "its pages are of another version" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out"
@@ -64,7 +69,7 @@ holds "and they are kept" diff -r "$work/First" "$work/Out"
 mkdir "$work/Unfinished"
 cp -R "$work/Class/bad" "$work/Unfinished/ann"
 mv "$work/Out/assistants/ann/Lab2A-1.json" "$work"
-expect 1 "its pages are of another version" "${one[@]}" "$work/Unfinished/ann" --to "$work/Out"
+expect 1 "their record is missing" "${one[@]}" "$work/Unfinished/ann" --to "$work/Out"
 mv "$work/Lab2A-1.json" "$work/Out/assistants/ann"
 holds "also without their record" diff -r "$work/First" "$work/Out"
 expect 0 "students/ann/Lab2A-2.html" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out" --attempt 2

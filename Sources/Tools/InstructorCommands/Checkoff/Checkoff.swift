@@ -13,7 +13,7 @@ func checkoff(_ arguments: inout Arguments) throws -> Int32 {
         let folder: CheckoffFolder = try CheckoffFolder(options)
         Interruption.watch()
         var maker: ExerciseMaker?
-        var records: [(name: String, record: CheckoffFolder.Record)] = []
+        var records: [(name: String, record: CheckoffRecord)] = []
         do {
             for (number, (name, intake)) in submissions.enumerated() {
                 let title: String = "\(number + 1) of \(submissions.count): \(name.capped)"
@@ -33,7 +33,7 @@ func checkoff(_ arguments: inout Arguments) throws -> Int32 {
                         from: submission, dice: folder.dice(for: name), avoiding: folder.usedLines(of: name),
                         title: title)
                 }
-                let record: CheckoffFolder.Record = try folder.store(result, of: name, submission: digest)
+                let record: CheckoffRecord = try folder.store(result, of: name, submission: digest)
                 if submissions.count > 1 { note("\(title): \(record.summary)") }
                 records.append((name, record))
             }

@@ -5,39 +5,13 @@ import Grading
 
 /// The folder of `labs checkoff --to`: a seed, the students' pages, and the assistants' pages with their records.
 struct CheckoffFolder {
-    /// What became of one submission in one attempt. It is written last, so it vouches for the pages.
-    struct Record: Codable {
-        fileprivate var version: Int = 1
-        /// The digest of the submission.
-        let submission: String
-        /// The settings that can turn a submission without exercises into one with them. Nil to try again anyway.
-        let settings: String?
-        /// The original line of each exercise, as `Mistake.place` names it.
-        let lines: [String]
-        /// Why it has fewer than two exercises.
-        let lack: String?
-        /// Whether its pages differ from those that would be made now. It is never stored.
-        var isOutdated: Bool?
-
-        var isReady: Bool { !lines.isEmpty && isOutdated == nil }
-
-        var summary: String {
-            guard isOutdated == nil else {
-                return
-                    "its pages are of another version of the submission or of the tests, and are kept. For new ones, "
-                    + "raise --attempt."
-            }
-            guard let lack else { return "an exercise and a spare" }
-            return "\(lines.isEmpty ? "no exercise" : "no spare"), because \(lack)"
-        }
-    }
-
     private let options: CheckoffOptions
     private let seed: UInt64
 
     private var path: String { options.out }
     private var settings: String {
-        ([options.profile.label, "\(KitVersion.current)"] + options.allowed.sorted()).joined(separator: ", ")
+        ([options.profile.label, "\(KitVersion.current)"] + options.allowed.sorted().map { "--allow \($0)" }).joined(
+            separator: ", ")
     }
 
     /// Locks the folder, and gives it a seed if it has none.
@@ -51,7 +25,10 @@ struct CheckoffFolder {
         mkdir("\(options.out)/assistants", 0o750)
         let file: String = "\(options.out)/checkoff-seed"
         if !FileManager.default.fileExists(atPath: file) {
-            guard !FileManager.default.fileExists(atPath: "\(options.out)/students") else {
+            let files: [String] = ["students", "assistants"].flatMap {
+                FileManager.default.subpaths(atPath: "\(options.out)/\($0)") ?? []
+            }
+            guard !files.contains(where: { $0.hasSuffix(".html") }) else {
                 throw Problem(
                     "\(file) is missing, and the pages in this folder were made with it. Restore it, or name another "
                         + "folder with --to.")
@@ -80,24 +57,32 @@ struct CheckoffFolder {
         ["", "-spare"].map { stem(side, student) + $0 + ".html" }
     }
 
-    private func record(of student: String, attempt: Int? = nil) throws -> Record? {
+    private func record(of student: String, attempt: Int? = nil) throws -> CheckoffRecord? {
         let file: String = stem("assistants", student, attempt: attempt) + ".json"
         guard FileManager.default.fileExists(atPath: file) else { return nil }
         guard let data = FileManager.default.contents(atPath: file),
-            let record = try? JSONDecoder().decode(Record.self, from: data), record.version == 1
+            let record = try? JSONDecoder().decode(CheckoffRecord.self, from: data), record.version == 1
         else { throw Problem("\(file) is damaged, or from a newer kit. Delete it: its pages are kept.") }
         return record
     }
 
     /// Nil if the submission must be worked on, which includes making a lost page again.
-    func finalRecord(of student: String, submission: String) throws -> Record? {
+    func finalRecord(of student: String, submission: String) throws -> CheckoffRecord? {
         guard var record = try record(of: student) else { return nil }
         guard !record.lines.isEmpty else {
             return record.submission == submission && record.settings == settings ? record : nil
         }
-        record.isOutdated = record.submission == submission ? nil : true
-        let files: [String] = ["students", "assistants"].flatMap { pages($0, of: student).prefix(record.lines.count) }
-        return record.isReady && files.contains { Self.page(at: $0) == nil } ? nil : record
+        let lost: String? = lostPages(of: student, record).first
+        guard record.submission != submission else { return lost == nil ? record : nil }
+        record.problem =
+            lost.map { "\($0) is lost, and only the earlier version of the submission can make it again." }
+            ?? "its pages are of another version of the submission, and are kept."
+        return record
+    }
+
+    private func lostPages(of student: String, _ record: CheckoffRecord) -> [String] {
+        ["students", "assistants"].flatMap { pages($0, of: student).prefix(record.lines.count) }
+            .filter { Self.page(at: $0) == nil }
     }
 
     /// Nil if the file is missing or empty.
@@ -107,15 +92,15 @@ struct CheckoffFolder {
 
     /// The lines that the student's earlier attempts have changed.
     func usedLines(of student: String) throws -> Set<String> {
-        let earlier: [Record] = try (1..<options.attempt).compactMap { try record(of: student, attempt: $0) }
+        let earlier: [CheckoffRecord] = try (1..<options.attempt).compactMap { try record(of: student, attempt: $0) }
         if earlier.isEmpty, options.attempt > 1 {
-            note("note: \(path) has no earlier attempt under the name \(student.capped), so no line is avoided.")
+            note("note: \(path) has no record of an earlier attempt by \(student.capped), so no line is avoided.")
         }
         return Set(earlier.flatMap(\.lines))
     }
 
     /// Pages may have been handed out, so it stores nothing if that would change one of them.
-    func store(_ result: ExerciseMaker.Result, of student: String, submission: String) throws -> Record {
+    func store(_ result: ExerciseMaker.Result, of student: String, submission: String) throws -> CheckoffRecord {
         let file: String = stem("assistants", student) + ".json"
         let (questions, answers) = (pages("students", of: student), pages("assistants", of: student))
         var texts: [String: String] = [:]
@@ -125,12 +110,17 @@ struct CheckoffFolder {
             texts[questions[index]] = CheckoffPage.forStudent(exercise, heading)
             texts[answers[index]] = CheckoffPage.forAssistant(exercise, heading)
         }
-        var record: Record = Record(
+        if let record = try record(of: student), !record.lines.isEmpty {
+            return try restore(record, of: student, from: texts, lack: texts.isEmpty ? result.lack : nil)
+        }
+        var record: CheckoffRecord = CheckoffRecord(
             submission: submission, settings: result.isFinal ? settings : nil,
-            lines: result.exercises.map(\.mistake.place), lack: result.lack)
+            lines: result.exercises.map(\.mistake.place), pages: texts.values.map(Self.digest).sorted(),
+            lack: result.lack)
         for page in questions + answers {
             guard let old = Self.page(at: page), old != texts[page].map({ Data($0.utf8) }) else { continue }
-            record.isOutdated = true
+            record.problem =
+                "its pages are kept, but their record is missing, and this submission, kit and options make others."
             return record
         }
         for (page, text) in texts.sorted(by: { $0.key < $1.key }) { try Self.write(text, to: page) }
@@ -140,8 +130,32 @@ struct CheckoffFolder {
         return record
     }
 
+    /// Writes each lost page whose new text is the old one.
+    /// - Parameter lack: why there are no new texts.
+    private func restore(_ record: CheckoffRecord, of student: String, from texts: [String: String], lack: String?)
+        throws -> CheckoffRecord
+    {
+        for page in lostPages(of: student, record) {
+            guard let text = texts[page], record.pages?.contains(Self.digest(of: text)) == true else { continue }
+            try Self.write(text, to: page)
+        }
+        var record: CheckoffRecord = record
+        let cause: String = lack ?? "the new page does not match its record"
+        record.problem = lostPages(of: student, record).first.map {
+            "\($0) is lost, and was not made again, because \(cause)\(cause.hasSuffix(".") ? "" : ".") "
+                + "The original settings were \(record.settings ?? "not recorded")."
+        }
+        return record
+    }
+
+    private static func digest(of text: String) -> String {
+        var fingerprint: Fingerprint = Fingerprint()
+        fingerprint.add(Data(text.utf8))
+        return fingerprint.description
+    }
+
     /// Lists each submission that lacks an exercise or a spare, also if an earlier command found that.
-    func summary(of records: [(name: String, record: Record)]) -> [String] {
+    func summary(of records: [(name: String, record: CheckoffRecord)]) -> [String] {
         let ready: [String] = records.filter(\.record.isReady).map(\.name)
         var lines: [String] = records.filter { $0.record.lack != nil || !$0.record.isReady }.map {
             "\($0.name.capped): \($0.record.summary)"

@@ -69,7 +69,7 @@ holds "and they are kept" diff -r "$work/First" "$work/Out"
 mkdir "$work/Unfinished"
 cp -R "$work/Class/bad" "$work/Unfinished/ann"
 mv "$work/Out/assistants/ann/Lab2A-1.json" "$work"
-expect 1 "their record is missing" "${one[@]}" "$work/Unfinished/ann" --to "$work/Out"
+expect 1 "cannot be made again, because it does not build" "${one[@]}" "$work/Unfinished/ann" --to "$work/Out"
 mv "$work/Lab2A-1.json" "$work/Out/assistants/ann"
 holds "also without their record" diff -r "$work/First" "$work/Out"
 expect 0 "students/ann/Lab2A-2.html" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out" --attempt 2

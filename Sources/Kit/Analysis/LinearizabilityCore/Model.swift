@@ -33,7 +33,7 @@ public protocol Model: Sendable {
     func textOperation(_ input: Input, _ output: Output?) -> TextOperation?
 
     /// Describes an operation, for example as `get("x") → "ab"`, or as `get("x") → ?` if it is open. Reports take a
-    /// final arrow in an open operation for its missing result, so put any other arrow in parentheses or quotes.
+    /// final arrow in an open operation for its missing result, so put any other arrow in parentheses or double quotes.
     func describe(_ input: Input, _ output: Output?) -> String
 
     /// Describes the state that contradicts a response, for example as `the value is 3`. Shorten a long state to the

@@ -28,10 +28,10 @@ struct CheckoffFolder {
             let files: [String] = ["students", "assistants"].flatMap {
                 FileManager.default.subpaths(atPath: "\(options.out)/\($0)") ?? []
             }
-            guard !files.contains(where: { $0.hasSuffix(".html") }) else {
+            guard !files.contains(where: { $0.hasSuffix(".html") || $0.hasSuffix(".json") }) else {
                 throw Problem(
-                    "\(file) is missing, and the pages in this folder were made with it. Restore it, or name another "
-                        + "folder with --to.")
+                    "\(file) is missing, and this folder's pages and records were made with it. Restore it, or name "
+                        + "another folder with --to.")
             }
             let text: String =
                 "# With this seed and a submission, labs checkoff finds the answers. Keep it from students.\n"
@@ -110,8 +110,8 @@ struct CheckoffFolder {
             texts[questions[index]] = CheckoffPage.forStudent(exercise, heading)
             texts[answers[index]] = CheckoffPage.forAssistant(exercise, heading)
         }
-        if let record = try record(of: student), !record.lines.isEmpty {
-            return try restore(record, of: student, from: texts, lack: texts.isEmpty ? result.lack : nil)
+        if let record = try record(of: student), !record.lines.isEmpty, record.pages != nil {
+            return try restore(record, of: student, from: texts, lack: result.lack)
         }
         var record: CheckoffRecord = CheckoffRecord(
             submission: submission, settings: result.isFinal ? settings : nil,
@@ -120,7 +120,7 @@ struct CheckoffFolder {
         for page in questions + answers {
             guard let old = Self.page(at: page), old != texts[page].map({ Data($0.utf8) }) else { continue }
             record.problem =
-                "its pages are kept, but their record is missing, and this submission, kit and options make others."
+                "its pages are kept, but cannot be made again, because \(Self.cause(texts[page], result.lack))"
             return record
         }
         for (page, text) in texts.sorted(by: { $0.key < $1.key }) { try Self.write(text, to: page) }
@@ -131,7 +131,7 @@ struct CheckoffFolder {
     }
 
     /// Writes each lost page whose new text is the old one.
-    /// - Parameter lack: why there are no new texts.
+    /// - Parameter lack: why an exercise has no new text.
     private func restore(_ record: CheckoffRecord, of student: String, from texts: [String: String], lack: String?)
         throws -> CheckoffRecord
     {
@@ -140,12 +140,17 @@ struct CheckoffFolder {
             try Self.write(text, to: page)
         }
         var record: CheckoffRecord = record
-        let cause: String = lack ?? "the new page does not match its record"
         record.problem = lostPages(of: student, record).first.map {
-            "\($0) is lost, and was not made again, because \(cause)\(cause.hasSuffix(".") ? "" : ".") "
+            "\($0) is lost, and was not made again, because \(Self.cause(texts[$0], lack)) "
                 + "The original settings were \(record.settings ?? "not recorded")."
         }
         return record
+    }
+
+    /// Why a page was not made again, as the end of a sentence.
+    private static func cause(_ newText: String?, _ lack: String?) -> String {
+        guard newText == nil, let lack else { return "this submission, kit and options give another page." }
+        return lack.hasSuffix(".") ? lack : lack + "."
     }
 
     private static func digest(of text: String) -> String {

@@ -61,15 +61,17 @@ rm "$work"/Out/*/ann/*.html
 expect 1 "is lost, and was not made again" env LAB_PROFILE='standard 1' "${one[@]}" "$work/Class/ann" --to "$work/Out"
 holds "other settings put nothing else in the place of lost pages" \
     test -z "$(diff -rq "$work/First" "$work/Out" | grep -vF "Only in $work/First")"
+sed -i '/"pages"/,/]/d' "$work/Out/assistants/ann/Lab2A-1.json"
+expect 1 "its record is too old" env LAB_PROFILE='standard 1' "${one[@]}" "$work/Class/ann" --to "$work/Out"
 cp -R "$work/First/." "$work/Out"
 echo "// A later version." >>"$work/Class/ann/Lab2Raft/Log.swift"
 tar -czf "$work/ann.tar.gz" -C "$work/Class" ann
-expect 1 "its pages are of another version" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out"
+expect 1 "its pages were made from another version" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out"
 holds "and they are kept" diff -r "$work/First" "$work/Out"
 mkdir "$work/Unfinished"
 cp -R "$work/Class/bad" "$work/Unfinished/ann"
 mv "$work/Out/assistants/ann/Lab2A-1.json" "$work"
-expect 1 "cannot be made again, because it does not build" "${one[@]}" "$work/Unfinished/ann" --to "$work/Out"
+expect 1 "The record was not made again, because it does not build" "${one[@]}" "$work/Unfinished/ann" --to "$work/Out"
 mv "$work/Lab2A-1.json" "$work/Out/assistants/ann"
 holds "also without their record" diff -r "$work/First" "$work/Out"
 expect 0 "students/ann/Lab2A-2.html" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out" --attempt 2

@@ -73,10 +73,14 @@ struct CheckoffFolder {
             return record.submission == submission && record.settings == settings ? record : nil
         }
         let lost: String? = lostPages(of: student, record).first
-        guard record.submission != submission else { return lost == nil ? record : nil }
-        record.problem =
-            lost.map { "\($0) is lost, and only the earlier version of the submission can make it again." }
-            ?? "its pages are of another version of the submission, and are kept."
+        if record.submission != submission {
+            record.problem =
+                lost.map { "\($0) is lost, and only the earlier version of the submission can make it again." }
+                ?? "its pages were made from another version of the submission, and are kept."
+        } else if let lost {
+            guard record.pages == nil else { return nil }
+            record.problem = "\(lost) is lost, and its record is too old to show whether a new page is the same."
+        }
         return record
     }
 
@@ -110,7 +114,7 @@ struct CheckoffFolder {
             texts[questions[index]] = CheckoffPage.forStudent(exercise, heading)
             texts[answers[index]] = CheckoffPage.forAssistant(exercise, heading)
         }
-        if let record = try record(of: student), !record.lines.isEmpty, record.pages != nil {
+        if let record = try record(of: student), !record.lines.isEmpty {
             return try restore(record, of: student, from: texts, lack: result.lack)
         }
         var record: CheckoffRecord = CheckoffRecord(
@@ -120,7 +124,8 @@ struct CheckoffFolder {
         for page in questions + answers {
             guard let old = Self.page(at: page), old != texts[page].map({ Data($0.utf8) }) else { continue }
             record.problem =
-                "its pages are kept, but cannot be made again, because \(Self.cause(texts[page], result.lack))"
+                "its pages are kept, but their record \(file) is lost. The record was not made again, because "
+                + Self.cause(texts[page], result.lack)
             return record
         }
         for (page, text) in texts.sorted(by: { $0.key < $1.key }) { try Self.write(text, to: page) }
@@ -149,7 +154,7 @@ struct CheckoffFolder {
 
     /// Why a page was not made again, as the end of a sentence.
     private static func cause(_ newText: String?, _ lack: String?) -> String {
-        guard newText == nil, let lack else { return "this submission, kit and options give another page." }
+        guard newText == nil, let lack else { return "this submission, kit and options give a different page." }
         return lack.hasSuffix(".") ? lack : lack + "."
     }
 

@@ -32,8 +32,8 @@ public protocol Model: Sendable {
     /// agree with `step`. Otherwise it returns nil, which is the default.
     func textOperation(_ input: Input, _ output: Output?) -> TextOperation?
 
-    /// Describes an operation, for example as `get("x") → "ab"`, or as `get("x") → ?` if it is open. Reports take a
-    /// final arrow in an open operation for its missing result, so put any other arrow in parentheses or double quotes.
+    /// Describes an operation, for example as `get("x") → "ab"`, or as `get("x") → ?` if it is open. Reports drop the
+    /// last arrow of an open operation and the text after it. To keep an arrow, put it in parentheses or double quotes.
     func describe(_ input: Input, _ output: Output?) -> String
 
     /// Describes the state that contradicts a response, for example as `the value is 3`. Shorten a long state to the

@@ -66,7 +66,8 @@ package final class Supervisor: LifecycleObserver, StepObserver {
         guard count < Self.mostRefusals else {
             return reportRefusal(
                 by: machine,
-                "it stopped itself after \(count) restarts in a row, before it had served for a second (\(reason))")
+                "it stopped itself after \(count) restarts in a row (\(reason)), "
+                    + "each time before it had served for one second")
         }
         // A refusal is not the crash that caused it.
         if refuses { working[machine] = nil }

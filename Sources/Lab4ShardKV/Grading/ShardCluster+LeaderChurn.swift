@@ -35,10 +35,6 @@ extension ShardCluster {
         }
     }
 
-    /// The former name of `runLeaderChurn(turns:)`.
-    @available(*, deprecated, renamed: "runLeaderChurn(turns:)")
-    public func runSuccessions(turns: Int) async throws { try await runLeaderChurn(turns: turns) }
-
     /// Requests a configuration in which a group gains or loses shards.
     private func reconfigure(_ group: Int, by administrators: BackgroundClients<Administrator<MasterClerk>>) {
         let latest = master.configurations.log.latest

@@ -42,8 +42,4 @@ extension MasterCluster {
                 leader? Does a server that is elected again submit the retried request to Raft?
                 """)
     }
-
-    /// The former name of `runLeaderChurn(elections:)`.
-    @available(*, deprecated, renamed: "runLeaderChurn(elections:)")
-    public func runSuccession(elections: Int) async throws { try await runLeaderChurn(elections: elections) }
 }

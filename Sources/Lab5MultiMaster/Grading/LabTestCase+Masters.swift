@@ -22,18 +22,6 @@ extension LabTestCase {
             points: points,
             timeLimit: timeLimit, file: file, line: line, body)
     }
-
-    /// A deprecated overload that labels `hasFaultProfile` as `hasWeather`.
-    @available(*, deprecated, renamed: "masters(_:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)")
-    public func masters<Master: MasterPeer>(
-        _ master: Master.Type, isUnreliable: Bool = false, hasWeather: Bool, points: Int,
-        timeLimit: Duration = .seconds(120), file: StaticString = #filePath, line: UInt = #line,
-        _ body: @escaping @Sendable (MultiMasterCluster<Master>) async throws -> Void
-    ) {
-        self.masters(
-            master, isUnreliable: isUnreliable, hasFaultProfile: hasWeather, points: points, timeLimit: timeLimit,
-            file: file, line: line, body)
-    }
 }
 
 extension MultiMasterCluster: Cluster {

@@ -25,18 +25,6 @@ extension LabTestCase {
             PaxosCluster<Server, Clerk>.self, .init(servers: servers, hasFaultProfile: hasFaultProfile),
             isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, file: file, line: line, body)
     }
-
-    /// A deprecated overload that labels `hasFaultProfile` as `hasWeather`.
-    @available(*, deprecated, renamed: "paxos(_:_:servers:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)")
-    public func paxos<Server: PaxosPeer, Clerk: PaxosClerk>(
-        _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, isUnreliable: Bool = false,
-        hasWeather: Bool, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
-        line: UInt = #line, _ body: @escaping @Sendable (PaxosCluster<Server, Clerk>) async throws -> Void
-    ) {
-        self.paxos(
-            server, clerk, servers: servers, isUnreliable: isUnreliable, hasFaultProfile: hasWeather, points: points,
-            timeLimit: timeLimit, file: file, line: line, body)
-    }
 }
 
 extension PaxosCluster: Cluster {

@@ -33,22 +33,6 @@ extension LabTestCase {
             isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, mistake: mistake, file: file, line: line,
             body)
     }
-
-    /// The former spelling, in which `hasFaultProfile` had another label.
-    @available(
-        *, deprecated,
-        renamed: "reads(_:_:servers:clockError:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)"
-    )
-    public func reads<Server: ReadPeer, Clerk: ReadClerk>(
-        _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 5, clockError: Double = 0.05,
-        isUnreliable: Bool = false, hasWeather: Bool, points: Int, timeLimit: Duration = .seconds(120),
-        file: StaticString = #filePath, line: UInt = #line,
-        _ body: @escaping @Sendable (ReadCluster<Server, Clerk>) async throws -> Void
-    ) {
-        self.reads(
-            server, clerk, servers: servers, clockError: clockError, isUnreliable: isUnreliable,
-            hasFaultProfile: hasWeather, points: points, timeLimit: timeLimit, file: file, line: line, body)
-    }
 }
 
 extension ReadCluster: Cluster {

@@ -29,21 +29,6 @@ extension LabTestCase {
             .init(servers: servers, first: first, learners: learners, hasFaultProfile: hasFaultProfile), points: points,
             timeLimit: timeLimit, mistake: mistake, file: file, line: line, body)
     }
-
-    /// A deprecated overload that labels `hasFaultProfile` as `hasWeather`.
-    @available(
-        *, deprecated, renamed: "members(_:servers:first:learners:hasFaultProfile:points:timeLimit:file:line:_:)"
-    )
-    public func members<Server: MemberPeer>(
-        _ server: Server.Type, servers: Int, first: Voters = .majority([0, 1, 2]), learners: [Int] = [],
-        hasWeather: Bool, points: Int, timeLimit: Duration = .seconds(120), file: StaticString = #filePath,
-        line: UInt = #line,
-        _ body: @escaping @Sendable (MemberCluster<Server>) async throws -> Void
-    ) {
-        self.members(
-            server, servers: servers, first: first, learners: learners, hasFaultProfile: hasWeather, points: points,
-            timeLimit: timeLimit, file: file, line: line, body)
-    }
 }
 
 extension MemberCluster: Cluster {

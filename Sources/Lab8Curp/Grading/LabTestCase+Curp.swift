@@ -33,22 +33,6 @@ extension LabTestCase {
             isUnreliable: isUnreliable, points: points, timeLimit: timeLimit, mistake: mistake, file: file, line: line,
             body)
     }
-
-    /// A deprecated overload that labels `hasFaultProfile` as `hasWeather`.
-    @available(
-        *, deprecated,
-        renamed: "curp(_:_:servers:members:maxRaftState:isUnreliable:hasFaultProfile:points:timeLimit:file:line:_:)"
-    )
-    public func curp<Server: CurpPeer, Clerk: CurpClerk>(
-        _ server: Server.Type, _ clerk: Clerk.Type, servers: Int = 3, members: Int? = nil, maxRaftState: Int? = nil,
-        isUnreliable: Bool = false, hasWeather: Bool, points: Int, timeLimit: Duration = .seconds(120),
-        file: StaticString = #filePath, line: UInt = #line,
-        _ body: @escaping @Sendable (CurpCluster<Server, Clerk>) async throws -> Void
-    ) {
-        self.curp(
-            server, clerk, servers: servers, members: members, maxRaftState: maxRaftState, isUnreliable: isUnreliable,
-            hasFaultProfile: hasWeather, points: points, timeLimit: timeLimit, file: file, line: line, body)
-    }
 }
 
 extension CurpCluster: Cluster {

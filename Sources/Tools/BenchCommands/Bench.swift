@@ -4,7 +4,7 @@ import Foundation
 /// are. Figures are medians.
 func bench(_ arguments: inout Arguments) throws {
     let graders = try arguments.option("--graders")
-    let json = try arguments.option("--json") ?? jsonFile(namedBy: "BENCH_JSON")
+    let json = try arguments.option("--json")
     let lab = try arguments.option("--lab")
     let html = try arguments.option("--html")
     let isFloorOnly = arguments.flag("--floor")

@@ -13,23 +13,25 @@ private func realHistories() throws -> [Figure] {
         print("note: there is no \(path), so no real histories are checked.")
         return []
     }
-    let registers = try files(in: path + "/etcd").map { (name: $0.name, history: try JepsenRegisterLog.read($0.text)) }
-    let stores = try files(in: path + "/kv").map { (name: $0.name, history: try JepsenKeyValueLog.read($0.text)) }
-    let each = try registers.map { try checking($0.name, $0.history, CompareAndSetRegister()) }
+    let each: [Figure] = try histories(in: path + "/etcd").compactMap { name, content in
+        guard case .registers(let history, let model) = content else { return nil }
+        return try checking(name, history, model)
+    }
     let all = Figure(name: "check \(each.count) histories of etcd", value: each.reduce(0) { $0 + $1.value }, unit: "ms")
     let slowest = each.max { $0.value < $1.value }
     return try [all] + (slowest.map { [$0] } ?? [])
-        + stores.flatMap { store in
-            [
-                try checking(store.name, store.history, KeyValueModel()),
-                try checking("\(store.name), no hints but the keys", store.history, Plain()),
+        + histories(in: path + "/kv").flatMap { name, content -> [Figure] in
+            guard case .keyValue(let history) = content else { return [] }
+            return [
+                try checking(name, history, KeyValueModel()),
+                try checking("\(name), no hints but the keys", history, Plain()),
             ]
         }
 }
 
-private func files(in folder: String) throws -> [(name: String, text: String)] {
+private func histories(in folder: String) throws -> [(name: String, content: ParsedHistory.Content)] {
     try FileManager.default.contentsOfDirectory(atPath: folder).sorted().map { name in
-        (name, try String(contentsOfFile: folder + "/" + name, encoding: .utf8))
+        (name, try ParsedHistory(Array(Data(contentsOf: URL(filePath: "\(folder)/\(name)")))).content)
     }
 }
 

@@ -62,7 +62,7 @@ struct CheckOptions {
 
     private static func reading(_ arguments: inout Arguments) throws -> ReadingOptions {
         var reading = ReadingOptions()
-        reading.expectedModel = try arguments.choice("--model")
+        reading.model = try arguments.choice("--model")
         reading.keys = try arguments.choice("--keys")
         reading.nilReads = try arguments.choice("--nil-reads") ?? .value
         guard let initial = try arguments.option("--initial") else { return reading }

@@ -135,7 +135,7 @@ struct CheckedFile: Encodable {
     }
 
     private mutating func checkOperations(_ options: CheckOptions, _ page: URL?) throws {
-        let parsed = try AnyHistory(try Self.content(of: file, options.reading.limits), options: options.reading)
+        let parsed = try ParsedHistory(try Self.content(of: file, options.reading.limits), options: options.reading)
         model = parsed.model?.rawValue
         timeScale = parsed.times.size == 1 ? nil : parsed.times.size
         skipped = parsed.skipped

@@ -12,10 +12,3 @@ package func writeJSON(_ value: some Encodable, to path: String?) throws {
         throw CommandError("--json \(path) can't be written: \(error.localizedDescription)")
     }
 }
-
-/// The file that a deprecated environment variable names in place of `--json FILE`.
-package func jsonFile(namedBy variable: String) -> String? {
-    guard let path = ProcessInfo.processInfo.environment[variable], !path.isEmpty else { return nil }
-    note("note: \(variable) is deprecated; write JSON=FILE for make, or --json FILE for labs.")
-    return path
-}

@@ -3,7 +3,7 @@ import RunRecord
 
 extension Grader {
     /// Runs one test for the sake of its report.
-    /// - Returns: nil if the program sent no summary that this kit can read.
+    /// - Returns: nil if the program ended before it sent a summary.
     package func summary(of test: String, environment: [String: String]) throws -> TestSummary? {
         let folder: TemporaryFolder = try TemporaryFolder()
         defer { folder.remove() }
@@ -15,10 +15,5 @@ extension Grader {
             case .summary(let summary)? = try? JSONDecoder().decode(GraderMessage.self, from: line)
         else { return nil }
         return summary
-    }
-
-    /// What to say if the program has results, but no summary.
-    package var rebuildAdvice: String {
-        "note: \(bundle) gave only results. If another version of the kit built it, rebuild it to see the reports."
     }
 }

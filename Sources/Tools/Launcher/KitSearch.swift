@@ -9,8 +9,6 @@ struct KitSearch {
     /// Submissions. A kit inside one is a student's copy, whose manifest and graders must not be trusted.
     var avoiding: [String] = []
 
-    /// The possible folders of the command-line tools' sources. Some released kits use the second.
-    static let toolFolders: [String] = ["Sources/Tools", "Sources/labs"]
     /// The path of this program.
     static let program: String = resolved(Bundle.main.executablePath ?? CommandLine.arguments[0])
     /// The folder above `bin`, if this program is installed.
@@ -76,7 +74,7 @@ struct KitSearch {
 
     private static func isKit(_ folder: String) -> Bool {
         func has(_ path: String) -> Bool { FileManager.default.fileExists(atPath: "\(folder)/\(path)") }
-        return has("Package.swift") && toolFolders.contains { has("\($0)/Launcher") }
+        return has("Package.swift") && has("Sources/Tools/Launcher")
     }
 
     private static func resolved(_ path: String) -> String { URL(fileURLWithPath: path).resolvingSymlinksInPath().path }

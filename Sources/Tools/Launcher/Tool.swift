@@ -89,11 +89,11 @@ extension Tool {
     /// The concatenated sources of the tools. Comparing them takes milliseconds; asking SwiftPM takes seconds.
     private static func sources(of kit: String) -> Data {
         let files = FileManager.default
-        let paths = (["Sources/Kit"] + KitSearch.toolFolders).flatMap { folder in
+        let paths = ["Sources/Kit", "Sources/Tools"].flatMap { folder in
             (files.subpaths(atPath: "\(kit)/\(folder)") ?? []).map { "\(folder)/\($0)" }
         }
-        // No tool is built from these folders, and some releases and installed kits omit them.
-        .filter { !["Sources/Tools/Mutator/", "Sources/Tools/DeprecatedNames/"].contains(where: $0.hasPrefix) }
+        // No tool is built from this folder, and some releases omit it.
+        .filter { !$0.hasPrefix("Sources/Tools/Mutator/") }
         let suffixes = [".swift", ".c", ".h", ".js", ".css", ".html"]
         return (["Package.swift"] + paths.filter { suffixes.contains(where: $0.hasSuffix) }.sorted())
             .reduce(into: Data()) { $0 += Data("\0\($1)\0".utf8) + (files.contents(atPath: "\(kit)/\($1)") ?? Data()) }

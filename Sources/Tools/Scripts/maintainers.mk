@@ -5,7 +5,6 @@ PART_FOLDERS = $(foreach track,Lab MIT,$(wildcard Tests/$(track)*/$(patsubst $(t
 FOLDERS = $(sort $(notdir $(patsubst %/,%,$(dir $(PART_FOLDERS)))))
 # A file for the table as data.
 JSON ?=
-# BENCH_JSON and ZOO_JSON are deprecated forms of JSON. Make exports them, and labs reads them.
 
 REFERENCE = LAB_ONLY= LAB_SOLUTION=reference
 # The recipes below expect the native build system's layout. Naming the tracks leaves out the kit's own tests.
@@ -140,7 +139,7 @@ toolchains: check-lab
 	Tests/Project/Builds/toolchains.sh $(LAB)
 
 # The labs' bugs, or a folder of your own.
-ZOO ?= $(wildcard $(FOLDERS:%=Tests/%/Bugs) $(FOLDERS:%=Sources/%/BugZoo))
+ZOO ?= $(wildcard $(FOLDERS:%=Tests/%/Bugs))
 
 .PHONY: zoo
 zoo:
@@ -149,7 +148,7 @@ zoo:
 	    $(if $(HARM),--harm) $(JSON:%=--json '%')
 
 # The labs' correct alternatives, which must pass with many seeds.
-RIGHT ?= $(wildcard $(FOLDERS:%=Tests/%/Alternatives) $(FOLDERS:%=Sources/%/RightSolutions))
+RIGHT ?= $(wildcard $(FOLDERS:%=Tests/%/Alternatives))
 
 # With fewer than ten seeds, optimising an alternative takes longer than it saves.
 .PHONY: right

@@ -47,24 +47,4 @@ final class DeclarationTests: XCTestCase {
         let names = Variable.all.map { String($0.example.prefix { $0 != "=" }) }
         XCTAssertEqual(names.filter { !source.contains("\"\($0)\"") }, [])
     }
-
-    /// Scripts written against a release depend on these commands and options. Only add to the lists.
-    func testReleasedCommandsAndOptionsAreStillDeclared() {
-        func words(_ text: String) -> Set<String> { Set(text.split(whereSeparator: \.isWhitespace).map(String.init)) }
-        let commands = words(
-            """
-            bench cheats check compare determinism grade instructions merge mutants release replay shrink soak watch
-            why zoo
-            """)
-        let options = words(
-            """
-            --afresh --allow --around --budget --build-seconds --class --floor --format --from --graders --help
-            --hidden --hidden-tells --home --html --index --isolate --jobs --json --lab --last --levels --list
-            --minutes --model --only --out --pairs --perfetto --points-by-rate --quick --release --require-sandbox
-            --seed --seeds --seeds-file --server --shard --shiviz --shrink --solution --strict --term --text --to
-            --trace --unexplained --with --without-screen --write
-            """)
-        XCTAssertEqual(commands.subtracting(Command.all.map(\.name)), [])
-        XCTAssertEqual(options.subtracting((Command.all.flatMap(\.options) + Command.common).map(\.name)), [])
-    }
 }

@@ -70,14 +70,14 @@ final class InvocationTests: XCTestCase {
         XCTAssertEqual(kit, "course")
     }
 
-    func testCompletionOffersEveryCommandAndNoDeprecatedOption() throws {
+    func testCompletionOffersEveryCommandAndOption() throws {
         for shell in ["bash", "zsh"] {
             let lines = try printed("completion", shell).components(separatedBy: "\n")
             for command in Command.all {
                 let branch = try XCTUnwrap(lines.first { $0.contains(" \(command.name)) choices=") }, command.name)
                 let offered = branch.split { " \"".contains($0) }.map(String.init)
                 for option in command.options {
-                    XCTAssertEqual(offered.contains(option.name), option.help != nil, "\(command.name) \(option.name)")
+                    XCTAssert(offered.contains(option.name), "\(command.name) \(option.name)")
                 }
             }
         }

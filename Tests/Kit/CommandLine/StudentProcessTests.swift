@@ -239,7 +239,6 @@ final class StudentProcessTests: ProcessTestCase {
 
     func testWatchShowsReportEarlyAndRepeatsLastFailureFirst() throws {
         // Only seed 2 fails. The run of all seeds does not end until it is interrupted.
-        // Like the program of an older kit, this one gives only results.
         let script = #"""
             #!/bin/sh
             name=Lab2ATests.T/testB
@@ -248,7 +247,7 @@ final class StudentProcessTests: ProcessTestCase {
             if [ "$LAB_SEEDS" = 1 ]; then exit; fi
             echo '{"test":"'$name'","seed":2,"passed":false,"points":1,"virtualSeconds":1,"servers":1,"rpcs":1,' \
                 '"bytes":1,"commits":1,"digest":"","wallMilliseconds":1}' >>"$LAB_RESULTS"
-            if [ "$LAB_SEED" = 2 ]; then exit 1; fi
+            if [ "$LAB_SEED" = 2 ]; then echo "The report of seed 2."; exit 1; fi
             exec sleep 600
             """#
         try write(script, to: "mock.xctest")
@@ -264,10 +263,10 @@ final class StudentProcessTests: ProcessTestCase {
             while try count() < times, watch.isRunning, Date() < deadline { usleep(100_000) }
             XCTAssertEqual(try count(), times, text)
         }
-        try wait(for: "0 of 1 run passed.\nnote:", times: 1, in: "output")
+        try wait(for: "The report of seed 2.", times: 1, in: "output")
         try write("", to: "Labs/Another.swift")
         try wait(for: "seeds=7", times: 2, in: "calls")
-        try wait(for: "0 of 1 run passed.\nnote:", times: 2, in: "output")
+        try wait(for: "The report of seed 2.", times: 2, in: "output")
         XCTAssertEqual(
             try contents(of: "calls").split(separator: "\n"),
             ["seed= seeds=1", "seed= seeds=7", "seed=2 seeds=", "seed=2 seeds=", "seed= seeds=1", "seed= seeds=7"])

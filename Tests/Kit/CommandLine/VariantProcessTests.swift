@@ -25,11 +25,6 @@ final class VariantProcessTests: ProcessTestCase {
         try expect([labs, "zoo", "--check", "\(repository)/Tests/Project/Unfinished"] + folders, 0, " apply")
     }
 
-    func testFormerFolderNameIsStillAccepted() throws {
-        let command = ["--chdir", repository, labs, "zoo", "--check", "Sources/Lab8Curp/RightSolutions"]
-        try expect(command, 0, "Tests/Lab8Curp/Alternatives")
-    }
-
     func testAFolderWithoutVariantsIsRefused() throws {
         try expect([labs, "zoo", "nowhere"], 2, "nowhere holds no")
     }

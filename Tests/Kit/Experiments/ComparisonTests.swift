@@ -48,15 +48,6 @@ final class ComparisonTests: XCTestCase {
         XCTAssertEqual(Comparison(of: mine, with: other).findings.map(\.sentence), ["it waits."])
     }
 
-    func testAMetricThatWasLeftOutIsNotMissing() {
-        let other: Measured = Measured(by: yardstick, samples: ["commit": [10], "crowd": [20], "requests": [8]])
-        let mine: Measured = Measured(
-            by: yardstick.keeping { $0 == "requests" }, samples: ["crowd": [1000], "requests": [400]])
-        let comparison: Comparison = Comparison(of: mine, with: other.limited(to: mine.yardstick))
-        XCTAssertEqual(comparison.rows.map(\.name), ["requests"])
-        XCTAssertEqual(comparison.findings.map(\.sentence), ["too many."])
-    }
-
     func testMissingMetricCountsAsWorseWithoutExplanation() {
         let other = Measured(by: yardstick, samples: ["crowd": [20]])
         let mine = Measured(by: yardstick, samples: [:])

@@ -47,8 +47,8 @@ final class ByteComparisonTests: XCTestCase {
 
     func testRegisterValuesInFilesAreComparedAsBytes() throws {
         let text = "0 :invoke :write \"\(composed)\"\n0 :ok :write nil\n0 :invoke :read nil\n0 :ok :read "
-        XCTAssertEqual(try AnyHistory(text: text + #""\u00e9""#).isLinearizable(), true)
-        XCTAssertEqual(try AnyHistory(text: text + "\"\(decomposed)\"").isLinearizable(), false)
+        XCTAssertEqual(try ParsedHistory(text: text + #""\u00e9""#).isLinearizable(), true)
+        XCTAssertEqual(try ParsedHistory(text: text + "\"\(decomposed)\"").isLinearizable(), false)
     }
 
     private var get: KeyValueModel.Input { .get(key: "x") }

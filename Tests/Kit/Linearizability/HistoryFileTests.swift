@@ -3,43 +3,48 @@ import Linearizability
 import Sampling
 import XCTest
 
-/// History files round-trip, and invalid input is rejected with its line number.
+/// History files are read exactly, and invalid input is rejected with its line number.
 final class HistoryFileTests: XCTestCase {
-    private typealias StoreEntry = ClientOperation<KeyValueModel.Input, KeyValueModel.Output>
-    private typealias RegisterEntry = ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>
-
-    func testKeyValueHistoriesRoundTrip() throws {
-        let history = [
-            StoreEntry(client: 1, input: .get(key: "k \"\\/\n\u{2028}é"), output: .value(""), call: .min, end: 0),
-            StoreEntry(client: 2, input: .put(key: "", value: "</a>\r\n\u{0}"), output: .done, call: 3, end: 3),
-            StoreEntry(client: 3, input: .append(key: "x", value: "b"), output: nil, call: 4, end: nil),
-            StoreEntry(client: -4, input: .get(key: "x"), output: nil, call: .max, end: nil),
-        ]
-        let text = HistoryLines.write(history)
-        XCTAssertEqual(text.split(separator: "\n").count, 4)
-        guard case .keyValue(let read, times: .plain) = try HistoryFile(Data(text.utf8)) else { return XCTFail(text) }
-        XCTAssertEqual(HistoryLines.write(read), text)
-        XCTAssertEqual(read.map(\.input), history.map(\.input))
-        XCTAssertEqual(read.map(\.output), history.map(\.output))
-        XCTAssertEqual(read.map(\.call), history.map(\.call))
-        XCTAssertEqual(read.map(\.end), history.map(\.end))
-        XCTAssertEqual(read.map(\.client), history.map(\.client))
+    func testKeyValueLinesKeepEveryField() throws {
+        let text = #"""
+            {"client":1,"op":"get","key":"k \"\\/\n\u2028é","output":"","call":-9223372036854775808,"end":0}
+            {"client":2,"op":"put","key":"","value":"</a>\r\n\u0000","call":3,"end":3}
+            {"client":3,"op":"append","key":"x","value":"b","call":4}
+            {"client":-4,"op":"get","key":"x","call":9223372036854775807}
+            """#
+        guard case .keyValue(let read) = try ParsedHistory(text: text).content else { return XCTFail("no store") }
+        XCTAssertEqual(
+            read.map(\.input),
+            [
+                .get(key: "k \"\\/\n\u{2028}é"), .put(key: "", value: "</a>\r\n\u{0}"), .append(key: "x", value: "b"),
+                .get(key: "x"),
+            ])
+        XCTAssertEqual(read.map(\.output), [.value(""), .done, nil, nil])
+        XCTAssertEqual(read.map(\.call), [.min, 3, 4, .max])
+        XCTAssertEqual(read.map(\.end), [0, 3, nil, nil])
+        XCTAssertEqual(read.map(\.client), [1, 2, 3, -4])
     }
 
-    func testRegisterHistoriesRoundTrip() throws {
-        let history = [
-            RegisterEntry(client: 1, input: .read, output: .value(nil), call: 1, end: 2),
-            RegisterEntry(client: 1, input: .read, output: .value(.max), call: 3, end: 4),
-            RegisterEntry(client: 1, input: .write(.min), output: .done, call: 5, end: 6),
-            RegisterEntry(client: 1, input: .compareAndSet(old: 0, new: 1), output: .matched(false), call: 7, end: 8),
-            RegisterEntry(client: 1, input: .compareAndSet(old: 1, new: 0), output: nil, call: 9, end: nil),
-            RegisterEntry(client: 2, input: .read, output: nil, call: 9, end: nil),
-        ]
-        let text = HistoryLines.write(history)
-        guard case .register(let read, times: .plain) = try HistoryFile(Data(text.utf8)) else { return XCTFail(text) }
-        XCTAssertEqual(HistoryLines.write(read), text)
-        XCTAssertEqual(read.map(\.input), history.map(\.input))
-        XCTAssertEqual(read.map(\.output), history.map(\.output))
+    func testRegisterLinesKeepEveryField() throws {
+        let text = """
+            {"client":1,"op":"read","output":null,"call":1,"end":2}
+            {"client":1,"op":"read","output":9223372036854775807,"call":3,"end":4}
+            {"client":1,"op":"write","value":-9223372036854775808,"call":5,"end":6}
+            {"client":1,"op":"cas","old":0,"new":1,"output":false,"call":7,"end":8}
+            {"client":1,"op":"cas","old":1,"new":0,"call":9}
+            {"client":2,"op":"read","call":9}
+            """
+        guard case .registers(let read, let model) = try ParsedHistory(text: text).content else {
+            return XCTFail("no register")
+        }
+        func index(_ value: Int) throws -> Int { try XCTUnwrap(model.values.firstIndex(of: "\(value)")) }
+        XCTAssertEqual(
+            read.map(\.input.request),
+            try [
+                .read, .read, .write(index(.min)), .compareAndSet(old: index(0), new: index(1)),
+                .compareAndSet(old: index(1), new: index(0)), .read,
+            ])
+        XCTAssertEqual(read.map(\.output), try [.value(0), .value(index(.max)), .done, .matched(false), nil, nil])
     }
 
     func testCRLFAndBlankLinesAreAccepted() throws {
@@ -47,12 +52,9 @@ final class HistoryFileTests: XCTestCase {
             "", #"{"client": 1, "op": "write", "value": 3, "call": 1, "end": null}"#, "  ",
             #"{"client":2,"op":"read","output":3,"call":2,"end":4}"#, "",
         ]
-        let text = Data(lines.joined(separator: "\r\n").utf8)
-        guard case .register(let history, _) = try HistoryFile(text) else { return XCTFail("no register") }
-        XCTAssertEqual(history.map(\.end), [nil, 4])
+        XCTAssertEqual(try ParsedHistory(text: lines.joined(separator: "\r\n")).intervals, [[1, nil], [2, 4]])
         let log = "INFO  jepsen.util - 0\t:invoke\t:write\t4\r\nINFO  jepsen.util - 0\t:ok\t:write\t4\r\n"
-        guard case .register(let logged, times: .lines) = try HistoryFile(Data(log.utf8)) else { return XCTFail(log) }
-        XCTAssertEqual(logged.map(\.end), [2])
+        XCTAssertEqual(try ParsedHistory(text: log).intervals, [[1, 2]])
     }
 
     func testJepsenProcessNumbersBecomeClientIDs() throws {
@@ -62,7 +64,7 @@ final class HistoryFileTests: XCTestCase {
             {:process 3, :type :invoke, :f :get, :key "x", :value nil}
             {:process 0, :type :invoke, :f :get, :key "x", :value nil}
             """
-        guard case .keyValue(let history, _) = try HistoryFile(Data(log.utf8)) else { return XCTFail("no store") }
+        guard case .keyValue(let history) = try ParsedHistory(text: log).content else { return XCTFail("no store") }
         XCTAssertEqual(history.map(\.client), [3, 1, 0])
     }
 
@@ -104,7 +106,8 @@ final class HistoryFileTests: XCTestCase {
     func testAnEmptyFileIsAnEmptyHistoryOfAnyModel() throws {
         for text in ["", "\n \r\n"] {
             for model in [nil] + FileModel.allCases {
-                guard case .empty = try HistoryFile(Data(text.utf8), model: model) else { return XCTFail(text) }
+                let parsed = try ParsedHistory(text: text) { $0.model = model }
+                guard case .empty = parsed.content else { return XCTFail(text) }
             }
         }
     }
@@ -141,15 +144,9 @@ final class HistoryFileTests: XCTestCase {
         }
     }
 
-    func testHistoryFileRejectsKeyedAndNonIntegerRegisters() {
-        for value in ["[0 1]\n0 :ok :write [0 1]\n0 :invoke :read [0 nil]", "\"a\"", "nil"] {
-            assertRefused(Data("0 :invoke :write \(value)".utf8), 1, "ParsedHistory")
-        }
-    }
-
     private func assertReadOrRefused(_ bytes: [UInt8]) {
         do {
-            _ = try HistoryFile(Data(bytes))
+            _ = try ParsedHistory(bytes)
         } catch {
             let lines = 1 + bytes.count { $0 == 10 || $0 == 13 }
             XCTAssertTrue((1...lines).contains(error.line), "\(error)")
@@ -159,7 +156,7 @@ final class HistoryFileTests: XCTestCase {
 
     private func assertRefused(_ data: Data, _ line: Int, _ reason: String, model: FileModel? = nil) {
         let text = String(decoding: data.prefix(200), as: UTF8.self)
-        XCTAssertThrowsError(try HistoryFile(data, model: model), text) { error in
+        XCTAssertThrowsError(try ParsedHistory(Array(data), options: ReadingOptions(model: model)), text) { error in
             guard let error = error as? HistoryFileError else { return XCTFail("\(error): \(text)") }
             XCTAssertEqual(error.line, line, text)
             XCTAssertTrue(error.reason.contains(reason), "\(error.reason): \(text)")

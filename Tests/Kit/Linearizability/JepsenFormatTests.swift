@@ -22,7 +22,7 @@ final class JepsenFormatTests: XCTestCase {
         for seed in 0..<60 as Range<UInt64> {
             let (events, expected) = randomHistory(seed: seed)
             for (text, unrelated) in printed(events) {
-                let parsed = try AnyHistory(text: text)
+                let parsed = try ParsedHistory(text: text)
                 XCTAssertEqual(parsed.descriptions, expected.map(\.text), text)
                 XCTAssertEqual(precedence(parsed.intervals), precedence(expected.map(\.interval)), text)
                 XCTAssertEqual(parsed.skipped.nemesisOperations, events.count { $0.process == ":nemesis" }, text)
@@ -37,7 +37,7 @@ final class JepsenFormatTests: XCTestCase {
         let utf16 = ("\u{feff}" + text).utf16.map { [UInt8($0 & 0xff), UInt8($0 >> 8)] }
         let texts = ["\u{feff}" + text, text.replacing("\n", with: "\r\n"), text.replacing("\n", with: "\r")]
         for bytes in texts.map({ Array($0.utf8) }) + [utf16.flatMap { $0 }, utf16.flatMap { $0.reversed() }] {
-            let parsed = try AnyHistory(bytes, options: ReadingOptions())
+            let parsed = try ParsedHistory(bytes, options: ReadingOptions())
             XCTAssertEqual(parsed.descriptions, expected.map(\.text))
             XCTAssertEqual(parsed.intervals, expected.map { $0.interval.map { $0.map { $0 + 2 } } })
         }

@@ -21,7 +21,7 @@ final class JepsenSemanticsTests: XCTestCase {
         XCTAssertEqual(try verdict(start + read("[1 7]") + read("[\"1\" 6]") + read("[2 nil]")), true)
         XCTAssertEqual(try verdict(start + read("[1 6]")), false)
         XCTAssertEqual(try verdict(start + done("cas", "[1 7 8]") + read("[1 8]")), true)
-        XCTAssertEqual(try AnyHistory(text: done("append", "[:k 3]")).descriptions, [#"append(:k, "3")"#])
+        XCTAssertEqual(try ParsedHistory(text: done("append", "[:k 3]")).descriptions, [#"append(:k, "3")"#])
     }
 
     func testAmbiguousPairErrorSuggestsKeysOption() throws {
@@ -36,7 +36,7 @@ final class JepsenSemanticsTests: XCTestCase {
 
     func testAKeyFieldNamesTheRegister() throws {
         let write = #"{"process":0,"type":":invoke","f":":write","key":"a","value":[1,2]}"#
-        XCTAssertEqual(try AnyHistory(text: write).descriptions, [#"write(key "a", [1 2]) → ?"#])
+        XCTAssertEqual(try ParsedHistory(text: write).descriptions, [#"write(key "a", [1 2]) → ?"#])
         assertRefused(write + "\n" + #"{"process":1,"type":"invoke","f":"write","value":1}"#, at: 2, "has no key")
     }
 
@@ -45,7 +45,7 @@ final class JepsenSemanticsTests: XCTestCase {
         XCTAssertEqual(try hint(read("0"))?.contains("--initial"), true)
         XCTAssertEqual(try verdict(read("0") + done("write", "0") + read("0")) { try $0.setInitialValue("0") }, true)
         XCTAssertEqual(try verdict(read("nil")) { try $0.setInitialValue("0") }, false)
-        XCTAssertThrowsError(try AnyHistory(text: "") { try $0.setInitialValue("0 1") })
+        XCTAssertThrowsError(try ParsedHistory(text: "") { try $0.setInitialValue("0 1") })
         let lost = done("write", "1") + read("nil")
         XCTAssertEqual(try hint(lost)?.contains("--nil-reads unknown"), true)
         XCTAssertEqual(try verdict(lost) { $0.nilReads = .unknown }, true)
@@ -56,7 +56,7 @@ final class JepsenSemanticsTests: XCTestCase {
         func warnings(lastTime: Int) throws -> [String] {
             let events = [("invoke", 1), ("ok", 5), ("invoke", lastTime)]
             let maps = events.map { "{:process 0 :type :\($0) :f :read :value nil :time \($1)}\n" }
-            return try AnyHistory(text: maps.joined()).warnings
+            return try ParsedHistory(text: maps.joined()).warnings
         }
         XCTAssertEqual(try warnings(lastTime: 5), [])
         XCTAssertEqual(try warnings(lastTime: 4).first?.hasPrefix("The time on line 3 is earlier"), true)
@@ -84,11 +84,11 @@ final class JepsenSemanticsTests: XCTestCase {
 
     private func verdict(_ text: String, _ configure: (inout ReadingOptions) throws -> Void = { _ in }) throws -> Bool?
     {
-        try AnyHistory(text: text, configure).isLinearizable()
+        try ParsedHistory(text: text, configure).isLinearizable()
     }
 
     private func hint(_ text: String) throws -> String? {
-        guard case .registers(let history, let model) = try AnyHistory(text: text).content,
+        guard case .registers(let history, let model) = try ParsedHistory(text: text).content,
             case .notLinearizable(let evidence) = try check(history, model)
         else { return "there is no violation" }
         return model.hint(forCore: evidence.core, of: history)

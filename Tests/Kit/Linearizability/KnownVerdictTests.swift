@@ -16,10 +16,11 @@ final class KnownVerdictTests: XCTestCase {
         XCTAssertGreaterThan(known.count, 0)
         for (name, expected) in known.sorted(by: { $0.key < $1.key }) {
             let text = try String(contentsOf: folder.appendingPathComponent(name), encoding: .utf8)
-            if expected.model == "key-value" {
-                try check(JepsenKeyValueLog.read(text), KeyValueModel(), name, expected.linearizable)
-            } else {
-                try check(JepsenRegisterLog.read(text), CompareAndSetRegister(), name, expected.linearizable)
+            switch try ParsedHistory(text: text).content {
+            case .keyValue(let history): try check(history, KeyValueModel(), name, expected.linearizable)
+            case .registers(let history, let model): try check(history, model, name, expected.linearizable)
+            case .empty: XCTAssertTrue(expected.linearizable, name)
+            default: XCTFail("\(name) is not a history of \(expected.model)")
             }
         }
     }
@@ -43,7 +44,7 @@ final class KnownVerdictTests: XCTestCase {
         XCTAssertGreaterThan(names.count, 0)
         for name in names {
             let bytes = Array(try Data(contentsOf: folder.appendingPathComponent(name)))
-            let parsed = try AnyHistory(bytes, options: ReadingOptions())
+            let parsed = try ParsedHistory(bytes, options: ReadingOptions())
             XCTAssertEqual(try parsed.isLinearizable(), expected(name), name)
         }
     }

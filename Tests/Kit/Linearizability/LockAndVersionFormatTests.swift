@@ -8,7 +8,7 @@ final class LockAndVersionFormatTests: XCTestCase {
     }
 
     func testVersionedOperationsAreParsedFromJSONLines() throws {
-        let parsed = try AnyHistory(
+        let parsed = try ParsedHistory(
             text: line("versioned-put", #""key":"x","value":"a","version":0,"output":"maybe""#)
                 + line("versioned-get", #""key":"x","output":null"#, at: 3)
                 + line("versioned-put", #""key":"x","value":"b","version":0,"output":"wrong-version""#, at: 5)
@@ -57,24 +57,24 @@ final class LockAndVersionFormatTests: XCTestCase {
         let get = "1 :invoke :versioned-get"
         let single = "0 :invoke :versioned-put [7 0]\n0 :info :versioned-put\n\(get) nil\n1 :ok :versioned-get [7 1]"
         XCTAssertEqual(
-            try AnyHistory(text: single).descriptions, [#"put("7", version 0) → ?"#, #"get() → "7", version 1"#])
+            try ParsedHistory(text: single).descriptions, [#"put("7", version 0) → ?"#, #"get() → "7", version 1"#])
         let keyed = "0 :invoke :versioned-put [5 [7 0]]\n\(get) [5 nil]\n1 :ok :versioned-get [5 [7 1]]"
         XCTAssertEqual(
-            try AnyHistory(text: keyed).descriptions, [#"put(5, "7", version 0) → ?"#, #"get(5) → "7", version 1"#])
+            try ParsedHistory(text: keyed).descriptions, [#"put(5, "7", version 0) → ?"#, #"get(5) → "7", version 1"#])
     }
 
     func testJepsenLockEventsAreParsed() throws {
-        func history(_ release: String) throws -> AnyHistory {
+        func history(_ release: String) throws -> ParsedHistory {
             let events = [(0, "acquire", "ok"), (0, "release", release), (1, "acquire", "ok")]
-            return try AnyHistory(
+            return try ParsedHistory(
                 text: events.map { "{:process \($0) :type :invoke :f :\($1)} {:process \($0) :type :\($2) :f :\($1)}" }
                     .joined())
         }
         XCTAssertEqual(try ["ok", "info", "fail"].map { try history($0).isLinearizable() }, [true, true, false])
-        let keyed = try AnyHistory(text: "0 :invoke :acquire [1 nil]\n1 :invoke :acquire [2 nil]")
+        let keyed = try ParsedHistory(text: "0 :invoke :acquire [1 nil]\n1 :invoke :acquire [2 nil]")
         XCTAssertEqual(keyed.descriptions, ["acquire(1) → ?", "acquire(2) → ?"])
         XCTAssertEqual(keyed.warnings, [])
-        XCTAssertEqual(try AnyHistory(text: "0 :invoke :acquire :a").warnings.count, 1)
+        XCTAssertEqual(try ParsedHistory(text: "0 :invoke :acquire :a").warnings.count, 1)
     }
 
     func testBadInputIsRefused() {
@@ -85,6 +85,5 @@ final class LockAndVersionFormatTests: XCTestCase {
         assertRefused(line("versioned-put", #""value":"a","version":-1,"output":"ok""#), at: 1, "at least 0")
         assertRefused(line("versioned-put", #""value":"a","version":0,"output":"ErrMaybe""#), at: 1, "or maybe")
         assertRefused("0 :invoke :acquire nil\n1 :invoke :read nil", at: 2, "the earlier ones are of lock")
-        XCTAssertThrowsError(try ParsedHistory(Array("0 :invoke :acquire nil".utf8)))
     }
 }

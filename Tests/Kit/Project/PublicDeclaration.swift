@@ -7,7 +7,7 @@ struct PublicDeclaration {
     /// The declaration without its body, on one line.
     private let head: String
 
-    /// The members and cases of a file's public types and extensions, except deprecated ones.
+    /// The members and cases of a file's public types and extensions.
     static func all(in source: String) -> [PublicDeclaration] {
         var found: [PublicDeclaration] = []
         var owner: String = ""
@@ -27,8 +27,7 @@ struct PublicDeclaration {
             var head: String = line
             let hasBody: Bool = line.contains(" func ") || line.contains(" init(")
             while hasBody, !head.hasSuffix("{"), !line.hasSuffix("}"), let next = lines.popFirst() { head += next }
-            // A multi-line attribute hides the doc comment from this parser. Only deprecation attributes are that long.
-            if !comment.isEmpty, !comment.contains(where: { $0.hasPrefix("@available") }) {
+            if !comment.isEmpty {
                 found.append(
                     PublicDeclaration(owner: owner, comment: comment.filter { !$0.hasPrefix("@") }, head: head))
             }

@@ -17,7 +17,7 @@ final class ScenarioPageTests: XCTestCase {
             }
             let rows: [String] = names.components(separatedBy: " ").flatMap { name -> [String] in
                 let named: [PublicDeclaration] = declarations[String(type), default: []].filter { $0.isNamed(name) }
-                XCTAssertFalse(named.isEmpty, "\(type).\(name) is not public, or is deprecated")
+                XCTAssertFalse(named.isEmpty, "\(type).\(name) is not public")
                 return named.map { "| `\($0.signature)` | \($0.explanation) |" }
             }
             return (["\(marker)", "| `\(type)` | |", "|---|---|"] + rows).joined(separator: "\n")

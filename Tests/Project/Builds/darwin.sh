@@ -63,9 +63,9 @@ check() {
         -enable-upcoming-feature NonisolatedNonsendingByDefault "${words[@]}"
 }
 
-# The project's build lacks the benchmarks and the deprecated names. These modules of the labs import Foundation or C.
+# The project's build lacks the benchmarks. These modules of the labs import Foundation or C.
 for module in labs Lab2Raft{Rules,Grading} Lab8CurpGrading \
-    $(sed -nE '/\.c[,)]/d; s/.*Row\("(\w+)".*/\1/p' Package.swift | grep -vxE "$linux_only|BenchCommands|DeprecatedNames"); do
+    $(sed -nE '/\.c[,)]/d; s/.*Row\("(\w+)".*/\1/p' Package.swift | grep -vxE "$linux_only|BenchCommands"); do
     holds "$module type-checks" check "$module"
 done
 printf '%s\n' 'import Foundation' '#if os(macOS)' 'let time = stat().st_mtim' '#endif' >"$work/Mistake.swift"

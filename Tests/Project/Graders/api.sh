@@ -1,30 +1,34 @@
 #!/usr/bin/env bash
-# api.sh DECLARATIONS: fails for each public declaration that is in no release and that no page names.
-# compatibility.sh writes the list of declarations. Sources/Docs/api.md states the rule.
+# Fails for each public declaration that no page shows or needs. Sources/Docs/api.md states the rule.
 set -euo pipefail
-declarations=$(realpath "${1:?usage: api.sh DECLARATIONS}")
 cd "$(dirname "$0")/../../.."
-if [ ! -s "$declarations" ]; then
-    echo "error: $declarations lists no declarations. Tests/Project/Graders/compatibility.sh writes it."
-    exit 2
-fi
-pages=(HANDOUT.md Sources/{Lab,MIT}*/HANDOUT.md Sources/Docs/{api,hidden-tests,scenarios,package,files,histories,mit}.md Sources/Kit/*/*/*.docc/*.md)
+. Tests/Project/Runner/expect.sh
+products=$project_scratch/debug
+mkdir "$work/graphs"
 
-# names LIST...: prints the names in lists of declarations, such as World.sleep.
-names() { sed -E 's/( \(static\))? \|.*//' "$@" | LC_ALL=C sort -u; }
+tools=$(dirname "$(readlink -f "$(command -v swift)")")
+target=$(swift -print-target-info | sed -n 's/.*"triple": "\(.*\)".*/\1/p' | head -n 1)
+maps=()
+for map in "$products"/C*.build/module.modulemap; do maps+=(-Xcc "-fmodule-map-file=$map"); done
+# A lab's other folders hold solutions, or belong to one of the kit's modules.
+modules=$(
+    grep -rlE --include='*.swift' '^ *(@\w+ )*(public|open) ' Sources/Kit Sources/*/{Grading,Rules} |
+        awk -F / '{ print $2 == "Kit" ? $4 : $2 $3 }' | sort -u
+)
+for module in $modules; do
+    "$tools/swift-symbolgraph-extract" -module-name "$module" -target "$target" -I "$products/Modules" "${maps[@]}" \
+        -module-cache-path "$products/ModuleCache" -skip-synthesized-members -output-dir "$work/graphs"
+done
 
+pages=(HANDOUT.md Sources/{Lab,MIT}*/*.md Sources/Docs/{api,hidden-tests,own-tests,scenarios,package,files,histories,mit}.md Sources/Kit/*/*/*.docc/*.md)
 # shellcheck disable=SC2016 # The backticks are those of Markdown.
-quoted=$(grep -ohE '`[^`]+`' "${pages[@]}" && sed -n '/^```swift/,/^```$/{s|//.*||;p;}' "${pages[@]}")
-status=0
-while read -r name; do
-    # A page names an initialiser or a subscript by its type.
-    word=${name%.init}
-    word=${word%.subscript}
-    if ! grep -qwF -- "${word##*.}" <<<"$quoted"; then
-        echo "error: $name is public, but no page names it. Make it package, or document it: see Sources/Docs/api.md."
-        status=1
-    fi
-done < <(LC_ALL=C comm -23 <(names "$declarations") <(names Tests/Project/Compatibility/API/[0-9a-f]*.txt))
+{ grep -ohE '``\w+``|`[^`]+`' "${pages[@]}" && sed -n '/^```swift/,/^```$/{s|//.*||;p;}' "${pages[@]}"; } >"$work/words"
 
-[ "$status" -ne 0 ] || echo "ok: every public declaration is released or documented"
-exit "$status"
+swiftc -swift-version 6 Tests/Project/Graders/undocumented.swift -o "$work/undocumented"
+"$work/undocumented" "$work/graphs" "$work/words" >"$work/found"
+if [ -s "$work/found" ]; then
+    cat "$work/found"
+    echo "error: these declarations are public, but no page shows them. Make them package, or document them: see Sources/Docs/api.md."
+    exit 1
+fi
+echo "ok: every public declaration is documented"

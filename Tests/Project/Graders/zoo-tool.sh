@@ -52,10 +52,8 @@ row "a hunt with a time budget runs fresh seeds" 'right-in-another-shape +passed
 expect 1 "at seed 500" "${zoo[@]}" Tests/Project/ZooOfFailures --only not-as-right-as-it-says --minutes 2 --seed 5000
 expect 2 "crashes is a bug" "${zoo[@]}" Tests/Project/Zoo --minutes 1
 
-# Through make, and in the deprecated forms. The results are kept, so nothing is built again. Nor is labs, which
-# other steps are using.
+# Through make. The results are kept, so nothing is built again. Nor is labs, which other steps are using.
 make=(make --no-print-directory BUILD_LABS=:)
-expect 0 "ZOO_JSON is deprecated" "${make[@]}" zoo ZOO=Tests/Project/Zoo ZOO_JSON="$work/old.json"
-holds "ZOO_JSON names the table's file" grep -q expectedTest "$work/old.json"
-expect 0 "1 of 1 bug killed" "${zoo[@]}" --bugs Tests/Project/Zoo --only crashes
+expect 0 "killed" "${make[@]}" zoo ZOO=Tests/Project/Zoo JSON="$work/made.json"
+holds "JSON names the table's file" grep -q expectedTest "$work/made.json"
 expect 2 "nowhere holds no" "${make[@]}" right RIGHT=nowhere

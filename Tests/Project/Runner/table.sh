@@ -10,9 +10,6 @@ while IFS='|' read -r _ name tier guarded script needed locked _; do
     needs[$name]=${needed//,/} locks[$name]=${locked//,/}
 done < <(sed -n '/^| Check | Tier |/,/^$/p' Tests/Project/README.md | grep '^| `')
 
-# The names under which these checks were released. Each also means something else, or has been merged.
-declare -A aliases=([quick]=check [zoo]=zoo-tool [bench]=bench-tool [reports]=recorded-reports [reference]=shared-build)
-
 refuse() { echo "error: $*" >&2 && exit 2; }
 
 # command_of CHECK: its script's line, or with FULL_SIZE=1 the last line of that cell.
@@ -87,7 +84,7 @@ changed_files() {
 
 # choose_named WORD: a tier, a check, a lab or a module.
 choose_named() {
-    local word=${aliases[$1]:-$1} file
+    local word=$1 file
     case $word in
     check)
         choose_tiers check

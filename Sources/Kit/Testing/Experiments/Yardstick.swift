@@ -95,9 +95,4 @@ public struct Measured: Codable, Sendable {
 
     /// Adds the samples from another run of the same solution.
     public mutating func merge(_ other: Measured) { samples.merge(other.samples, uniquingKeysWith: +) }
-
-    /// These measurements, without the metrics that another yardstick lacks.
-    package func limited(to other: Yardstick) -> Measured {
-        Measured(by: yardstick.keeping(where: Set(other.figures.map(\.name)).contains), samples: samples)
-    }
 }

@@ -1,8 +1,5 @@
 // The grading modules under one name, for hidden tests. The manifest defines the name of each lab that is built. A new
 // lab adds an entry.
-#if DeprecatedNames
-    @_exported import DeprecatedNames
-#endif
 #if Lab1Warmup
     @_exported import Lab1WarmupGrading
 #endif

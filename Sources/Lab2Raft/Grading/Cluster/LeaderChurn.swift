@@ -320,12 +320,6 @@ extension RaftCluster {
         }
     }
 
-    /// The former name of `runLeaderChurn(elections:crashes:)`.
-    @available(*, deprecated, renamed: "runLeaderChurn(elections:crashes:)")
-    public func runSuccession(elections: Int, crashes: Bool) async throws {
-        try await runLeaderChurn(elections: elections, crashes: crashes)
-    }
-
     /// Leader churn among these servers, for a caller with its own workload.
     package func leaderChurn(crashes: Bool) -> LeaderChurn {
         LeaderChurn(of: group, watchedBy: rules, crashes: crashes)

@@ -34,8 +34,4 @@ extension KVCluster {
         if try await !errands.finish(within: .seconds(21)), let failure = unanswered(when: occasion) { throw failure }
         try await expectBoundedMemory(clients: clients.count, after: .seconds(3))
     }
-
-    /// The former name of `runLeaderChurn(elections:)`.
-    @available(*, deprecated, renamed: "runLeaderChurn(elections:)")
-    public func runSuccession(elections: Int) async throws { try await runLeaderChurn(elections: elections) }
 }

@@ -96,10 +96,6 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
         for server in 0..<size { world.network.setLink(from: server, to: number, isUp: !areDropped) }
     }
 
-    /// The former name of `setReplies(to:areDropped:)`.
-    @available(*, deprecated, renamed: "setReplies(to:areDropped:)")
-    public func setHearing(of client: KVClient<Clerk>, isDeaf: Bool) { setReplies(to: client, areDropped: isDeaf) }
-
     /// Sets the latency of a client's requests to every server; nil restores the usual latency.
     public func setTravelTime(_ time: Duration?, of client: KVClient<Clerk>) {
         let number = client.machineNumber

@@ -44,16 +44,4 @@ extension PaxosCluster {
     public func setReplies(to client: PaxosClient<Clerk>, areDropped: Bool) {
         for server in 0..<size { world.network.setLink(from: server, to: client.machineNumber, isUp: !areDropped) }
     }
-
-    /// A deprecated name for `partition(_:)`.
-    @available(*, deprecated, renamed: "partition(_:)")
-    public func part(_ sides: [Int]) { partition(sides) }
-
-    /// A deprecated name for `heal()`.
-    @available(*, deprecated, renamed: "heal()")
-    public func mend() { heal() }
-
-    /// A deprecated name for `setReplies(to:areDropped:)`.
-    @available(*, deprecated, renamed: "setReplies(to:areDropped:)")
-    public func setHearing(of client: PaxosClient<Clerk>, isDeaf: Bool) { setReplies(to: client, areDropped: isDeaf) }
 }

@@ -301,10 +301,6 @@ extension ReadCluster {
         for client in clients { setReach(of: client, to: Array(0..<size)) }
     }
 
-    /// A deprecated name for `heal(_:)`.
-    @available(*, deprecated, renamed: "heal(_:)")
-    public func mend(_ clients: [ReadClient<Clerk>]) { heal(clients) }
-
     /// Waits until a server has started a newer term than the leader's or, with PreVote, has asked other followers.
     public func waitForCandidacy(of rival: Int, after leader: Int) async throws {
         let term = servers.inspect(leader)?.term ?? 0

@@ -26,7 +26,6 @@ extension Command {
             Option(
                 "--reports DIR", "Only write the failure report of each bug NAME into the existing file DIR/NAME.txt."),
             Option("--carry COMMIT", "Only rewrite all variants to follow the changes and renames since this commit."),
-            Option("--bugs DIR", nil),
             .json,
         ])
 

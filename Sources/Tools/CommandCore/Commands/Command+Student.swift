@@ -85,7 +85,6 @@ extension Command {
             """,
         options: [
             Option("--seeds N", "Run this many seeds (default 2000)."),
-            Option("--lab LAB", nil),
             .program,
             .graders,
         ],

@@ -10,11 +10,10 @@ package struct Command: Sendable {
         package let name: String
         /// What its value is called, such as `FILE`, or its choices, such as `text|json`. Nil for a flag.
         let value: String?
-        /// Nil for a deprecated option, which works but is not shown.
-        let help: String?
+        let help: String
 
         /// - Parameter form: `--name` or `--name VALUE`.
-        init(_ form: String, _ help: String?) {
+        init(_ form: String, _ help: String) {
             let words = form.split(separator: " ").map(String.init)
             name = words[0]
             value = words.dropFirst().first

@@ -22,7 +22,7 @@ enum Completion {
     /// The body of a `case` that sets `choices` for each command.
     private static var choices: String {
         let branches = Command.all.map { command in
-            let options = (command.options + Command.common).filter { $0.help != nil }.map(\.name).sorted()
+            let options = (command.options + Command.common).map(\.name).sorted()
             // The scripts ask for the labs each time, because they differ from kit to kit.
             let takesLab = (command.forms + command.options.map(\.form)).contains { $0.contains("LAB") }
             let labs = takesLab ? " $(labs completion labs 2>/dev/null)" : ""

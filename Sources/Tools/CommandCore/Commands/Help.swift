@@ -33,7 +33,7 @@ enum Help {
         let usage = command.forms.enumerated().map { index, form in
             "\(index == 0 ? "usage:" : "      ") labs \(command.name) \(form)\(form.isEmpty ? "" : " ")[OPTION...]"
         }
-        let options = (command.options + Command.common).compactMap { option in option.help.map { (option.form, $0) } }
+        let options = (command.options + Command.common).map { ($0.form, $0.help) }
         var paragraphs: [[String]] = [usage]
         paragraphs += command.details.split(separator: "\n").map { wrapped(String($0)) }
         paragraphs.append(["Options:"] + table(options, column: 24))

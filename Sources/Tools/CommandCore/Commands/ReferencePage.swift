@@ -31,7 +31,7 @@ enum ReferencePage {
     }
 
     private static func table(_ options: [Command.Option]) -> String {
-        table(["Option", "Effect"], options.compactMap { option in option.help.map { (option.form, $0) } })
+        table(["Option", "Effect"], options.map { ($0.form, $0.help) })
     }
 
     private static func table(_ head: [String], _ rows: [(code: String, text: String)]) -> String {

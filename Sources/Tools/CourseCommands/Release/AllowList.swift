@@ -70,7 +70,6 @@ struct AllowList {
             if name == "MITKit" { return needsMITKit }
             // `labs checkoff` compiles it, and the manifest does not name it.
             if name == "Mutator" { return true }
-            if name == "DeprecatedNames" { return isInstalled }
             return ["\"\(name)\"", "\"\(folder)\""].contains(where: manifest.contains)
         }
         let code = modules.flatMap { module in

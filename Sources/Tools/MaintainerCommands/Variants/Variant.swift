@@ -119,18 +119,7 @@ struct Variant {
     private static func all(in folder: String) throws -> [Variant] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         let files = names.filter { $0.hasSuffix(".edit") || $0.hasSuffix(".patch") }.sorted()
-        if files.isEmpty, let moved = newPlace(of: folder), FileManager.default.fileExists(atPath: moved) {
-            note("note: \(folder) is deprecated: write \(moved).")
-            return try all(in: moved)
-        }
         guard !files.isEmpty else { throw CommandError("\(folder) holds no *.patch and no *.edit.", status: 2) }
         return try files.map { try Variant(file: URL(fileURLWithPath: folder).appendingPathComponent($0)) }
-    }
-
-    /// The current path for a deprecated folder of variants.
-    private static func newPlace(of folder: String) -> String? {
-        folder.wholeMatch(of: /(.*)Sources\/(\w+)\/(BugZoo|RightSolutions)\/?/).map { match in
-            "\(match.1)Tests/\(match.2)/\(match.3 == "BugZoo" ? "Bugs" : "Alternatives")"
-        }
     }
 }

@@ -9,8 +9,7 @@ func zoo(_ arguments: inout Arguments) throws {
         return try carry(from: commit, renames: arguments.rest().map(Rename.init))
     }
     let only = try arguments.option("--only")
-    // ZOO_JSON=FILE and --bugs FOLDER are the deprecated forms of --json FILE and FOLDER.
-    let json = try arguments.option("--json") ?? jsonFile(namedBy: "ZOO_JSON")
+    let json = try arguments.option("--json")
     let isAfresh = arguments.flag("--afresh")
     let isQuick = arguments.flag("--quick")
     let seeksHarm: Bool = arguments.flag("--harm")
@@ -25,7 +24,7 @@ func zoo(_ arguments: inout Arguments) throws {
     guard minutes != nil || seed == nil else { throw CommandError("--seed needs --minutes.", status: 2) }
     let reports = try arguments.option("--reports")
     let destination = try arguments.option("--to")
-    let folders = try (arguments.option("--bugs").map { [$0] } ?? []) + arguments.rest()
+    let folders = try arguments.rest()
     guard !folders.isEmpty else {
         throw CommandError("a FOLDER of variants is missing. Run labs help zoo.", status: 2)
     }

@@ -87,9 +87,7 @@ struct Measuring {
         try kept.value("costs", make: measureOther).compactMap { baseline in
             note.say("measuring your solution")
             guard let mine = try measure(baseline.test, bundles.0, seeds: seeds) else { return nil }
-            var other: Measured = baseline.measured
-            // An older kit's graders measure later parts too, and a value that only they have would count as worse.
-            if options.part != nil, let own = mine.measured { other = other.limited(to: own.yardstick) }
+            let other: Measured = baseline.measured
             let comparison: Comparison = Comparison(
                 of: mine.measured ?? Measured(by: other.yardstick, samples: [:]), with: other, problem: mine.problem)
             show(comparison)

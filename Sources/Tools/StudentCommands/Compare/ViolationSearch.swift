@@ -7,7 +7,6 @@ struct ViolationSearch {
     private let grader: Grader
     private let finder: LinkFinder
     private let progress: ProgressNote
-    private var hasAdvisedRebuild: Bool = false
     private(set) var results: [ResultLine] = []
     /// After `run`, failures come before warnings, and the most serious first.
     private(set) var violations: [ViolatedRequirement] = []
@@ -66,13 +65,10 @@ struct ViolationSearch {
         progress.print([""] + violation.lines)
     }
 
-    private mutating func report(of violation: ViolatedRequirement) throws -> FailureReport? {
+    private func report(of violation: ViolatedRequirement) throws -> FailureReport? {
         progress.say("explaining \(TestName(violation.test).method)")
         let environment: [String: String] = ["LAB_SEED": "\(violation.seed)", "LAB_EVENTS": ""]
-        if let summary = try grader.summary(of: violation.test, environment: environment) { return summary.report }
-        if !hasAdvisedRebuild { progress.print([Terminal.folded(grader.rebuildAdvice)]) }
-        hasAdvisedRebuild = true
-        return nil
+        return try grader.summary(of: violation.test, environment: environment)?.report
     }
 
     /// Only a safety violation has a violating step to look at.

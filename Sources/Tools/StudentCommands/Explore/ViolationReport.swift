@@ -18,7 +18,6 @@ struct ViolationReport {
         let grader: Grader = Grader(bundle: bundle)
         let summary: TestSummary? = try grader.summary(
             of: run.test, environment: ["LAB_REPLAY": file, "SWIFT_BACKTRACE": "enable=no"])
-        if summary == nil { Swift.print(Terminal.folded(grader.rebuildAdvice)) }
         var report: FailureReport? = summary?.report
         report?.commands = []
         let problem: [String] = violation.failure.message.components(separatedBy: "\n").flatMap(Terminal.paragraph)

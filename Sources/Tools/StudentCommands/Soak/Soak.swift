@@ -75,8 +75,7 @@ struct SoakOptions {
         }
         self.seeds = seeds
         graders = try arguments.option("--graders")
-        // --lab LAB is the deprecated form of LAB.
-        let words = try (arguments.option("--lab").map { [$0] } ?? []) + arguments.rest()
+        let words = try arguments.rest()
         guard words.count <= 1 else {
             throw CommandError("name one lab, one test, or nothing for all tests.", status: 2)
         }

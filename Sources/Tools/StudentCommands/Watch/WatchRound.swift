@@ -90,17 +90,10 @@ struct WatchRound {
         return (try summary ?? TestSummary(lines: lines(about: run, log: folder.url(of: "log"))), run.status == 0)
     }
 
-    /// Stands in for a summary that did not come. Unless the program is merely old, its output says why.
+    /// Stands in for a summary that did not come. The program's output says why.
     private func lines(about run: Grader.Run, log: URL) throws -> [String] {
-        let results: [ResultLine] = run.resultsSoFar
-        let hasFinished: Bool = !results.isEmpty && run.status == (results.allSatisfy(\.passed) ? 0 : 1)
-        guard hasFinished, CommandSetup.ofLabs.graders != nil else {
-            let output: String = String(decoding: try Data(contentsOf: log), as: UTF8.self)
-            return [output.trimmingCharacters(in: .newlines)]
-                + (results.isEmpty ? [] : ["The tests ended early, with status \(run.status)."])
-        }
-        let count: String = "\(results.count(where: \.passed)) of \(counted(results.count, "run")) passed."
-        return ViolatedRequirement.all(in: results).flatMap { $0.lines + [""] }
-            + [count, Terminal.folded(grader.rebuildAdvice)]
+        let output: String = String(decoding: try Data(contentsOf: log), as: UTF8.self)
+        return [output.trimmingCharacters(in: .newlines)]
+            + (run.resultsSoFar.isEmpty ? [] : ["The tests ended early, with status \(run.status)."])
     }
 }

@@ -8,7 +8,7 @@ struct FileOperation {
 
         var description: String { rawValue }
 
-        var model: HistoryModel {
+        var model: FileModel {
             switch self {
             case .read, .write, .cas: .compareAndSetRegister
             case .get, .put, .append: .keyValue
@@ -51,7 +51,7 @@ struct FileOperation {
 
 /// The operations of a file, with their model, their time unit and the reader's warnings.
 struct FileOperations {
-    private(set) var model: HistoryModel?
+    private(set) var model: FileModel?
     var operations: [FileOperation] = []
     var times: TimeUnit = .plain
     var skipped: ParsedHistory.Skipped = ParsedHistory.Skipped()
@@ -68,7 +68,7 @@ struct FileOperations {
                 "'\(operation.function)' is an operation of \(found.rawValue), but the earlier ones are of "
                     + "\(model.rawValue); put each model in a file of its own.")
         }
-        if let wanted = options.expectedModel, wanted != found {
+        if let wanted = options.model, wanted != found {
             throw operation.error(
                 "this is a history of \(found.rawValue), not of \(wanted.rawValue); leave out --model.")
         }

@@ -1,6 +1,6 @@
 extension FileOperations {
     /// The operations as a history of their model.
-    func content() throws(HistoryFileError) -> AnyHistory.Content {
+    func content() throws(HistoryFileError) -> ParsedHistory.Content {
         if let keyed = operations.first(where: { $0.key != nil }),
             let plain = operations.first(where: { $0.key == nil })
         {
@@ -15,7 +15,7 @@ extension FileOperations {
         }
     }
 
-    private func registers() throws(HistoryFileError) -> AnyHistory.Content {
+    private func registers() throws(HistoryFileError) -> ParsedHistory.Content {
         var keys = Numbering<ByteString>()
         var values = Numbering<ByteString>()
         func number(_ value: Datum) -> Int { values.number(of: ByteString(value.edn)) }

@@ -1,4 +1,4 @@
-/// Reads the objects of `HistoryLines`, each of which is a whole operation with its own times.
+/// Reads JSON objects, each of which is a whole operation with its own times.
 struct OperationLines {
     private var file: FileOperations
     /// The exact times of each operation that has a fractional time, by index.

@@ -1,5 +1,17 @@
+/// The models that history files support.
+public enum FileModel: String, CaseIterable, Sendable {
+    /// `RegisterMap`.
+    case compareAndSetRegister = "cas-register"
+    /// `KeyValueModel`.
+    case keyValue = "key-value"
+    /// `VersionedRegisterModel`.
+    case versionedRegister = "versioned-register"
+    /// `LockModel`.
+    case lock
+}
+
 /// A history that was read from a file of any supported format: Jepsen's and Maelstrom's histories and logs in EDN,
-/// JSON or text, or `HistoryLines`. The content shows which one it is.
+/// JSON or text, or one JSON object for each operation. The content shows which one it is.
 ///
 /// ```swift
 /// let parsed = try ParsedHistory(bytes)
@@ -14,6 +26,10 @@ public struct ParsedHistory: Sendable {
         case registers([ClientOperation<RegisterMap.Input, RegisterMap.Output>], RegisterMap)
         /// A history of a key/value store.
         case keyValue([ClientOperation<KeyValueModel.Input, KeyValueModel.Output>])
+        /// A history of registers with versions.
+        case versionedRegisters([ClientOperation<VersionedRegisterModel.Input, VersionedRegisterModel.Output>])
+        /// A history of locks.
+        case locks([ClientOperation<LockModel.Input, LockModel.Output>])
     }
 
     /// Counts of the entries in a file that are not client operations.
@@ -43,8 +59,8 @@ public struct ParsedHistory: Sendable {
     /// - Throws: `HistoryFileError` with the line that is malformed, ambiguous or beyond a limit.
     public init(_ bytes: [UInt8], options: ReadingOptions = ReadingOptions()) throws(HistoryFileError) {
         let file = try FileOperations(reading: bytes, options)
-        content = try file.publicContent()
-        model = file.model.flatMap { FileModel(rawValue: $0.rawValue) }
+        content = try file.content()
+        model = file.model
         times = file.times
         skipped = file.skipped
         warnings = file.warnings

@@ -17,11 +17,7 @@ public struct ReadingOptions: Sendable {
     }
 
     /// The expected model, or nil to infer it from the contents.
-    public var model: FileModel? {
-        get { expectedModel.flatMap { FileModel(rawValue: $0.rawValue) } }
-        set { expectedModel = newValue.flatMap { HistoryModel(rawValue: $0.rawValue) } }
-    }
-    package var expectedModel: HistoryModel?
+    public var model: FileModel?
     /// The meaning of `[a b]`; nil to infer it from the file.
     public var keys: Keys?
     /// The meaning of a read of nil.

@@ -90,7 +90,7 @@ extension Mirror {
         }
         var differs = try folder("Labs") { $0 != "puzzles.json" }
         // A submission must not be able to read a solution while it is built.
-        let secrets = ["Reference", "ReferenceInPython", "BugZoo", "RightSolutions", "MUTANTS.md"]
+        let secrets = ["Reference", "ReferenceInPython", "MUTANTS.md"]
         let isOpen = { (path: String) in
             path != "Puzzles" && !secrets.contains(String(path.drop { $0 != "/" }.dropFirst()))
         }

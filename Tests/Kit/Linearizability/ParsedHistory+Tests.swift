@@ -1,7 +1,7 @@
 import Linearizability
 import XCTest
 
-extension AnyHistory {
+extension ParsedHistory {
     init(text: String, _ configure: (inout ReadingOptions) throws -> Void = { _ in }) throws {
         var options = ReadingOptions()
         try configure(&options)
@@ -52,7 +52,7 @@ func assertRefused(
     _ text: String, at expectedLine: Int, _ reason: String, file: StaticString = #filePath, line: UInt = #line,
     _ configure: (inout ReadingOptions) throws -> Void = { _ in }
 ) {
-    XCTAssertThrowsError(try AnyHistory(text: text, configure), reason, file: file, line: line) { error in
+    XCTAssertThrowsError(try ParsedHistory(text: text, configure), reason, file: file, line: line) { error in
         let error = error as? HistoryFileError
         XCTAssertEqual(error?.line, expectedLine, reason, file: file, line: line)
         XCTAssertEqual(error?.reason.contains(reason), true, error?.reason ?? "", file: file, line: line)

@@ -1,3 +1,4 @@
+import JSONSyntax
 import XCTest
 
 @testable import Linearizability
@@ -67,7 +68,7 @@ final class SyntaxTests: XCTestCase {
             let value = randomDatum(depth: 3, isJSON: true, &dice)
             let encoder = JSONEncoder()
             encoder.outputFormatting = round.isMultiple(of: 2) ? [.prettyPrinted] : []
-            var parser = JSONParser(ByteScanner(Array(try encoder.encode(JSON(datum: value)))))
+            var parser = JSONParser(HistoryScanner(Array(try encoder.encode(JSON(datum: value)))))
             XCTAssertEqual(Array("\(try parser.value(depth: 0))".utf8), Array("\(value)".utf8))
         }
     }
@@ -89,7 +90,7 @@ final class SyntaxTests: XCTestCase {
     }
 
     private func edn(_ text: String) throws -> Datum {
-        var parser = EDNParser(ByteScanner(Array(text.utf8)))
+        var parser = EDNParser(HistoryScanner(Array(text.utf8)))
         return try parser.element()
     }
 

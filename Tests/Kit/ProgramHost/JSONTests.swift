@@ -6,7 +6,7 @@ import XCTest
 
 final class JSONTests: XCTestCase {
     private func parse(_ bytes: [UInt8]) throws -> JSON {
-        try bytes.withUnsafeBufferPointer { try JSONParser.value(of: $0) }
+        try bytes.withUnsafeBufferPointer { try ProgramDialect.value(of: $0) }
     }
 
     private func foundation(_ text: String) throws -> NSObject? {
@@ -38,6 +38,23 @@ final class JSONTests: XCTestCase {
         let text = entries.map { #"{"term":\#($0.term),"command":"\#(Data($0.command).base64EncodedString())"}"# }
         XCTAssertEqual(
             try parse(Array("[\(text.joined(separator: ","))]".utf8)).wire, try WireEncoder().encode(entries))
+    }
+
+    func testAMistakeIsReportedWithItsColumn() throws {
+        let nested = String(repeating: "[", count: 33) + String(repeating: "]", count: 33)
+        XCTAssertNoThrow(try parse(Array(nested.utf8)))
+        let clauses = [
+            "got an event": "is not JSON", "[1 2]": #"at column 4 (expected ',' or ']', found "2]")"#,
+            "[9007199254740993]": "at column 2 (an integer needs more than 53 bits)",
+            "[\(nested)]": "at column 34 (values are nested deeper than the limit of 32 levels)",
+            #"[1,"a"#: "at column 4 (a string is never closed)", "[0x1e]": #"at column 2 ("0x1e" is not a JSON value)"#,
+            "[\"a\tb\"]": "at column 4 (a string has a control character)",
+        ]
+        for (line, clause) in clauses {
+            XCTAssertThrowsError(try parse(Array(line.utf8)), line) {
+                XCTAssert(($0 as? ProgramDialect.Mistake)?.clause.hasSuffix(clause) == true, "\($0)")
+            }
+        }
     }
 
     func testDamagedLinesAreRefusedWithoutATrap() throws {

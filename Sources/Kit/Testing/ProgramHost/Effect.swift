@@ -16,7 +16,7 @@ package struct Effect {
 
     init(line: UnsafeBufferPointer<UInt8>) throws(ProgramFault) {
         var text: String { String(decoding: line, as: UTF8.self) }
-        do { value = try JSONParser.value(of: line) } catch {
+        do { value = try ProgramDialect.value(of: line) } catch {
             throw ProgramFault(in: text, error.clause, remedy: text.contains("\"effect\"") ? "" : Self.adviceOnPrints)
         }
         guard let name = value["effect"]?.text else {

@@ -1,3 +1,5 @@
+import JSONSyntax
+
 extension FileOperations {
     /// Detects a file's format and reads the file.
     init(reading content: [UInt8], _ options: ReadingOptions) throws(HistoryFileError) {
@@ -5,7 +7,7 @@ extension FileOperations {
             throw HistoryFileError(line: 1, reason: reason)
         }
         let bytes = try normalizedText(content)
-        let scanner = ByteScanner(bytes, limits: options.limits)
+        let scanner = HistoryScanner(bytes, limits: options.limits)
         switch Notation(bytes) {
         case .json: self = try Self.json(scanner, options)
         case .edn:
@@ -33,7 +35,7 @@ extension FileOperations {
 
     private enum JSONFormat { case operations, events, log }
 
-    private static func json(_ scanner: ByteScanner, _ options: ReadingOptions) throws(HistoryFileError) -> Self {
+    private static func json(_ scanner: HistoryScanner, _ options: ReadingOptions) throws(HistoryFileError) -> Self {
         var parser = JSONParser(scanner)
         var operations = OperationLines(options)
         var history = JepsenHistory(options)

@@ -34,7 +34,7 @@ public struct ReadingOptions: Sendable {
     /// - Parameter edn: one value in EDN, such as `0`.
     /// - Throws: `HistoryFileError` if it is anything else.
     public mutating func setInitialValue(_ edn: String) throws(HistoryFileError) {
-        var parser = EDNParser(ByteScanner(Array(edn.utf8)))
+        var parser = EDNParser(HistoryScanner(Array(edn.utf8)))
         let value = try parser.element()
         try parser.skipTrivia()
         guard parser.scanner.isAtEnd else { throw parser.scanner.unexpected("the end of the value") }

@@ -1,3 +1,5 @@
+import JSONSyntax
+
 /// Receives the events of a Jepsen history in order, whatever its format.
 package protocol JepsenEventReader {
     /// - Parameter event: nil for an event of the nemesis.
@@ -10,7 +12,7 @@ extension JepsenEventReader {
     /// Reads a file of transactions. As in Elle, its events need no `:process` or `:f`.
     package mutating func addTransactions(_ content: [UInt8], limits: HistoryLimits) throws(HistoryFileError) {
         let bytes = try normalizedText(content)
-        let scanner = ByteScanner(bytes, limits: limits)
+        let scanner = HistoryScanner(bytes, limits: limits)
         switch Notation(bytes) {
         case .edn:
             var parser = EDNParser(scanner)
@@ -40,13 +42,13 @@ extension JepsenEventReader {
     mutating func addLog(_ bytes: [UInt8], limits: HistoryLimits) throws(HistoryFileError) -> Bool {
         var number = 0
         var start = 0
-        let lines = AnyIterator<ByteScanner> {
+        let lines = AnyIterator<HistoryScanner> {
             while start < bytes.count {
                 let range = start..<(bytes[start...].firstIndex(of: .ascii("\n")) ?? bytes.count)
                 start = range.upperBound + 1
                 number = number + 1
                 if bytes[range].allSatisfy(\.isSpace) { continue }
-                return ByteScanner(bytes, range: range, line: number, limits: limits)
+                return HistoryScanner(bytes, range: range, line: number, limits: limits)
             }
             return nil
         }
@@ -72,7 +74,7 @@ extension JepsenEventReader {
     mutating func addLogEntry(_ record: Record) throws(HistoryFileError) -> Bool {
         guard let logger = try record.field("logger_name")?.name, JepsenLogLine.loggers.contains(logger),
             case .string(let message) = try record.required("message"),
-            let line = JepsenLogLine(ByteScanner(Array(message.utf8), line: record.line))
+            let line = JepsenLogLine(HistoryScanner(Array(message.utf8), line: record.line))
         else {
             skipLine()
             return false

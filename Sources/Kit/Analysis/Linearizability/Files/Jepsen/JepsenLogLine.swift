@@ -6,11 +6,11 @@ struct JepsenLogLine {
     /// Whether a logger's name precedes the event.
     let isLogged: Bool
     /// A scanner positioned at the line's PROCESS field.
-    private let start: ByteScanner
+    private let start: HistoryScanner
 
     /// - Parameter line: a scanner of one line.
     /// - Returns: nil if the line is about something else.
-    init?(_ line: ByteScanner) {
+    init?(_ line: HistoryScanner) {
         var scanner = line
         scanner.skip(while: \.isSpace)
         isLogged = !Self.isAtEvent(scanner)
@@ -43,7 +43,7 @@ struct JepsenLogLine {
 
     /// Whether an event starts here: either a number followed by a keyword, or any word followed by a Jepsen event
     /// type.
-    private static func isAtEvent(_ line: ByteScanner) -> Bool {
+    private static func isAtEvent(_ line: HistoryScanner) -> Bool {
         var scanner = line
         let process = scanner.skip { !$0.isSpace }
         scanner.skip(while: \.isSpace)
@@ -58,7 +58,7 @@ struct JepsenLogLine {
     }
 
     /// Moves past the logger's name and what separates it from the message: ` - `, `: ` or a space.
-    private static func skipLogger(_ scanner: inout ByteScanner) -> Bool {
+    private static func skipLogger(_ scanner: inout HistoryScanner) -> Bool {
         while !scanner.isAtEnd {
             scanner.skip { $0 != .ascii("j") }
             let word = scanner.bytes[scanner.skip { $0.isLetter || $0 == .ascii(".") }]

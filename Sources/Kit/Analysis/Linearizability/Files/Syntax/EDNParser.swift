@@ -3,9 +3,9 @@
 /// Jepsen writes histories with Clojure's printer, whose output is not always valid EDN, especially for exceptions. So
 /// ratios, hexadecimal integers, `##Inf`, `#"regex"`, `#'var` and `#:namespace{…}` are read too.
 struct EDNParser {
-    var scanner: ByteScanner
+    var scanner: HistoryScanner
 
-    init(_ scanner: ByteScanner) { self.scanner = scanner }
+    init(_ scanner: HistoryScanner) { self.scanner = scanner }
 
     /// Reads maps that follow one another, or that are the elements of a vector or list, one at a time.
     mutating func forEachRecord(_ body: (Record) throws(HistoryFileError) -> Void) throws(HistoryFileError) {

@@ -6,7 +6,7 @@ enum Notation {
     case text
 
     init(_ bytes: [UInt8]) {
-        var parser = EDNParser(ByteScanner(bytes))
+        var parser = EDNParser(HistoryScanner(bytes))
         // A log may also begin with a bracket, so a file is EDN or JSON only if a map, or nothing, follows.
         repeat {
             guard (try? parser.skipTrivia()) != nil else { break }

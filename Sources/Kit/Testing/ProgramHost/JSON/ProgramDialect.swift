@@ -1,0 +1,58 @@
+import JSONSyntax
+
+/// The values, limits and errors of a program's lines.
+enum ProgramDialect: Dialect {
+    struct Mistake: Error {
+        /// Completes the sentence "The line …".
+        let clause: String
+    }
+
+    static var depthLimit: Int { 32 }
+    static var numberLimit: Int { .max }
+    static var allowsControlCharacters: Bool { false }
+    /// A string of this length is taken for bytes if it is valid base64, whatever its field is called.
+    private static let shortestUnnamedBytes: Int = 64
+
+    static func value(of line: UnsafeBufferPointer<UInt8>) throws(Mistake) -> JSON {
+        var parser = JSONParser(ByteScanner<Self>(Array(line), range: line.indices, line: 1, operationLimit: .max))
+        let value: JSON = try parser.value(depth: 0)
+        guard parser.isAtEnd() else { throw parser.scanner.unexpected("the end of the line") }
+        return value
+    }
+
+    static func failure(_ reason: String, line: Int, offset: Int) -> Mistake {
+        // The report quotes the line next, so only the cause fits, without the remedy after the last semicolon.
+        let cause: Substring = reason[..<(reason.lastIndex(of: ";") ?? reason.endIndex)]
+        return Mistake(clause: offset == 0 ? "is not JSON" : "cannot be read at column \(offset + 1) (\(cause))")
+    }
+
+    static func quotation(of text: String) -> String { JSON.text(String(text.prefix(24))).description }
+
+    static var null: JSON { .null }
+    static func bool(_ value: Bool) -> JSON { .flag(value) }
+    static func integer(_ value: Int) -> JSON? { value.magnitude <= 1 << 53 ? .integer(value) : nil }
+    static func array(_ elements: [JSON]) -> JSON { .list(elements) }
+    static func field(_ name: String, _ value: JSON) -> JSON.Field { (name, value) }
+    static func object(_ fields: [JSON.Field]) -> JSON { .object(fields) }
+
+    static func number(_ text: String) -> JSON? {
+        // `Double` also reads hexadecimal numbers.
+        guard !isInteger(text), text.utf8.allSatisfy({ $0.isDigit || "+-.eE".utf8.contains($0) }) else { return nil }
+        return Double(text).flatMap { $0.isFinite ? .fraction($0) : nil }
+    }
+
+    static func objection(toToken text: String) -> String {
+        isInteger(text) ? "an integer needs more than 53 bits" : "\(quotation(of: text)) is not a JSON value"
+    }
+
+    static func string(_ text: String, named name: String) -> JSON {
+        let holdsBytes: Bool = name == "command" || name == "data" || name == "Command" || name == "Data"
+        guard holdsBytes || text.utf8.count >= shortestUnnamedBytes else { return .text(text) }
+        return JSON.bytes(inBase64: text).map(JSON.bytes) ?? .text(text)
+    }
+
+    private static func isInteger(_ text: String) -> Bool {
+        let digits: Substring = text.trimmingPrefix { $0 == "-" || $0 == "+" }
+        return !digits.isEmpty && digits.utf8.allSatisfy(\.isDigit)
+    }
+}

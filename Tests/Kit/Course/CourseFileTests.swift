@@ -8,6 +8,8 @@ import XCTest
 @testable import InstructorCommands
 
 let repository = URL(fileURLWithPath: #filePath).pathComponents.dropFirst().dropLast(4).map { "/" + $0 }.joined()
+/// The course files and puzzles of a released kit.
+let storedCourse = "\(repository)/Tests/Project/Compatibility/Course"
 
 /// A folder that is removed when the test ends.
 extension XCTestCase {

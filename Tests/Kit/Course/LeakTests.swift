@@ -64,8 +64,8 @@ final class LeakTests: XCTestCase {
             unpackingInto: folder(with: [:]))
     }
 
-    private func check(naming names: [String] = [], needsEveryName: Bool = false) throws -> LeakCheck {
-        try LeakCheck(source(naming: names), keeping: [], needsEveryName: needsEveryName)
+    private func check(naming names: [String] = []) throws -> LeakCheck {
+        try LeakCheck(source(naming: names), keeping: [])
     }
 
     private func history(naming names: [String] = []) throws -> HistoryCheck {
@@ -115,7 +115,7 @@ final class LeakTests: XCTestCase {
     // MARK: - What ships
 
     func testUnmodifiedKitPassesLeakCheck() throws {
-        let check = try check(needsEveryName: true)
+        let check = try check()
         XCTAssertEqual(check.listing + check.proof.problems, [])
     }
 
@@ -127,7 +127,7 @@ final class LeakTests: XCTestCase {
         XCTAssert(text.contains("\(skeleton): it equals \(reference)"), text)
         XCTAssert(text.hasSuffix("\n    release-also = Labs, \(skeleton)"), text)
         XCTAssert(try check(naming: [skeleton]).proof.holds)
-        XCTAssert(try LeakCheck(source(), keeping: ["Labs/Lab2Raft/"], needsEveryName: true).proof.holds)
+        XCTAssert(try LeakCheck(source(), keeping: ["Labs/Lab2Raft/"]).proof.holds)
     }
 
     func testSkeletonChangesMustBeListedInCourseFile() throws {
@@ -143,7 +143,7 @@ final class LeakTests: XCTestCase {
         try put(idiom + "// Mine\n" + exam, at: "Sources/Lab2Raft/Grading/Helpers.swift")
         try put(idiom, at: "Tests/Lab2Raft/2A/Mine.swift")
         XCTAssertEqual(
-            try check().proof.problems,
+            try check(naming: ["Tests/Lab2Raft/2A"]).proof.problems,
             [
                 "Sources/Lab2Raft/Grading/Helpers.swift: line 3 repeats Tests/Hidden/Exam/Exam.swift",
                 "Sources/Lab2Raft/HANDOUT.md: line 2 repeats \(reference)",
@@ -157,22 +157,20 @@ final class LeakTests: XCTestCase {
         }
     }
 
-    func testAddedFilesMustBeListedInNewCourseFormat() throws {
+    func testAddedFilesMustBeListedInTheCourseFile() throws {
         try put("\0PNG", at: "Sources/Lab2Raft/sketch.png")
         try put("<svg/>", at: "Sources/Docs/a, b.svg")
         try Git(folder: kit).run("rm", "--quiet", "Sources/Lab2Raft/HANDOUT.md")
         try commit()
-        let old = try check()
         XCTAssertEqual(
-            old.listing.dropFirst(),
+            try check().listing.dropFirst(),
             [
                 "  added    Sources/Docs/a, b.svg", "  added    Sources/Lab2Raft/sketch.png",
                 "  removed  Sources/Lab2Raft/HANDOUT.md",
             ])
-        XCTAssert(old.proof.holds)
-        let text = try check(needsEveryName: true).proof.text
+        let text = try check().proof.text
         XCTAssert(text.contains("= Sources/Lab2Raft/sketch.png\nThe course file cannot name Sources/Docs/a, b"), text)
-        XCTAssert(try check(naming: ["Sources/Docs", "Sources/Lab2Raft/sketch.png"], needsEveryName: true).proof.holds)
+        XCTAssert(try check(naming: ["Sources/Docs", "Sources/Lab2Raft/sketch.png"]).proof.holds)
     }
 
     func testBuiltInGradersMustNotContainSolutionCode() throws {
@@ -221,7 +219,7 @@ final class LeakTests: XCTestCase {
         // The new skeleton reveals less of the reference solution than the skeleton that was already released.
         try put("// Write this.\n", at: skeleton)
         try publish()
-        XCTAssertEqual(try check(needsEveryName: true).listing + history().proof.problems, [])
+        XCTAssertEqual(try check().listing + history().proof.problems, [])
     }
 
     func testEachReleaseRewritesLabIndexPage() throws {

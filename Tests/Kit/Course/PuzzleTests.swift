@@ -149,6 +149,14 @@ final class PuzzleTests: XCTestCase {
         }
     }
 
+    func testStoredProgressKeepsWhatWasSolved() throws {
+        let stored = try Data(contentsOf: URL(fileURLWithPath: "\(storedCourse)/puzzles.json"))
+        let progress = try PuzzleProgress(reading: stored)
+        XCTAssertEqual(progress.solutions.entries.keys.sorted(), Array(1...24))
+        XCTAssertEqual([progress.entries[13]?.attempt?.count, progress.entries[18]?.hints], [2, 1])
+        XCTAssertEqual(progress.data, stored)
+    }
+
     func testProgressFileReadsVersion1AndReportsCorruption() throws {
         func read(_ puzzles: String, version: Int = 1) throws -> PuzzleProgress {
             let text = #"{"format": "quorum puzzles", "version": \#(version), "puzzles": \#(puzzles)}"#

@@ -20,6 +20,27 @@ echo '{"format": "quorum puzzles", "version": 1, "puzzles": {"1": {"solutoin": [
 expect 2 'has the unknown key "solutoin"' "$labs" puzzles 1 --progress damaged.json
 holds "a damaged file is left alone" cmp damaged.json Class/dave/puzzles.json
 
+# A released kit wrote the progress file, the course file and ReleasedPuzzles. Each puzzle is worth one point.
+stored=$top/Tests/Project/Compatibility/Course
+mkdir Stored erin
+cp "$stored/typed-in-windows.ini" Stored/course.ini
+cp "$stored/puzzles.json" erin
+expect 0 "24 of $count solved" "$labs" puzzles --progress erin/puzzles.json
+grade_erin() { LAB_COURSE=$work/Stored/course.ini "$labs" grade Puzzles --solution erin; }
+expect 0 "erin: 24 of 24 points" grade_erin
+holds "grading says which code it uses" grep -q "so today's code is used" output
+holds "the old course file gets one note" test "$(grep -c 'write format = 3' output)" = 1
+# In this copy of the edition, puzzle 1 is today's puzzle 2, on code with other names.
+tar --extract --file "$stored/ReleasedPuzzles.tar.gz" --directory Stored
+released=$(echo Stored/ReleasedPuzzles/*/Sources/Puzzles)
+cp "$released/02.edit" "$released/01.edit"
+sed -i 's/\bRaftCore\b/OldCore/g' "$released"/*.edit "$released"/Code/*/*.swift
+expect 0 "erin: 23 of 24 points" grade_erin
+holds "only the changed puzzle is lost" grep -q "puzzle1 " output
+sed -i 's/"1" :/"25" :/; s/"2" :/"1" :/' erin/puzzles.json
+expect 0 "erin: 23 of 24 points" grade_erin
+holds "the edition decides what solves puzzle 1" lacks "puzzle1 "
+
 browser=$(command -v chromium || command -v chromium-browser || command -v google-chrome || true)
 if [ -z "$browser" ] || ! command -v node >/dev/null; then
     echo "skipped: Chromium or Node.js is not installed"
@@ -30,7 +51,7 @@ node "$top/Tests/Project/Play/puzzles.js" "$labs" "$browser" alice/puzzles.json
 expect 0 "2 of $count solved" "$labs" puzzles --progress alice/puzzles.json
 
 expect 2 "this course sets no puzzles" "$labs" grade Puzzles --solution alice
-course() { printf '%s\n' 'format = 2' 'labs = Lab2' '[puzzles]' "$@" >course.ini; }
+course() { printf '%s\n' 'format = 3' 'labs = Lab2' '[puzzles]' "$@" >course.ini; }
 export LAB_COURSE=$work/course.ini
 course '1 = 2' '2 = 3' '3 = 5'
 expect 0 "the moves for 2 puzzles (1, 3)" "$labs" pack Puzzles --solution alice --to Class/alice.zip
@@ -45,9 +66,14 @@ cat >Class/bob/puzzles.json <<'JSON'
 JSON
 echo 'not Swift' | tee Class/bob/Raft.swift >Class/carol/Raft.swift
 expect 0 "bob: 3 of 10 points" "$labs" grade Puzzles --solution Class/bob
+holds "the sheet says that the moves do not repeat" grep -q "notRepeated" output
 holds "the sheet says why" grep -q "Move 1 cannot be made: there is no machine S7" output
+expect 0 "no longer solve puzzle 3" "$labs" pack Puzzles --solution Class/bob --to bob.zip
+holds "moves that work get no warning" lacks "solve puzzle 2"
 expect 5 "4 submissions: 2 ok, 2 refused" "$labs" grade Puzzles --class Class --dry-run
 expect 0 "4 graded" "$labs" grade Puzzles --class Class --to Grades
+holds "the instructor is told" grep -q "check: the moves of bob do not repeat, and earn nothing, in puzzle1, puzzle3" output
+holds "moves that work need no check" lacks "moves of alice"
 holds "the table has the part" grep -q '^alice[^,]*,7,7,10,' Grades/scores.csv
 course '1 = 4' '2 = 3' '3 = 5'
 expect 0 "7 of 10 -> 9 of 12" "$labs" merge Grades --to Grades
@@ -66,16 +92,3 @@ sed -i 's/"safetyCap" : 75/"safetyCap" : 50/' Capped/records/*.json
 holds "the first assignment has another cap" grep -q '"safetyCap" : 50' Capped/records/al.json
 expect 0 "4 graded" "$labs" grade Puzzles --class Class --to Capped
 holds "the next one does not inherit it" grep -q '"safetyCap" : 75' Capped/records/Puzzles/bob.json
-
-# Students played a release whose puzzle 1 was today's puzzle 2, on code that has changed since.
-released=ReleasedPuzzles/first/Sources/Puzzles
-mkdir -p "$released/Code" erin
-cp -R "$top/Sources/Lab2Raft/Reference" "$released/Code/Lab2Raft"
-cp "$top/Sources/Puzzles/02.edit" "$released/01.edit"
-sed -i 's/\bQuorum\b/Majority/g; s/\bRaftCore\b/OldCore/g' "$released/01.edit" "$released"/Code/Lab2Raft/*.swift
-sed 's/"1":/"4":/; s/"2":/"1":/' Class/bob/puzzles.json >erin/puzzles.json
-course '1 = 2'
-expect 0 "erin: 2 of 2 points" "$labs" grade Puzzles --solution erin
-rm -r ReleasedPuzzles
-expect 0 "erin: 0 of 2 points" "$labs" grade Puzzles --solution erin
-holds "grading says which code it uses" grep -q "so today's code is used" output

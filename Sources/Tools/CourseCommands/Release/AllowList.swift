@@ -131,8 +131,7 @@ struct AllowList {
         return ["Sources", "Tests"].contains(names.first)
             && names.dropFirst(2).first.map { folder in
                 folder.hasPrefix("Reference")
-                    || ["Alternatives", "Bugs", "BugsInOtherDesigns", "BugZoo", "RightSolutions", "Steps"].contains(
-                        folder)
+                    || ["Alternatives", "Bugs", "BugsInOtherDesigns", "Steps"].contains(folder)
             } == true
     }
 

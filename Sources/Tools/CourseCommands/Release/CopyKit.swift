@@ -23,7 +23,7 @@ func copy(kit: String, of course: Course, to folder: String) throws {
         scope: ReleaseScope(course: everything, through: nil, catalogue: catalogue, labs: CourseLab.all(in: kit)),
         course: course, earlier: [], isInstalled: true, unpackingInto: "\(temporary.path)/files")
     if source.hasSolutions {
-        let leaks = try LeakCheck(source, keeping: [], needsEveryName: course.format ?? 1 >= 2)
+        let leaks = try LeakCheck(source, keeping: [])
         for line in leaks.listing { print(line) }
         guard pass(leaks.proof) else { throw CommandError("a check failed, so nothing was installed.") }
     } else {

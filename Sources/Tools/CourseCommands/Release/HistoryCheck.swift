@@ -12,12 +12,11 @@ struct HistoryCheck {
         var line: String { "\(version.path) in commit \(version.commit.prefix(7)): \(reason)" }
     }
 
-    /// Parts of the kit that earlier releases may have included, and that are not secret.
+    /// Parts of the kit that an earlier release may have included, and that are not secret.
     private static let harmless: [String] = [
         "Sources/*.swift", "Sources/*.md", "Sources/*.json", "Sources/*.svg", "Sources/Tools/Scripts/*",
-        "Sources/Kit/Grading/Examples/*", "Labs/Lab*.swift", "Tests/Kit/*.swift", "Tests/Lab*/[0-9]*.swift",
-        "Tests/Lab*/Grading/*.swift", "Labs/MIT*.swift", "Tests/MIT*/[0-9]*.swift", "README.md", Course.fileName,
-        ".eslintrc.json", "Tests/Lab*/MIT/*.swift", "Labs/*/README.md",
+        "Labs/Lab*.swift", "Tests/Lab*/[0-9]*.swift", "Labs/MIT*.swift", "Tests/MIT*/[0-9]*.swift", "README.md",
+        Course.fileName, "Tests/Lab*/MIT/*.swift", "Labs/*/README.md",
     ]
 
     private static let generated: [String] = [

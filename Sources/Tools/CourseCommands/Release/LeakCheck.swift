@@ -20,16 +20,13 @@ struct LeakCheck {
     private let differences: [Difference]
     /// The published kit's files that belong in the release but are missing from the course's copy.
     private let removed: [String]
-    private let needsEveryName: Bool
 
-    /// - Parameter needsEveryName: whether any added file stops the release unless the course file names it.
-    init(_ source: ReleaseSource, keeping kept: Set<String>, needsEveryName: Bool) throws {
+    init(_ source: ReleaseSource, keeping kept: Set<String>) throws {
         let published = try PublishedFiles(in: source.git)
         let code = try PrivateCode(source, published: published)
         self.source = source
         self.published = published
         privateCode = code
-        self.needsEveryName = needsEveryName
         self.kept = kept
         func ships(_ file: String) -> Bool { !kept.contains(where: file.hasPrefix) }
         differences = try source.files.filter { ships($0) && source.blobs[$0] != published.current[$0] }.map { file in
@@ -57,14 +54,14 @@ struct LeakCheck {
             guard !isNamed(file.path, resembles: file.resemblance != nil) else { return nil }
             let reason =
                 Self.suspicion(of: file.path, resemblance: file.resemblance)
-                ?? (needsEveryName && file.isAdded ? "it is not a file of the kit" : nil)
+                ?? (file.isAdded ? "it is not a file of the kit" : nil)
             return reason.map { (file.path, $0) }
         }
         let kits = privateCode.faultsOfKit.filter { !isNamed($0.key, resembles: true) }.sorted { $0.key < $1.key }
         let stopped = own + kits.map { (path: $0.key, reason: $0.value) }
         return ReleaseProof(
             claim:
-                "the course file names \(needsEveryName ? "every added file, " : "")every change to the skeleton and "
+                "the course file names every added file, every change to the skeleton and "
                 + "every copy from the \(privateCode.count) private files",
             problems: stopped.map { "\($0.path): \($0.reason)" },
             advice: ["Restore or remove each file that students must not see."]
@@ -89,8 +86,10 @@ struct LeakCheck {
         let odd = paths.filter { $0.contains(where: ",#;\"".contains) }
         let new = Set(paths).subtracting(odd).sorted()
         let place = named.isEmpty ? "above [points]" : "in place of its release-also"
+        // A file that is begun by hand would lack its format, and so be read as an old one.
+        let start: String = Course.current.format == nil ? "run labs init and " : ""
         let line = [
-            "\(condition), put this line into \(Course.fileName), \(place):",
+            "\(condition), \(start)put this line into \(Course.fileName), \(place):",
             "    release-also = \((named + new).joined(separator: ", "))",
         ]
         return (new.isEmpty ? [] : line)

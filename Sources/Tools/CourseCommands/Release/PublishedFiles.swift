@@ -6,8 +6,6 @@ import Foundation
 /// own files. Only maintainers edit the list, so upgrades merge without conflicts.
 struct PublishedFiles {
     static let list: String = "Tests/Project/published.txt"
-    /// The last commit before the list was introduced. It and its ancestors are by the kit's maintainers.
-    private static let lastCommitWithoutList: String = "ebf4bff2466fb4e7f39160f9f24b46728c9294ac"
 
     /// The blob ID of each file in this version of the kit.
     let current: [String: String]
@@ -27,8 +25,7 @@ struct PublishedFiles {
         current = Dictionary(entries) { first, _ in first }
         let changes = try git.run("log", "--format=", "--patch", "--unified=0", "--no-color", "HEAD", "--", Self.list)
         let listed = changes.split(separator: "\n").filter { $0.first == "+" }.compactMap { Self.entry($0.dropFirst()) }
-        let unlisted = ((try? git.versions(in: Self.lastCommitWithoutList)) ?? []).map { ($0.path, $0.blob) }
-        for (path, blob) in entries + listed + unlisted { versions[path, default: []].insert(blob) }
+        for (path, blob) in entries + listed { versions[path, default: []].insert(blob) }
     }
 
     private static func entry(_ line: Substring) -> (String, String)? {

@@ -28,8 +28,7 @@ func release(_ arguments: inout Arguments) throws {
         }
         print("Releasing \(scope.parts.joined(separator: ", ")). These tracked files and folders are left out:")
         for line in TextLayout.wrap(source.leftOutSummary, to: 100, separator: "  ") { print("  " + line) }
-        let leaks = try LeakCheck(
-            source, keeping: keepsSkeleton ? release.releasedLabs : [], needsEveryName: course.format ?? 1 >= 2)
+        let leaks = try LeakCheck(source, keeping: keepsSkeleton ? release.releasedLabs : [])
         let puzzles = try ReleasedPuzzles(course, from: source, earlier: history.map(\.path))
         let past = try HistoryCheck(history, of: release, leaks: leaks, addsPuzzles: !puzzles.numbers.isEmpty)
         for line in leaks.listing + past.notes { print(line) }

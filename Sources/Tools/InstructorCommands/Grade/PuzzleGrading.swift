@@ -57,7 +57,10 @@ struct PuzzleGrading: SheetMaker {
     private func objection(to moves: [String], inPuzzle number: Int) throws -> String? {
         let objections: [String?] = try versions.filter { $0.puzzle.number == number }
             .map { try $0.program.objection(to: moves, in: $0.puzzle) }
-        return objections.contains(nil) ? nil : objections[0]
+        guard !objections.contains(nil) else { return nil }
+        return objections[0].map {
+            "The saved moves do not solve the puzzle in this kit, but may have in another. \($0)"
+        }
     }
 
     /// Refuses a submission whose moves file is damaged. Checking before grading lets a dry run report it too.
@@ -98,13 +101,12 @@ struct PuzzleGrading: SheetMaker {
         case .success(let submission):
             let entries = try Self.progress(in: submission).entries
             for number in Course.current.puzzles.keys.sorted() {
-                var objection: String? = "No solution was handed in."
-                if let moves = entries[number]?.solution {
-                    objection = try self.objection(to: moves, inPuzzle: number)
-                }
+                let moves: [String]? = entries[number]?.solution
+                let objection: String? =
+                    try moves.map { try self.objection(to: $0, inPuzzle: number) } ?? "No solution was handed in."
                 // Ctrl-C also ends the engine, which must not count against the student.
                 try Interruption.check()
-                sheet.enter([Course.test(ofPuzzle: number): .puzzle(objection: objection)])
+                sheet.enter([Course.test(ofPuzzle: number): .puzzle(objection: objection, hasMoves: moves != nil)])
             }
         }
         sheet.isComplete = true

@@ -57,6 +57,7 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     }
     // The archive comes first, so that a slow or interrupted check cannot cost a deadline.
     let verdict: String = try PackCheck(solution: solution).objection(to: code) ?? "Submit this file."
+    for text in try puzzles?.objections(in: .current) ?? [] { note("warning: \(text.capped)") }
     print("\(out) holds \(contents.joined(separator: ", and ")). \(verdict)")
     return 0
 }

@@ -354,6 +354,7 @@ package struct ClassGrades {
         }
         if isChosen(grades.assignment) { notes += folder.seedWarnings(about: grades, isPending: isPending) }
         guard !isPending else { return }
+        if isChosen(grades.assignment) { notes += grades.unrepeatedMoves }
         notes += TestSelection.warnings(about: grades, among: folder.assignments, options: options)
         if records.contains(where: { $0.usualPoints == nil }) {
             notes.add(

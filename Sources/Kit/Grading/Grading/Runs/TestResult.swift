@@ -61,12 +61,18 @@ package struct TestResult: Codable, Equatable, Sendable {
             Ledger.Failure(kind: "notRun", message: "The test did not run: \(why).", question: nil, section: nil))
     }
 
+    /// The kind of failure of moves that were saved as a puzzle's solution, but do not solve it.
+    package static let unrepeatedKind: String = "notRepeated"
+
     /// The result of a puzzle. It has no severity, so that no cap applies.
-    /// - Parameter objection: why it is not solved; nil if it is.
-    package static func puzzle(objection: String?) -> TestResult {
-        TestResult(
+    /// - Parameters:
+    ///   - objection: why it is not solved; nil if it is.
+    ///   - hasMoves: whether moves were handed in as its solution.
+    package static func puzzle(objection: String?, hasMoves: Bool = false) -> TestResult {
+        let kind: String = hasMoves ? unrepeatedKind : "unsolved"
+        return TestResult(
             passes: objection == nil ? 1 : 0, seeds: 1,
-            objection.map { Ledger.Failure(kind: "unsolved", message: $0.capped, question: nil, section: nil) })
+            objection.map { Ledger.Failure(kind: kind, message: $0.capped, question: nil, section: nil) })
     }
 
     /// Counts the proven passes of a test. A seed without a result is a failure.

@@ -1,0 +1,19 @@
+import GradePolicy
+import Grading
+
+extension AssignmentGrades {
+    /// A line for each submission whose saved solutions of puzzles earned nothing. `labs puzzles` saves only moves that
+    /// work, so either the student played with another kit, or the file was edited.
+    var unrepeatedMoves: [Notice] {
+        guard assignment.parts == [Course.puzzlePart] else { return [] }
+        return records.compactMap { record in
+            let lost: [Substring] = record.sheet.lines.filter { $0.verdict?.failure?.kind == TestResult.unrepeatedKind }
+                .map { TestName($0.test.name).method }
+            guard !lost.isEmpty else { return nil }
+            return Notice(
+                .check,
+                "the moves of \(record.sheet.name) do not repeat, and earn nothing, in "
+                    + "\(lost.joined(separator: ", ")). If they were saved with another kit, grade with that kit.")
+        }
+    }
+}

@@ -117,12 +117,12 @@ jobs:
       - uses: actions/checkout@v5
       - run: swift --version
       - run: swift test --disable-swift-testing --filter Lab2
-      - name: Compare the runs with the published ones
-        if: hashFiles('Tests/Project/Profiles/version-6.txt') != ''
+      - name: Compare the runs with the recorded ones
+        if: hashFiles('Tests/Project/digests.txt') != ''
         shell: bash
         run: |
-          LAB_COURSE=none LAB_PROFILE='standard 6' LAB_SEED=1 LAB_RESULTS="$PWD/runs.jsonl" swift test --skip-build --filter Lab2
-          diff <(grep ^Lab2 Tests/Project/Profiles/version-6.txt | cut -d ' ' -f 1,5 | sort) \
+          LAB_COURSE=none LAB_SEEDS=1 LAB_RESULTS="$PWD/runs.jsonl" swift test --skip-build --filter Lab2
+          diff <(grep ^Lab2 Tests/Project/digests.txt | cut -d ' ' -f 1,4 | sort) \
             <(sed -nE '/"seed":1,/s/.*"digest":"([0-9a-f]+)".*"test":"([^"]+)".*/\2 \1/p' runs.jsonl | sort -u)
       - run: swift run labs replay testInitialElection --last 20
       - run: swift run labs soak testReElection --seeds 50

@@ -35,7 +35,7 @@ public final class WarmupCluster<Server: WarmupServer, Clerk: WarmupClerk>: @unc
     }
 
     /// Makes the server's next reply take ten seconds.
-    public func delayNextReply() {
+    package func delayNextReply() {
         let replies = MessageMatch.replies(from: Set(group.numbers), to: Set(clients.map(\.machine)))
         let rule = world.messages.delay(replies, by: .seconds(10))
         monitor.beforeMessage = { if rule.count > 0 { rule.end() } }
@@ -49,7 +49,7 @@ public final class WarmupCluster<Server: WarmupServer, Clerk: WarmupClerk>: @unc
     }
 
     /// Crashes the server right after it executes the next append, so that the reply is lost. It restarts soon after.
-    public func crashServerAfterNextAppend() {
+    package func crashServerAfterNextAppend() {
         monitor.afterNextAppend = { [world, group] in
             world.after(.microseconds(10)) { group.crash(0, for: .milliseconds(50)) }
         }

@@ -70,8 +70,7 @@ final class WarmupMonitor: StepObserver, LifecycleObserver, MessageWatcher, @unc
 
     // MARK: - The server
 
-    func serverDidStep(_ server: Int, isIsolated: Bool) {
-        guard isIsolated else { return }
+    func serverDidStep(_ server: Int) {
         for key in history.keys {
             if let failure = inspect(key) { return world.fail(failure) }
         }

@@ -141,7 +141,7 @@ extension Rubric {
             Commits wait neither for later commands nor for a slow service: a quarter of a steady stream of commands \
             is applied during its 2 s, and a slow service on other servers delays a command by at most 1 s.
             """,
-            kinds: [.tooSlow], tests: ["testSteadyStream", "testSlowServicesHoldUpNobody"]),
+            kinds: [.tooSlow], tests: ["testSteadyStream", "testSlowServicesHoldUpNobody", "testCommandRates"]),
         Requirement(
             fastBacktracking,
             """
@@ -156,7 +156,8 @@ extension Rubric {
             Every follower receives requests regularly while commands flow, and resets its election timer also for \
             those that it rejects, so the term does not change.
             """,
-            kinds: [.unstableTerm], tests: ["testALostMessageAmongMany", "testAMuteFollowerThatRefusesStaysQuiet"],
+            kinds: [.unstableTerm],
+            tests: ["testALostMessageAmongMany", "testAMuteFollowerThatRefusesStaysQuiet", "testCommandRates"],
             alsoIn: ["testSlowServicesHoldUpNobody"]),
         Requirement(
             "2B.23",

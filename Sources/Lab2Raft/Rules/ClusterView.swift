@@ -128,9 +128,6 @@ package final class ClusterView {
 
     var requestKinds = RequestKinds()
 
-    /// Whether the habits of etcd and hashicorp/raft that depart from Figure 2 are accepted, as they are from the
-    /// second revision on.
-    var acceptsLibraryHabits: Bool = false
     /// Whether Log Matching is checked, so that an unchanged entry proves that the earlier ones are unchanged.
     var reliesOnLogMatching: Bool = true
     var hiddenEntries: HiddenEntries = HiddenEntries()
@@ -206,9 +203,9 @@ package final class ClusterView {
 
     /// The most entries that one of these servers lacks, compared with the most up-to-date log among them. A leader
     /// that decrements `nextIndex` needs a round trip for each.
-    /// - Parameter includesOwnTerm: whether the entries of that log's current term count too, for a server that
-    ///   differs before them. Any other lag needs no repair.
-    package func longestRepair(among servers: [Int], includesOwnTerm: Bool) -> Int {
+    /// The entries of that log's current term count only for a server that differs before them.
+    /// Any other lag needs no repair.
+    package func longestRepair(among servers: [Int]) -> Int {
         guard let best = servers.max(by: { logEnd(of: $0) < logEnd(of: $1) }) else { return 0 }
         let all: [Int] = self.servers[best].logTerms
         let older: Int = all.prefix { $0 < self.servers[best].state.term }.count
@@ -216,7 +213,7 @@ package final class ClusterView {
             let wrong: [Int] = all.indices.filter { term(at: $0 + 1, on: server) != all[$0] }
             guard let first = wrong.first else { return 0 }
             let needsRepair: Bool = first < older || term(at: first + 1, on: server) != nil
-            return includesOwnTerm && needsRepair ? wrong.count : wrong.count { $0 < older }
+            return needsRepair ? wrong.count : wrong.count { $0 < older }
         }.max() ?? 0
     }
 

@@ -101,7 +101,6 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         monitor.cluster.refuse = { [unowned self] in world.fail(withMachineNumbers($0)) }
         monitor.cluster.hiddenEntries.savedState = { [disks] in disks[$0].storage.raftState }
         monitor.cluster.hiddenEntries.didExcuse = { [unowned self] in world.noteExcuse(withMachineNumbers($0)) }
-        monitor.cluster.acceptsLibraryHabits = world.revision.acceptsLibraryHabits
         world.enforces(TermExchange.patience, .termIgnored)
         world.enforces(TermExchange.leadersPatience, .termIgnored)
         world.enforces(FollowsLeader.patience, .leaderNotFollowed)
@@ -180,8 +179,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
 
     // MARK: - Steps
 
-    package func serverDidStep(_ server: Int, isIsolated: Bool) {
-        guard isIsolated else { return }
+    package func serverDidStep(_ server: Int) {
         if areChecked {
             let request = takeRequest(of: server)
             look(at: server, handling: request)
@@ -233,7 +231,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
             check { (monitor) throws(LabFailure) in
                 try monitor.checkTrial(of: server, restored, logTerm: trial.logTerm)
             }
-            if world.revision.warnsOfUnsavedTerms, let slip = monitor?.unsavedTerm(of: server, restored) {
+            if let slip = monitor?.unsavedTerm(of: server, restored) {
                 violate(slip)
             }
             // Keep this disk for `StateOutsideDisk` only if its log is short, because restoring a long log is slow.
@@ -396,7 +394,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     private func violate(_ failure: LabFailure) {
         let failure: LabFailure = withTrueEntry(failure)
         world.recorder?.service.consensusViolations.append(failure.kind)
-        world.violate(withMachineNumbers(world.revision.judgesEveryPrecursor ? failure : failure.citing(nil)))
+        world.violate(withMachineNumbers(failure))
     }
 
     /// The invariants read a log from its end, so they miss an entry that is overwritten in the middle. A failure about

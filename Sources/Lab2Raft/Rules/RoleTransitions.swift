@@ -62,9 +62,9 @@ final class RoleTransitions: ReplyRule, ChangeRule {
         }
         guard !change.isRestart, before.term == after.term else { return }
         switch (before.role, after.role) {
-        case (.leader, .follower) where cluster.acceptsLibraryHabits && receivedTerms[change.server] > after.term:
+        case (.leader, .follower) where receivedTerms[change.server] > after.term:
             return
-        case (.candidate, .follower) where cluster.acceptsLibraryHabits && hasLost(change, cluster): return
+        case (.candidate, .follower) where hasLost(change, cluster): return
         case (.leader, .candidate),
             (.leader, .follower) where cluster.hasVote(change.server) && hasRepliesOfQuorum(change, cluster):
             // Replies were checked only for a leader that became a follower.

@@ -52,7 +52,7 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
         let after = change.after
         guard before.term != after.term || before.role != after.role else { return }
         changes[server] = change.time
-        if cluster.acceptsLibraryHabits, before.role == .leader, before.term == after.term { newer[server] = nil }
+        if before.role == .leader, before.term == after.term { newer[server] = nil }
         // The server may discard the reply if a simultaneous event ended its term or candidacy first.
         let isOver = before.term != after.term || before.role == .candidate && cluster.leaders[after.term] != nil
         if isOver, newer[server]?.since ?? change.time == change.time { newer[server] = nil }
@@ -70,7 +70,7 @@ final class TermExchange: ReplyRule, ChangeRule, WaitingRule {
             self.newer[server]?.since = time
             return
         }
-        let patience = cluster.acceptsLibraryHabits && state.role == .leader ? Self.leadersPatience : Self.patience
+        let patience = state.role == .leader ? Self.leadersPatience : Self.patience
         guard time - since > patience else { return }
         self.newer[server] = nil
         // The replying server may have been removed from the cluster before its reply was read.

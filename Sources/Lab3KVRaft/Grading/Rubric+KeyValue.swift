@@ -17,14 +17,6 @@ extension Rubric {
             "testSnapshotUnreliableRecoverConcurrentPartition",
             "testSnapshotUnreliableRecoverConcurrentPartitionLinearizable",
         ],
-        // The tests that can fail for a violation of efficiency or convention.
-        standardPoints: [
-            "testWhoDoesNotLeadSaysSo": 2, "testAClusterOfOne": 1, "testAWaitingRequestHearsOfTheNewLeader": 2,
-            "testClerksRememberTheLeader": 2, "testAnOutageMakesNoClerkPatient": 2, "testPausesStayShort": 1,
-            "testManyClientsComeAndGo": 2, "testANewLeaderSendsNobodyItsSnapshot": 2,
-            "testAMuteFollowerThatNeedsASnapshot": 2, "testSnapshotsOfAnOlderTermChangeNothing": 1,
-            "testASnapshotReachesAnIdleService": 1, "testSnapshotsWhileClientsOnlyRead": 2,
-        ],
-        standardOnly: ["testSearchStore", "testSearchSnapshots"], advice: ["3B.13"],
+        advice: ["3B.13"],
         work: ["3A": .replication, "3B": .snapshot])
 }

@@ -27,7 +27,8 @@ extension Rubric {
             kinds: [.wrongSnapshot], isGeneral: true,
             tests: [
                 "testSnapshotBasic", "testASnapshotOvertakesTheService", "testASnapshotIsTakenWhileOneLeaves",
-                "testASnapshotIsPassedOn", "testSnapshotsInChaos", "testSearchSnapshots",
+                "testASnapshotIsPassedOn", "testOldRequestsAfterRestarts", "testSnapshotsInChaos",
+                "testSearchSnapshots",
             ]),
         Requirement(
             "3B.3",

@@ -214,12 +214,6 @@ extension Rubric {
             "testConcurrent3", "testUnreliable1", "testUnreliable2", "testUnreliable3", "testRejection",
             "testChallenge1Delete", "testChallenge1Concurrent", "testChallenge2Unaffected", "testChallenge2Partial",
         ],
-        standardPoints: [
-            "testSeveralConfigurationsBehind": 2, "testDeletionAfterLostAnswers": 2,
-            "testAGroupThatCannotBeReachedHoldsUpNobody": 2, "testManyClientsComeAndGo": 2,
-            "testAWaitingClerkAsksSeldom": 2, "testWhoIsBehindIsAskedSeldom": 1,
-        ],
-        standardOnly: ["testSearchMigrations"],
         work: [
             "4B": .migration, "testStaticShards": nil, "testRejection": nil, "testSnapshot": .snapshot,
             "testASnapshotAnswersNobody": .snapshot, "testWhoHasLeftDeletesAll": .deletion,

@@ -7,17 +7,11 @@ import LabKit
 
 extension ShardCluster {
     /// Adds groups in the run's only configuration. No shard moves, even in the final check, so a solution that cannot
-    /// move shards yet can pass. Versions 1 to 4 add one group at a time, and their final check adds the others.
+    /// move shards yet can pass.
     /// - Throws: `unbalanced` if one of the groups gets no shard.
     package func assignShardsOnce(to groups: Int...) async throws {
-        if world.revision.keepsStaticShardsInPlace {
-            isStatic = true
-            try await administrator.join(names(of: groups))
-        } else {
-            for group in groups { try await join(group) }
-            // Until it applies the last configuration, the first group still serves all keys.
-            if groups.count > 1 { try await settle() }
-        }
+        isStatic = true
+        try await administrator.join(names(of: groups))
         for group in groups { try require(1, shardsOf: group, in: master.configurations.log.latest) }
     }
 
@@ -25,7 +19,7 @@ extension ShardCluster {
     /// have already reported the imbalance.
     package func completeRebalancing() async throws {
         let latest: ShardConfig = master.configurations.log.latest
-        guard world.revision.completesRebalancing, master.configurations.log.unbalanced.contains(latest.number)
+        guard master.configurations.log.unbalanced.contains(latest.number)
         else { return }
         world.note("configuration \(latest.number) is unbalanced, so the test moves shards", by: MachineNames.tester)
         var owners: [Int] = latest.shards
@@ -42,7 +36,7 @@ extension ShardCluster {
 
     /// Whether the run has needed `completeRebalancing`, whose moves take longer than one configuration would.
     package var hasCompletedRebalancing: Bool {
-        world.revision.completesRebalancing && !master.configurations.log.unbalanced.isEmpty
+        !master.configurations.log.unbalanced.isEmpty
     }
 
     /// Returns the shards that a group owns in the latest configuration.

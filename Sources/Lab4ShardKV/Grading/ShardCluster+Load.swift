@@ -30,12 +30,12 @@ extension ShardCluster {
 
     /// Reads a missing key in each shard. A duplicate table may keep each client's last result for each shard, even for
     /// a get, and this makes those results too short to affect the size of a disk.
-    public func shortenLastAnswers(to client: KVClient<Clerk>) async throws {
+    package func shortenLastAnswers(to client: KVClient<Clerk>) async throws {
         for digit in 0..<10 { try await client.expect("", at: "\(digit) isn't there") }
     }
 
     /// Checks every key's value, and then appends a random string to it.
-    public func expectAndAppend(_ values: inout [String], by client: KVClient<Clerk>, length: Int = 20) async throws {
+    package func expectAndAppend(_ values: inout [String], by client: KVClient<Clerk>, length: Int = 20) async throws {
         for key in values.indices {
             try await client.expect(values[key], at: "\(key)")
             let more = word(length)
@@ -49,7 +49,7 @@ extension ShardCluster {
     /// - Parameters:
     ///   - pause: the longest pause between two operations of a client.
     ///   - body: the scenario that runs concurrently.
-    public func appendAllTheTime(
+    package func appendAllTheTime(
         pause: Duration = .milliseconds(300), while body: () async throws -> Void
     ) async throws {
         let clients = (0..<10).map { _ in makeClient() }

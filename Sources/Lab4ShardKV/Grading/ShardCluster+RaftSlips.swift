@@ -27,7 +27,7 @@ extension ShardCluster {
         let isRafts = traffic.calls - before.calls - excess <= bound
         // Replies can be messages of their own, which only the leader receives. The median count is a follower's.
         let isRateFine: Bool = counts[counts.count / 2] * (idle.count - 1) <= allowed
-        if !isRafts || isRateFine, world.revision.attributesExtraRPCsToRaft, let (count, client) = appends {
+        if !isRafts || isRateFine, let (count, client) = appends {
             let received = machines(of: groupNumbers).reduce(0) {
                 $0 + traffic.requestsReceived[$1] - before.requestsReceived[$1]
             }

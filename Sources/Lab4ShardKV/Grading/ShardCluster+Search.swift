@@ -30,8 +30,7 @@ extension LabTestCase {
             // Only the adversary injects rare faults.
             if $0.world.rareFault == nil { try await $0.attackReturningShards() } else { try await $0.attack() }
         }
-        let targets: [SearchTarget] = revision.searchesReturningShards ? [target, target, returns] : [target]
-        search(targets, steps: steps, points: points, file: file, line: line)
+        search([target, target, returns], steps: steps, points: points, file: file, line: line)
     }
 }
 

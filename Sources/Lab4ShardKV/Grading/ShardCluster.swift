@@ -35,7 +35,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     /// The shard master.
     public let master: MasterCluster<Master, MasterClerk>
     /// The group numbers: 100, 101 and so on. The scenario decides which of the groups join.
-    public let groupNumbers: [Int]
+    package let groupNumbers: [Int]
     /// The `maxRaftState` that the servers were created with.
     public let maxRaftState: Int?
     let clients: KVClients<Clerk>
@@ -52,12 +52,12 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     /// Whether the run has only one assignment of shards, so that no shard ever moves.
     var isStatic: Bool = false
     /// Whether a group must serve the shards that it keeps without interruption (challenge 2).
-    public var demandsService: Bool {
+    package var demandsService: Bool {
         get { rules.demandsService }
         set { rules.demandsService = newValue }
     }
     /// Called when a group starts to serve a shard.
-    public var didArrive: ((_ shard: Int, _ group: Int) -> Void)?
+    package var didArrive: ((_ shard: Int, _ group: Int) -> Void)?
 
     /// Called every second with the machine of the client that has waited longest, and how long it has waited.
     package var didWait: ((_ client: Int, _ duration: Duration) -> Void)?
@@ -109,7 +109,6 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
             another group?
             """
         administrator = master.prepareAdministrator()
-        if !world.revision.startsAdministratorInRun { administrator.start() }
         world.recorder?.evidenceSources.append { [weak self] in self?.addingMigrations(to: $0) ?? $0 }
         master.checkTargetsOfMoves { [weak self] in self?.check(groups: [$0], in: "move(shard:to:)") }
     }
@@ -182,7 +181,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     public func restart(_ client: KVClient<Clerk>) -> KVClient<Clerk> { clients.restart(client) }
 
     /// Creates clients that use a second shard master, which assigns all shards to the first group.
-    public func misledClients(_ count: Int) async throws -> [KVClient<Clerk>] {
+    package func misledClients(_ count: Int) async throws -> [KVClient<Clerk>] {
         let other = MasterCluster<Master, MasterClerk>(
             size: 3, shards: ShardConfig.shardCount, world: world, letter: "N", administratorsLetter: "B")
         other.servers.startAll()
@@ -277,7 +276,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     var progress: Int { rules.progress + master.latestNumber }
 
     /// Returns the newest configuration number observed in a group.
-    public func reached(by group: Int) -> Int { rules.reached(by: group) }
+    package func reached(by group: Int) -> Int { rules.reached(by: group) }
 
     /// Returns the last log index of a group's server, or its last index before it crashed.
     public func lastIndex(of server: Int, in group: Int) -> Int { raftRules[group]?.lastSeen(server).lastIndex ?? 0 }
@@ -295,7 +294,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     }
 
     /// Cuts or restores all links between two sets of machines.
-    public func setLinksBetween(_ some: [Int], _ others: [Int], areUp: Bool) {
+    package func setLinksBetween(_ some: [Int], _ others: [Int], areUp: Bool) {
         setLinks(from: some, to: others, areUp: areUp)
         setLinks(from: others, to: some, areUp: areUp)
     }

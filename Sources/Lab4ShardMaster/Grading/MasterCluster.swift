@@ -147,7 +147,7 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
     // MARK: - Groups
 
     /// The number of the latest configuration observed so far.
-    public var latestNumber: Int { configurations.log.latest.number }
+    package var latestNumber: Int { configurations.log.latest.number }
 
     /// Returns three server names for each group, in the form that a join takes.
     public func names(_ groups: [Int]) -> [Int: [String]] {

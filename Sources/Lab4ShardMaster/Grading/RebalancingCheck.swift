@@ -101,7 +101,7 @@ struct RebalancingCheck<Master: ShardMasterServer> {
 
 extension MasterCluster {
     /// Checks the shard master's `rebalanced` on many random assignments.
-    public func tryRebalancing(divisions count: Int) throws {
+    package func tryRebalancing(divisions count: Int) throws {
         var check = RebalancingCheck<Master>(world: world)
         try check.run(divisions: count)
     }

@@ -109,6 +109,5 @@ extension Rubric {
         mitTests: [
             "testBasic", "testMulti", "testConcurrentJoinAndLeave", "testConcurrentMultiJoinAndLeave",
             "testMinimalTransfers", "testSameConfigurationOnAllServers",
-        ],
-        standardOnly: ["testSearchConfigurations"], work: ["testMoreGroupsThanShards": .balancing])
+        ], work: ["testMoreGroupsThanShards": .balancing])
 }

@@ -186,10 +186,5 @@ extension Rubric {
                 "When all faults have ended, a write at each replica and reads at all of them end within 10 s.",
                 kinds: [.notRecovered], isGeneral: true,
                 tests: ["testRandomSchedules", "testSearchOrders"]),
-        ],
-        standardPoints: [
-            "testOneRoundTrip": 3, "testAllWriteAtOnce": 3, "testFourMessages": 2, "testARaceForASlot": 2,
-            "testADeadReplica": 2, "testAnAnswerTooLate": 2, "testReadsAmongWrites": 1,
-        ],
-        standardOnly: ["testSearchOrders"])
+        ])
 }

@@ -190,11 +190,5 @@ extension Rubric {
                 "The checker must be able to decide within its budget whether the clients' history is linearizable.",
                 kinds: [.undecided], isGeneral: true,
                 tests: ["testClients"]),
-        ],
-        standardPoints: [
-            "testOneProposer": 2, "testWritesAreCheap": 2, "testADeadAcceptor": 2, "testCatchingUp": 1,
-            "testALateClient": 1, "testADeadServer": 2, "testReadsLeaveNothingBehind": 1, "testAcceptorsInADuel": 2,
-            "testOthersValuesAreForgotten": 2, "testAMinority": 2,
-        ],
-        standardOnly: ["testSearchPaxos"])
+        ])
 }

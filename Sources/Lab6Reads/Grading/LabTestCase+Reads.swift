@@ -58,7 +58,7 @@ extension ReadCluster: Cluster {
     package static var serversOfSetup: WritableKeyPath<Setup, Int>? { \.servers }
 
     package func start() {
-        if world.revision.paysOnlyForWorkSeen { messages.add(effects) }
+        messages.add(effects)
         servers.group.recordState { [unowned self] in lastApplied(on: $0).map { [("executed", .number($0))] } }
         servers.startAll()
     }

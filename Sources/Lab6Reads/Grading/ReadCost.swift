@@ -9,14 +9,14 @@ public struct ReadCost: Sendable, Equatable {
     /// The number of entries added to the log.
     public var entries: Int
     /// The number of saves by all servers.
-    public var saves: Int
+    package var saves: Int
 
     /// - Parameters:
     ///   - messages: the number of requests and replies per get.
     ///   - roundTrips: the number of round trips until all gets have returned.
     ///   - entries: the number of entries added to the log.
     ///   - saves: the number of saves by all servers.
-    public init(messages: Double, roundTrips: Double, entries: Int, saves: Int) {
+    package init(messages: Double, roundTrips: Double, entries: Int, saves: Int) {
         self.messages = messages
         self.roundTrips = roundTrips
         self.entries = entries

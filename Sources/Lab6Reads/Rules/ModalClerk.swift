@@ -3,9 +3,9 @@ import LabKit
 /// A clerk with a fixed read mode, which gives it the same interface as the clerks of other labs.
 ///
 /// This type must be compiled with optimisation, or the runs of grading profile versions 1 and 2 change.
-public actor ModalClerk<Clerk: ReadClerk>: KeyValueOperations {
+package actor ModalClerk<Clerk: ReadClerk>: KeyValueOperations {
     /// The client's machine.
-    public nonisolated let node: Node
+    package nonisolated let node: Node
     private let clerk: Clerk
     private let mode: ReadMode
 
@@ -16,11 +16,11 @@ public actor ModalClerk<Clerk: ReadClerk>: KeyValueOperations {
     }
 
     /// Returns the value of a key, or the empty string if the key was never written.
-    public func get(_ key: String) async throws -> String { try await clerk.get(key, by: mode) }
+    package func get(_ key: String) async throws -> String { try await clerk.get(key, by: mode) }
 
     /// Replaces a key's value.
-    public func put(_ key: String, _ value: String) async throws { try await clerk.put(key, value) }
+    package func put(_ key: String, _ value: String) async throws { try await clerk.put(key, value) }
 
     /// Appends to a key's value.
-    public func append(_ key: String, _ value: String) async throws { try await clerk.append(key, value) }
+    package func append(_ key: String, _ value: String) async throws { try await clerk.append(key, value) }
 }

@@ -2,7 +2,7 @@ import LabKit
 
 /// Computes how likely a quorum is to survive failures of servers and data centres, by trying every set of failed
 /// servers.
-public struct Availability {
+package struct Availability {
     private let voters: Voters
     /// The servers of each data centre.
     private let centres: [[Int]]
@@ -11,7 +11,7 @@ public struct Availability {
     /// - Parameters:
     ///   - voters: the quorum system. Use at most a dozen servers, because each one doubles the running time.
     ///   - centres: the servers of each data centre.
-    public init(of voters: Voters, in centres: [[Int]]) {
+    package init(of voters: Voters, in centres: [[Int]]) {
         self.voters = voters
         self.centres = centres
         servers = voters.servers
@@ -19,7 +19,7 @@ public struct Availability {
 
     /// Counts the ways to lose `count` servers, and how many of those ways leave a quorum.
     /// - Parameter lost: additional servers that are down in every case.
-    public func ways(toLose count: Int, besides lost: [Int] = []) -> (survived: Int, all: Int) {
+    package func ways(toLose count: Int, besides lost: [Int] = []) -> (survived: Int, all: Int) {
         let rest = servers.filter { !lost.contains($0) }
         let live = (0..<(1 << rest.count)).filter { $0.nonzeroBitCount == rest.count - count }
         let survived = live.count { some in
@@ -32,7 +32,7 @@ public struct Availability {
     /// - Parameters:
     ///   - server: the probability, from 0 to 1, that a server fails independently of its data centre.
     ///   - centre: the probability that a data centre fails with all of its servers.
-    public func unavailability(server: Double, centre: Double) -> Double {
+    package func unavailability(server: Double, centre: Double) -> Double {
         (0..<(1 << centres.count)).reduce(0) { sum, down in
             let lost = centres.indices.filter { down >> $0 & 1 == 1 }
             let rest = centres.indices.filter { !lost.contains($0) }.flatMap { centres[$0] }

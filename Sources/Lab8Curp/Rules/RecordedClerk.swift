@@ -4,9 +4,9 @@ import LabKit
 /// empty string becomes a delete.
 ///
 /// This type must be compiled with optimisation, or the runs of profile versions 1 and 2 change.
-public actor RecordedClerk<Clerk: CurpClerk>: KeyValueOperations {
+package actor RecordedClerk<Clerk: CurpClerk>: KeyValueOperations {
     /// The client's machine.
-    public nonisolated let node: Node
+    package nonisolated let node: Node
     package let clerk: Clerk
 
     package init(_ clerk: Clerk) {
@@ -15,13 +15,13 @@ public actor RecordedClerk<Clerk: CurpClerk>: KeyValueOperations {
     }
 
     /// Returns the value of a key, or the empty string if it has none.
-    public func get(_ key: String) async throws -> String { try await clerk.get(key) }
+    package func get(_ key: String) async throws -> String { try await clerk.get(key) }
 
     /// Replaces a key's value, or deletes the key if the value is empty.
-    public func put(_ key: String, _ value: String) async throws {
+    package func put(_ key: String, _ value: String) async throws {
         if value.isEmpty { try await clerk.delete(key) } else { try await clerk.put(key, value) }
     }
 
     /// Appends to a key's value.
-    public func append(_ key: String, _ value: String) async throws { try await clerk.append(key, value) }
+    package func append(_ key: String, _ value: String) async throws { try await clerk.append(key, value) }
 }

@@ -22,7 +22,7 @@ extension Rubric {
                 """, kinds: [.notIsolated, .wrongTotal], isGeneral: true,
                 tests: [
                     "testDirtyRead", "testDirtyWrite", "testLostUpdate", "testReadSkew", "testReadsDuringACommit",
-                    "testBankTransfers", "testRandomSnapshots", "testSearchIsolation",
+                    "testBankTransfers", "testRandomSnapshots", "testSearchIsolation", "testRewrittenKeys",
                 ]),
             Requirement(
                 "9A.4",
@@ -69,6 +69,5 @@ extension Rubric {
             Requirement(
                 "9C.2", "Transactions that ask for `strictSerializable` make the same progress as the others.",
                 kinds: [.noCommit], tests: ["testSerializableProgress"]),
-        ],
-        standardOnly: ["testSearchIsolation", "testSearchFailures", "testSearchSerializable"])
+        ])
 }

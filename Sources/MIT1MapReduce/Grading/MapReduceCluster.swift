@@ -112,7 +112,7 @@ public final class MapReduceCluster<Coordinator: MapReduceCoordinator, Worker: M
 }
 
 extension MapReduceCluster: StepObserver {
-    package func serverDidStep(_ server: Int, isIsolated: Bool) { if server == 0 { pollCoordinator() } }
+    package func serverDidStep(_ server: Int) { if server == 0 { pollCoordinator() } }
 }
 
 extension MapReduceCluster: Cluster {

@@ -76,7 +76,7 @@ extension Rubric {
         mitTests: [
             "testWc", "testIndexer", "testMapParallel", "testReduceParallel", "testJobCount", "testEarlyExit",
             "testCrashWorker",
-        ], standardOnly: ["testSearchJobs"])
+        ])
 }
 
 extension Beginning {

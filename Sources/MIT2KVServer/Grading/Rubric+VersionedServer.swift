@@ -60,6 +60,5 @@ extension Rubric {
             "testReliablePut", "testPutConcurrentReliable", "testMemPutManyClientsReliable", "testUnreliableNet",
             "testReliableBasic", "testReliableNested", "testOneClientReliable", "testManyClientsReliable",
             "testOneClientUnreliable", "testManyClientsUnreliable",
-        ],
-        standardOnly: ["testSearchServer", "testSearchLock"])
+        ])
 }

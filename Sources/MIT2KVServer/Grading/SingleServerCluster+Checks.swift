@@ -27,7 +27,7 @@ extension SingleServerCluster {
         var result = try await client.put(key, "0", version: version)
         let copies: Int = world.network.traffic.totalRequestsReceived - earlierRequests
         // The first copy of the request must succeed, so `maybe` is justified only if the server received a second.
-        if result == .maybe, copies < 2, world.revision.checksReasonForMaybe {
+        if result == .maybe, copies < 2 {
             let reason: String = copies == 0 ? "no request" : "only one request"
             let problem: String = "\(put) returned maybe, although S0 had received \(reason) since the call began."
             try world.report(needlessMaybe(client, "\(problem) That version was the key's current one."))

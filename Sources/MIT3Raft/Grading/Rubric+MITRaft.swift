@@ -6,7 +6,7 @@ extension Rubric {
     /// warnings, and keep their Lab 2 numbers.
     package static let mitRaft: Rubric = Rubric(
         lab: "MIT3Raft", buildsOn: [.raft], requirements: raft.requirements.compactMap(renumbered) + compaction,
-        mitTests: raft.mitTests + compaction.flatMap(\.tests),
+        mitTests: raft.mitTests + compaction.flatMap(\.tests).filter { $0 != "testOldRequestsAfterRestarts" },
         advice: raft.advice.compactMap { mitRaftNumbers[$0] } + ["MIT3D.7"],
         work: ["MIT3A": .election, "MIT3C": .persistence, "MIT3D": .snapshot])
 
@@ -41,6 +41,9 @@ extension Rubric {
         "2B.21": ["testFigure8Unreliable"], "2B.27": ["testFigure8Unreliable"],
     ]
 
+    /// The tests that this lab has besides MIT's, by their requirement in Lab 2.
+    private static let ownTests: [String: [String]] = ["2B.1": ["testCommandRates"]]
+
     /// Renumbers a requirement of Lab 2. Its text ends with the original number, which the steps on Lab 2's page cite.
     private static func renumbered(_ old: Requirement) -> Requirement? {
         guard let number = mitRaftNumbers[old.number] else { return nil }
@@ -48,7 +51,8 @@ extension Rubric {
             number: number, severity: old.severity,
             sentence: "\((sentences[old.number] ?? old.sentence).dropLast()) (\(old.number) on Lab 2's page).",
             kinds: old.kinds, precursors: old.precursors,
-            tests: testsOfAdvice[old.number] ?? old.tests.filter(raft.mitTests.contains),
+            tests: testsOfAdvice[old.number] ?? old.tests.filter(raft.mitTests.contains)
+                + ownTests[old.number, default: []],
             alsoIn: old.alsoIn.filter(raft.mitTests.contains), isGeneral: old.isGeneral, isMITs: old.isMITs)
     }
 
@@ -76,7 +80,8 @@ extension Rubric {
             A follower that lacks compacted entries gets the leader's snapshot, hands it to its service and goes on \
             from there, so it applies a new command within 10 s.
             """,
-            kinds: [.noAgreement], tests: ["testSnapshotInstall", "testSnapshotInstallUnreliable"],
+            kinds: [.noAgreement],
+            tests: ["testSnapshotInstall", "testSnapshotInstallUnreliable", "testOldRequestsAfterRestarts"],
             alsoIn: ["testSnapshotInstallCrash", "testSnapshotInstallUnCrash"]),
         Requirement(
             "MIT3D.5",

@@ -17,7 +17,7 @@ extension Rubric {
         let searches = ["testSearchStateMachine", "testSearchReplicatedStore", "testSearchCompaction"]
         return Rubric(
             lab: "MIT4KVRaft", buildsOn: [.raft], requirements: requirements,
-            mitTests: requirements.flatMap(\.tests).uniqued().filter { !searches.contains($0) }, standardOnly: searches,
+            mitTests: requirements.flatMap(\.tests).uniqued().filter { !searches.contains($0) },
             advice: ["MIT4C.7"], work: ["MIT4B": .replication, "MIT4C": .snapshot])
     }()
 

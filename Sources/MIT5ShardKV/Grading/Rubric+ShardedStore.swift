@@ -21,8 +21,7 @@ extension Rubric {
         let tests: [String] = requirements.flatMap(\.tests).uniqued()
         return Rubric(
             lab: "MIT5ShardKV", buildsOn: [.replicatedStore], requirements: requirements,
-            mitTests: tests.filter { !$0.hasPrefix("testSearch") },
-            standardOnly: tests.filter { $0.hasPrefix("testSearch") })
+            mitTests: tests.filter { !$0.hasPrefix("testSearch") && $0 != "testDelayedDeletion" })
     }()
 
     private static let shardRequirements: [Requirement] = [
@@ -57,7 +56,7 @@ extension Rubric {
             kinds: [.wrongValue, .notLinearizable], isGeneral: true,
             tests: [
                 "testShutdown", "testOneConcurrentClerkReliable", "testManyConcurrentClerkReliable",
-                "testOneConcurrentClerkUnreliable", "testManyConcurrentClerkUnreliable",
+                "testOneConcurrentClerkUnreliable", "testManyConcurrentClerkUnreliable", "testDelayedDeletion",
             ]),
         Requirement(
             oldShardsAreDeleted,

@@ -24,9 +24,8 @@ extension LabTestCase {
         _ cluster: ShardedStoreCluster<Store, Server, Controller, Clerk>.Type, with faults: ControllerFaults,
         steps: Int, points: Int, file: StaticString = #filePath, line: UInt = #line
     ) {
-        let target: SearchTarget = SearchTarget(cluster) { random, revision in
-            let servers: Int = revision.searchesTestedSizes ? 3 : random.pick(1, 1, 3)
-            return .init(servers: servers, maxRaftState: random.pick(nil, 200, 1000))
+        let target: SearchTarget = SearchTarget(cluster) { random in
+            .init(servers: 3, maxRaftState: random.pick(nil, 200, 1000))
         } attack: {
             try await $0.attack(with: faults)
         }

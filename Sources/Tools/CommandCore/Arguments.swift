@@ -35,18 +35,17 @@ package struct Arguments {
         throw CommandError("\(name) \(text) is not known; write \(choices).", status: 2)
     }
 
-    /// Takes `--name PROFILE`. The version can be a word of its own, so that it needs no quotes.
-    /// - Returns: the profile as it was written, because a name without a version depends on the course.
-    package mutating func profile(_ name: String) throws -> String? {
+    /// Takes `--profile NAME`. A version, as in `standard 7`, can be a word of its own.
+    package mutating func profile() throws -> Profile? {
+        let name: String = "--profile"
         if let index = words.firstIndex(of: name), index + 2 < words.count, Int(words[index + 2]) != nil {
             let version = words.remove(at: index + 2)
             words[index + 1] += " " + version
         }
         guard let text = try option(name) else { return nil }
-        guard Profile(text) != nil else {
-            throw CommandError("\(name) \(text) is not known; \(Profile.advice)", status: 2)
+        do { return try Profile(named: text) } catch {
+            throw CommandError("\(name) \(text.debugDescription) \(error)", status: 2)
         }
-        return text
     }
 
     /// Takes `--name N`.

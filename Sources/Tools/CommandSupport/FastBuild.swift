@@ -13,8 +13,7 @@ package enum FastBuild {
     /// - Parameters:
     ///   - seconds: the processor time that each solution's runs would take in the ordinary build.
     ///   - hasKit: whether an earlier job has compiled the kit.
-    package static func pays(forRunsOf seconds: Double, solutions: Int = 1, hasKit: Bool, in profile: Profile) -> Bool {
-        !profile.revision.dependsOnOptimiser
-            && Double(solutions) * (seconds * saving - costOfSolution) > (hasKit ? 0 : costOfKit)
+    package static func pays(forRunsOf seconds: Double, solutions: Int = 1, hasKit: Bool) -> Bool {
+        Double(solutions) * (seconds * saving - costOfSolution) > (hasKit ? 0 : costOfKit)
     }
 }

@@ -1,4 +1,3 @@
-import BuildLayout
 import Foundation
 import GradePolicy
 
@@ -17,9 +16,8 @@ package struct RequirementsPage {
         self.rubric = rubric
         self.course = course
         descriptions = Dictionary(declared.map { ($0.key, $0.summary) }) { first, _ in first }
-        let usual = survey.compactMap { line in rubric.position(of: TestName(line.test)).map { ($0, line) } }
+        tests = survey.compactMap { line in rubric.position(of: TestName(line.test)).map { ($0, line) } }
             .sorted { $0.0 < $1.0 }.map(\.1)
-        tests = usual + survey.filter { $0.lab == rubric.lab && $0.isExtra(in: course) }.sorted { $0.test < $1.test }
     }
 
     /// - Parameter isWriting: whether to bring the page up to date.
@@ -30,8 +28,7 @@ package struct RequirementsPage {
         guard let start = lines.firstIndex(of: Self.start), let end = lines[start...].firstIndex(of: Self.end) else {
             return ["\(path) needs the lines \(Self.start) and \(Self.end)."]
         }
-        let ending: [[String]] = extra + totals
-        lines.replaceSubrange(start + 1..<end, with: ([requirements] + parts + ending).flatMap { [""] + $0 } + [""])
+        lines.replaceSubrange(start + 1..<end, with: ([requirements] + parts + totals).flatMap { [""] + $0 } + [""])
         let new = lines.joined(separator: "\n")
         let problems = tests.filter { description(of: $0).isEmpty }.map { "\($0.test) needs a documentation comment." }
         guard new != old else { return problems }
@@ -59,7 +56,7 @@ package struct RequirementsPage {
 
     /// Divides safety into harm and precursors, if the profile scores them differently.
     private func severity(of requirement: Requirement) -> String {
-        guard requirement.severity == .safety, profile.revision.continuesAfterPrecursors,
+        guard requirement.severity == .safety,
             let precursors = requirement.precursors
         else { return requirement.severity.rawValue }
         let harms: [String] = requirement.kinds.filter { !precursors.contains($0) }
@@ -74,7 +71,7 @@ package struct RequirementsPage {
             let scaled = course.partPoints[part].map { ", which this course scales to \($0)" } ?? ""
             let sentence =
                 "\(part) has \(counted(tests.count, "test")) and \(counted(points.reduce(0, +), "point")) in the "
-                + "`\(profile.name.rawValue)` profile\(scaled)."
+                + "`\(profile.rawValue)` profile\(scaled)."
             let rows = zip(tests, points).map {
                 [code([String(TestName($0.test).method)]), "\($1)", description(of: $0)]
             }
@@ -82,34 +79,17 @@ package struct RequirementsPage {
         }
     }
 
-    /// The extra tests that run only on request, with their commands. The others are listed with their part.
-    private var extra: [[String]] {
-        let shown: [SurveyLine] = tests.filter {
-            TestName.isExtra($0.test) && $0.points(in: course, profile: profile) == nil
-        }
-        guard !shown.isEmpty else { return [] }
-        let rows: [[String]] = shown.map { [code([String(TestName($0.test).method)]), description(of: $0)] }
-        let commands: [String] = byPart(shown).map { part, _ in
-            SuggestedCommand(filter: TestName.extraFilter(of: part), in: CommandSetup()).line
-        }
-        return [
-            ["### Extra tests"],
-            ["Extra tests look for further bugs. Unless your course gives them points, they run only if you ask:"],
-            ["```sh"] + commands + ["```"], table(["Test", "What it checks"], rows),
-        ]
-    }
-
     /// The point totals in the other profiles, omitted if the course has chosen a profile.
     private var totals: [[String]] {
         guard course.profile == nil, !included.isEmpty else { return [] }
-        let profiles = [Profile.Name.standard, .mit, .strict].map { Profile($0, at: profile.revision) }
+        let profiles: [Profile] = [.standard, .mit]
         let rows = byPart(tests).filter { course.includes(part: $0.key) }.map { part, tests in
             [part]
                 + profiles.map { profile in
                     "\(tests.compactMap { $0.points(in: course, profile: profile) }.reduce(0, +))"
                 }
         }
-        return [["### Points in each profile"], table(["Part"] + profiles.map { code([$0.name.rawValue]) }, rows)]
+        return [["### Points in each profile"], table(["Part"] + profiles.map { code([$0.rawValue]) }, rows)]
     }
 
     private func byPart(_ tests: [SurveyLine]) -> [(key: String, value: [SurveyLine])] {

@@ -26,11 +26,9 @@ extension Course {
         let deadlines = latePolicies.filter { $0.key != Self.puzzlePart }.sorted { $0.key < $1.key }
             .flatMap { ["", "[\($0)]"] + lines(of: $1) }
         let settings = [
-            line("format", "\(format ?? CourseReader.format)"), line("name", name.map(Self.quoted)),
+            line("format", "\(CourseReader.format)"), line("name", name.map(Self.quoted)),
             line("labs", labs?.joined(separator: ", "), "labs or parts, in teaching order"),
-            line(
-                "profile", impliesVersion && reader == .instructor ? profile?.name.rawValue : profile?.label,
-                "mit, standard or strict, and the version"),
+            line("profile", profile?.rawValue, "mit, standard or strict"),
             line("safety-cap", safetyCap.map(String.init), "the percentage of a lab that an unsafe solution can earn"),
             line("seeds", seeds.map(String.init), "runs of each test"),
             line("time-zone", timeZone?.identifier), line("late-hours", lateHours.map(String.init)),

@@ -36,8 +36,8 @@ func initialise(_ arguments: inout Arguments) throws {
         throw CommandError("this kit does not have those labs. Run labs init in a full clone of Quorum.", status: 2)
     }
     course.labs = labs.isEmpty ? Set(all).sorted() : labs
-    course.profile = .chosenForGrading
-    course.safetyCap = course.effectiveProfile.defaultSafetyCap
+    course.profile = .chosen
+    course.safetyCap = Profile.defaultSafetyCap
     course.seeds = Course.defaultSeeds
     let text = course.text(for: .instructor)
     do { _ = try CourseReader.read(Data(text.utf8), named: Course.fileName, against: catalogue) } catch {
@@ -66,18 +66,15 @@ extension Course {
 
     fileprivate func overview(in catalogue: TestCatalogue) throws -> String {
         let parts = parts(of: catalogue.parts).map { part in partPoints[part].map { "\(part) (\($0) points)" } ?? part }
-        let profile = effectiveProfile
         var notes: [String] = try unusedHiddenTests(in: catalogue) + puzzleNotes(in: catalogue)
-        if let impliedVersionWarning { notes.append(impliedVersionWarning) }
+        if let upgradeNote { notes.append(upgradeNote) }
         if lateHours != nil, latePolicies.values.allSatisfy({ $0.deadline == nil }) {
             notes.append("late-hours has no effect yet. Add a deadline below a line such as [Lab2A].")
         }
         for name in latePolicies.keys.sorted() {
             notes += latePolicy(of: name).warnings(for: name, lateHours: lateHours, zone: timeZone)
         }
-        let overview =
-            "The course has \(parts.joined(separator: ", ")). Its profile is \(profile.label)."
+        return "The course has \(parts.joined(separator: ", ")). Its profile is \(effectiveProfile.rawValue)."
             + notes.map { "\nnote: \($0)" }.joined()
-        return overview + (profile.noteIfOpen.map { "\n" + $0 } ?? "")
     }
 }

@@ -7,8 +7,6 @@ package struct Grader {
     package let bundle: String
     /// The lab whose tests to run, hidden ones included: `Lab2`, `Lab3`, or a part such as `Lab2A`; nil for all labs.
     package var lab: String?
-    /// Whether `tests()` includes the extra tests that the profile lacks. To run them, set `TestName.extraVariable`.
-    package var includesExtraTests: Bool = false
 
     package init(bundle: String, lab: String? = nil) {
         self.bundle = bundle
@@ -180,14 +178,12 @@ package struct Grader {
 
     /// The names of the lab's tests that are enabled in the profile and the course.
     package func tests() throws -> [String] {
-        guard Profile.chosen != .standard || Course.current != Course() else {
-            return try listedTests().filter { includesExtraTests || !TestName($0).isExtra(outside: .standard) }
-        }
+        guard Profile.chosen != .standard || Course.current != Course() else { return try listedTests() }
         let tests = try survey().filter {
-            $0.points(in: .current, profile: .chosen) != nil || includesExtraTests && $0.isExtra(in: .current)
+            $0.points(in: .current, profile: .chosen) != nil
         }.map(\.test)
         guard !tests.isEmpty else {
-            let excluder = Course.current == Course() ? "the profile \(Profile.chosen.label)" : "the course"
+            let excluder = Course.current == Course() ? "the profile \(Profile.chosen.rawValue)" : "the course"
             throw CommandError("\(excluder) has no tests of \(lab ?? "any lab").", status: 2)
         }
         return tests

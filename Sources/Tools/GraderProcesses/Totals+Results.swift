@@ -11,7 +11,7 @@ extension Totals {
         self.init(
             results.scoreItems(seeds: seeds), profile: .chosen,
             safetyCap: (try? Profile.safetyCapOfVariable()) ?? Course.current.safetyCap
-                ?? Profile.chosen.defaultSafetyCap,
+                ?? Profile.defaultSafetyCap,
             scales: isComplete ? Course.current.partPoints : [:])
     }
 }

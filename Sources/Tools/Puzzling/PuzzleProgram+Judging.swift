@@ -4,7 +4,7 @@ import Weaving
 
 extension PuzzleProgram {
     /// The profile is fixed, so that submitted moves replay identically in every course.
-    private static let profile: Profile = Profile("standard 3") ?? .standard
+    private static let profile: Profile = .standard
 
     /// - Parameter isCorrect: whether to play the puzzle's cluster without its change.
     package func engine(for puzzle: Puzzle, isCorrect: Bool = false, moves: [String] = []) -> PlayEngine {

@@ -48,9 +48,11 @@ package struct PuzzleProgress {
         }
         guard !data.isEmpty else { throw damage("is empty") }
         guard data.count <= Self.sizeLimit else { throw damage("is larger than 16 MB") }
-        guard let json = (try? UserText.text(of: data)).map({ Data($0.utf8) }),
-            let fields = (try? JSONSerialization.jsonObject(with: json)) as? [String: Any]
-        else { throw damage("is not a JSON object") }
+        let json: Data
+        do { json = Data(try UserText.text(of: data).utf8) } catch { throw CommandError(error.description) }
+        guard let fields = (try? JSONSerialization.jsonObject(with: json)) as? [String: Any] else {
+            throw damage("is not a JSON object")
+        }
         guard fields["format"] as? String == File().format else {
             throw damage("does not have \"format\": \"\(File().format)\"")
         }

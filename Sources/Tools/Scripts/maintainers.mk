@@ -38,7 +38,7 @@ help::
 	@echo "                        Check that Swift 6.2 and emulated ARM make the same runs"
 	@echo "make requirements [LAB=Lab2] [WRITE=1]"
 	@echo "                        Check the requirements; WRITE updates the pages' tables"
-	@echo "make profiles           Show how points and runs differ from the published versions"
+	@echo "make digests            Record the tests' points and runs, after changing them on purpose"
 	@echo "make zoo [LAB=Lab2 | ZOO=DIR] [QUICK=1] [HARM=1] [SHRINK=1] [AFRESH=1] [JSON=FILE]"
 	@echo "                        Check that the graders catch known bugs"
 	@echo "make right [LAB=Lab2 | RIGHT=DIR] [SEEDS=500 | MINUTES=N [SEED=S]]"
@@ -183,11 +183,10 @@ requirements:
 	$(BUILD_LABS)
 	.build/reference/debug/labs requirements $(LAB) --graders .build/reference/debug/QuorumPackageTests.xctest $(if $(WRITE),--write)
 
-.PHONY: profiles
-profiles:
-	$(BUILD_GRADERS)
-	$(BUILD_LABS)
-	Tests/Project/Graders/profiles.sh
+.PHONY: digests
+digests:
+	Tests/Project/run.sh build
+	Tests/Project/Graders/digests.sh .build/project/programs/QuorumPackageTests.xctest
 
 .PHONY: calibration
 calibration:

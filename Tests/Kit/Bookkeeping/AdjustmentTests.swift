@@ -115,7 +115,7 @@ final class AdjustmentTests: ClassTestCase {
             sheet.split(separator: "\n")[0...5].map(\.trimmed),
             [
                 "Lab2A_jo_attempt_2027-02-11-12-00-00_a: 28.50 after adjustments (earned: 30 of 30 points), with 1 "
-                    + "seed for each test (profile \(Profile.standard.label))",
+                    + "seed for each test (profile standard)",
                 "Earned: 30 of 30.", "Extension of 2 days (illness).", "Late by 12 hours 1 minute, at 10% per day: -3.",
                 "Points: +1.50 (found a typo).", "Result: 28.50 of 30.",
             ])

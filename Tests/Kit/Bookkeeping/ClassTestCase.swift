@@ -8,7 +8,8 @@ import XCTest
 /// Takes a download through everything that `labs grade --class` does, except that a stand-in runs the tests.
 class ClassTestCase: FolderTestCase {
     var options = ClassOptions(course: Course(), names: ["Lab2", "Lab2A", "Lab2B"])
-    var basis = GradeRecord.Basis(submission: "", tests: "1", kit: "1", seeds: "1", limits: "1", rules: "1")
+    var basis = GradeRecord.Basis(
+        submission: "", tests: "1", graders: .init(folders: [], in: ""), kit: "1", seeds: "1", limits: "1", rules: "1")
     var part = "Lab2A"
     /// The parts of `part`, if that is a lab. Each after the first has a test of 5 points, which always passes.
     var parts: [String]?
@@ -19,6 +20,8 @@ class ClassTestCase: FolderTestCase {
     /// The value of `--profile`.
     var profile: Profile? = .standard
     var isForced = false
+    /// Whether the graders fail every submission in the hidden test.
+    var failsHiddenTest = false
     var showsReplay = false
     var hiddenTests = HiddenTests.rule
     var format = SheetFormat.text
@@ -61,7 +64,9 @@ class ClassTestCase: FolderTestCase {
         let records = try GradesFolder(out ?? grades)
         let assignment = records.resolve(
             requested, command: command ?? [part], tests: exam.tests, column: options.column)
-        let (profile, note) = records.profile(of: assignment, in: options.course) { self.profile ?? $0 }
+        let haveGradersChanged = try records.checkGraders(
+            of: assignment, in: "\(folder)/kit", shard: shard, regrades: isForced)
+        let (profile, note) = records.profile(of: assignment, in: options.course, named: profile)
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         var options = options
         options.testOptions = options.testOptions ?? [:]
@@ -77,10 +82,11 @@ class ClassTestCase: FolderTestCase {
             basis.submission = try source(of: entry)
             var blank = ScoreSheet(
                 entry.name, exam: exam, seeds: 1, notes: [], hiddenTests: hiddenTests, profile: profile)
-            blank.safetyCap = options.course.safetyCap ?? records.implicitSafetyCap(of: assignment) ?? blank.safetyCap
+            blank.safetyCap = options.course.safetyCap ?? blank.safetyCap
             blank.showsReplay = showsReplay
             _ = try records.update(
-                blank, by: entry.author, of: assignment, on: basis, usual: usual, format: format, isForced: isForced
+                blank, by: entry.author, of: assignment, on: basis, usual: usual, format: format,
+                isForced: isForced && !haveGradersChanged
             ) {
                 ran.append(entry.name)
                 return sheet(blank, earning: basis.submission)
@@ -144,7 +150,7 @@ class ClassTestCase: FolderTestCase {
         for (test, (needed, seed)) in zip(usual.tests, [(22, UInt64(0xa1)), (30, 0xb2)]) {
             let failure = Ledger.Failure(kind: "noLeader", message: "In \(test.name).", question: nil, section: nil)
             let verdict =
-                earned >= needed
+                earned >= needed && !(failsHiddenTest && test.isHidden)
                 ? TestResult(passes: 1, seeds: 1, nil) : TestResult(passes: 0, seeds: 1, failure, seed: seed)
             sheet.enter([test.name: verdict])
         }

@@ -59,7 +59,8 @@ final class ClassTests: ClassTestCase {
         {
             values[index] = "2"
             basis = .init(
-                submission: "", tests: values[0], kit: values[1], seeds: values[2], limits: values[3], rules: values[4])
+                submission: "", tests: values[0], graders: .init(folders: [], in: ""), kit: values[1], seeds: values[2],
+                limits: values[3], rules: values[4])
             try grade()
             XCTAssertEqual(ran, ["al", "jo"])
             assertSaid("2 submissions graded again, because \(name) changed")
@@ -156,7 +157,9 @@ final class ClassTests: ClassTestCase {
             XCTAssertEqual(try lines("\(name)/scores.csv")[1].prefix(5), "al,30")
             assertSaid("22 of 30")
         }
-        basis = .init(submission: "", tests: "1", kit: "1", seeds: "other", limits: "1", rules: "1")
+        basis = .init(
+            submission: "", tests: "1", graders: .init(folders: [], in: ""), kit: "1", seeds: "other", limits: "1",
+            rules: "1")
         try grade(["jo/a": "30"])
         try merge([grades], to: "\(folder)/A")
         assertSaid("mixed: the submissions were not graded alike; they differ in the seeds")
@@ -176,9 +179,9 @@ final class ClassTests: ClassTestCase {
         try FileManager.default.copyItem(atPath: stored, toPath: grades)
         try merge([grades], to: "\(folder)/Merged")
         XCTAssertEqual(try text("Merged/reports/carol.txt"), try text("Grades/reports/carol.txt"))
+        isForced = true
         try grade(["bob/a": "refused", "carol/a": "22"])
-        assertSaid(
-            "carol, whose record is from an earlier version: 0 of 94 then, 22 of 30 now", "Lab2A of carol: 0 of 94 ->")
+        assertSaid("Lab2A of carol: 0 of 94 -> 22 of 30")
         XCTAssertEqual(
             FileManager.default.contents(atPath: "\(grades)/history/Lab2A/carol.1.json"),
             FileManager.default.contents(atPath: "\(stored)/records/carol.json"))

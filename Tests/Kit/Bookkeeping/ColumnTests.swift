@@ -140,6 +140,8 @@ final class ColumnTests: ClassTestCase {
             var facts = try JSONDecoder().decode(Facts.self, from: Data(text("Grades/facts/Lab2A.json").utf8))
             facts.lastColumn = nil
             try JSONEncoder().encode(facts).write(to: URL(fileURLWithPath: "\(grades)/facts/Lab2A.json"))
+            try put(
+                "Grades/history/state.json", text("Grades/history/state.json").replacing(#""format" : 2,"#, with: ""))
             try use(after)
             try assertGoes(into: chosen, isDoubted: chosen != after)
         }

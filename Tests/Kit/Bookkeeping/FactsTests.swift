@@ -210,13 +210,4 @@ final class FactsTests: ClassTestCase {
         XCTAssertNil(try GradesFolder(grades).facts["MIT1"]?.earlier)
         XCTAssertEqual(try values(of: "MIT1"), expected)
     }
-
-    func testOnlyTheKitsOwnTestsAreExtra() {
-        let rubric = Rubric(lab: "Lab2Raft", buildsOn: [], requirements: [])
-        XCTAssertEqual(rubric.points(of: TestName("Lab2ATests.Exam/testMineAsExtra"), declared: 11, in: .standard), 11)
-        let catalogue = TestCatalogue(kit: URL(fileURLWithPath: #filePath + "/../../../..").standardized.path)
-        let named = catalogue.tests().filter { !$0.isHidden && $0.method.hasSuffix("AsExtra") }.map(\.key)
-        XCTAssertFalse(named.isEmpty)
-        XCTAssertEqual(catalogue.parts.flatMap(catalogue.extraTests).map(\.key), named, "See TestName.extraMethods.")
-    }
 }

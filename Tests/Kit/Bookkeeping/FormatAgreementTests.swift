@@ -58,7 +58,7 @@ final class FormatAgreementTests: XCTestCase {
         }
         var sheet: ScoreSheet = ScoreSheet(
             "al", exam: Exam(tests: [base] + tests), seeds: 1, notes: [], hiddenTests: level ?? .rule,
-            profile: Profile(.standard, at: .fifth), safetyCap: cap)
+            profile: .standard, safetyCap: cap)
         sheet.enter([base.name: TestResult(passes: 1, seeds: 1, nil)])
         for (test, own) in zip(tests, cases) { sheet.enter([test.name: own.result].compactMapValues(\.self)) }
         sheet.isComplete = true

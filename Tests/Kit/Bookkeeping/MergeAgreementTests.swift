@@ -12,8 +12,8 @@ final class MergeAgreementTests: FolderTestCase {
     /// A line for the top of the course file, or a section for its end. It replaces a setting of the same name.
     private let edits: [(text: String, effect: Effect)] = [
         ("format = 1", .none), ("name = Systems", .none), ("release-also = notes", .none),
-        ("labs = Lab2", .needsGrading), ("profile = strict 4", .needsGrading), ("profile = standard 3", .needsGrading),
-        ("profile = standard", .needsGrading), ("seeds = 3", .needsGrading), ("safety-cap = 20", .applied),
+        ("labs = Lab2", .needsGrading), ("profile = strict", .needsGrading),
+        ("profile = standard 6", .none), ("seeds = 3", .needsGrading), ("safety-cap = 20", .applied),
         ("time-zone = Asia/Tokyo", .applied), ("late-hours = 72", .applied), ("late-penalty = 1 point", .applied),
         ("late-limit = 1 hour", .applied), ("grace = 2 days", .applied), ("deadline = 2027-03-01", .applied),
         ("[points]\ntestPublic = 5", .applied), ("[points]\ntestPublic = off", .applied),
@@ -34,7 +34,7 @@ final class MergeAgreementTests: FolderTestCase {
     }
 
     private func options(_ edit: String, seesHiddenTests: Bool) throws -> ClassOptions {
-        var top = ["format = 2", "labs = Lab2A", "profile = standard 4", "seeds = 1", "time-zone = UTC"]
+        var top = ["format = 2", "labs = Lab2A", "profile = standard 5", "seeds = 1", "time-zone = UTC"]
         top.append("late-penalty = 10% per day")
         var end = ["[Lab2]", "deadline = 2027-02-08 12:00"]
         func isReplaced(_ line: String) -> Bool { line.prefix { $0 != "=" } == edit.prefix { $0 != "=" } }
@@ -76,7 +76,9 @@ final class MergeAgreementTests: FolderTestCase {
         let grades = try GradesFolder("\(folder)/\(out)")
         let assignment = Assignment(of: exam.tests, named: ["Lab2"])
         let author = Author(students: [[.id("al")]], system: .gradescope, time: "2027-02-09 10:00 UTC")
-        let basis = GradeRecord.Basis(submission: "1", tests: "1", kit: "1", seeds: "1", limits: "1", rules: "1")
+        let basis = GradeRecord.Basis(
+            submission: "1", tests: "1", graders: .init(folders: [], in: ""), kit: "1", seeds: "1", limits: "1",
+            rules: "1")
         _ = try grades.update(blank, by: author, of: assignment, on: basis, usual: usual, format: .text) { sheet }
         try grades.adopt(options, for: [assignment])
         let output = try ClassGrades(grades, about: [assignment], options: options).publish()

@@ -93,7 +93,7 @@ final class OutdatedInputTests: ClassTestCase {
     func testRemovedSafetyCapRevertsToDefault() throws {
         try useCourse("safety-cap = 10")
         try grade(["al/a": "30"])
-        try useCourse("seeds = 1")
+        try useCourse("format = 3")
         for _ in 1...2 { try merge([], to: grades) }
         XCTAssertEqual(try current().all[0].records[0].sheet.safetyCap, Profile.defaultSafetyCap)
     }
@@ -124,7 +124,7 @@ final class OutdatedInputTests: ClassTestCase {
 
     func testARecordWithAnUnknownProfileIsRefused() throws {
         try grade(["al/a": "22"])
-        try put("Grades/records/al.json", text("Grades/records/al.json").replacing("standard ", with: "standard 9"))
+        try put("Grades/records/al.json", text("Grades/records/al.json").replacing("standard", with: "standard 9"))
         assertProblem("al.json was graded with standard 9", "Update the kit") { try merge([], to: grades) }
     }
 
@@ -140,16 +140,21 @@ final class OutdatedInputTests: ClassTestCase {
         let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Facts").standardized.path
         try FileManager.default.copyItem(atPath: stored, toPath: grades)
         try useCourse(course)
-        // `labs grade` continues with the folder's version.
-        profile = Profile(.standard, at: .third)
         XCTAssertEqual(try values(of: "Lab2A"), ["al": "19 of 30", "ed": "25 of 30", "jo": "24 of 30"])
         options.course.partPoints["Lab2A"] = 60
         try preview(["al/a": "22", "jo/a": "0"])
         assertSaid("written for another submission", "written for a maximum of 30 points, not 60")
         options.course.partPoints = [:]
-        for _ in 1...2 { try grade(["al/a": "22", "jo/a": "30"]) }
+        for isFirst in [true, false] {
+            isForced = isFirst
+            try grade(["al/a": "22", "jo/a": "30"])
+        }
         XCTAssertFalse(warnings.contains { $0.contains("was written for") })
-        for file in ["gradebook.csv", "scores.csv", "changes.csv"] {
+        XCTAssertEqual(
+            try text("Grades/scores.csv"),
+            try String(contentsOfFile: "\(stored)/scores.csv", encoding: .utf8).replacing(
+                "standard 3", with: "standard"))
+        for file in ["gradebook.csv", "changes.csv"] {
             XCTAssert(
                 FileManager.default.contentsEqual(atPath: "\(grades)/\(file)", andPath: "\(stored)/\(file)"), file)
         }

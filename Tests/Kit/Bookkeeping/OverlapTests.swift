@@ -6,11 +6,12 @@ import XCTest
 
 /// Assignments that share parts. Jo's work is always 40 hours late for Lab2.
 final class OverlapTests: ClassTestCase {
-    private let course: String = "late-hours = 72\nlate-penalty = 10% per day\n[Lab2]\ndeadline = 2027-02-08 12:00\n"
+    private let course: String =
+        "format = 3\nlate-hours = 72\nlate-penalty = 10% per day\n[Lab2]\ndeadline = 2027-02-08 12:00\n"
 
     override func setUpWithError() throws {
         try super.setUpWithError()
-        try useCourse("profile = standard 4\n" + course)
+        try useCourse(course)
         profile = nil
         try download(["Lab2_jo_attempt_2027-02-10-04-00-00_a.zip": "30"])
     }
@@ -29,21 +30,19 @@ final class OverlapTests: ClassTestCase {
     }
 
     private func hours() throws -> [String] { try lines("Grades/late-hours.csv").map { String($0.drop { $0 != "," }) } }
-    private func versions() throws -> [Int] { try current().all.map { $0.records[0].sheet.profile.version } }
+    private func profiles() throws -> [Profile] { try current().all.map { $0.records[0].sheet.profile } }
 
     func testAnAddedPartSupersedesTheAssignmentAndKeepsItsSettings() throws {
         try useRoster("Username\njo\n")
         try gradeInTurn("AB")
         options.roster = nil
-        try useCourse("profile = standard 5\n" + course)
         choose("ABC")
         try preview()
         assertSaid("superseded: Lab2 is now Lab2A+Lab2B+Lab2C")
         try grade()
-        assertSaid("changed: Lab2 of jo: 35 of 35 -> 40 of 40", "stale: Lab2 was graded with standard 4")
+        assertSaid("changed: Lab2 of jo: 35 of 35 -> 40 of 40")
         XCTAssertEqual(try hours(), [",Lab2,used,left", ",40,40,32"])
         XCTAssertEqual(try lines("Grades/scores.csv").count, 2)
-        XCTAssertEqual(try current().all.map { $0.records[0].sheet.safetyCap }, [75])
         try shell("test -f Grades/records/*.json && test ! -f Grades/reports/*.txt")
         try merge([grades], to: "\(folder)/Merged")
         XCTAssertEqual(try GradesFolder("\(folder)/Merged").retiredAssignments.map(\.key), ["Lab2A+Lab2B"])
@@ -142,17 +141,18 @@ final class OverlapTests: ClassTestCase {
         XCTAssertEqual(try hours().last, ",40,4,44,28")
     }
 
-    func testOnlyANewAssignmentFollowsTheVersionOfTheCourse() throws {
+    func testAnAssignmentFollowsTheProfileOfTheCourseOrElseOfTheFolder() throws {
         try gradeInTurn("A")
-        try useCourse("profile = standard 5")
-        try gradeInTurn("AB", "C")
-        assertSaid("Lab2C is graded with standard 5, and the last assignment keeps standard 4")
-        profile = Profile("standard 3")
-        try gradeInTurn("D")
+        try useCourse("format = 3\nprofile = strict")
+        try gradeInTurn("B")
+        assertSaid("Lab2B is graded with strict, and the last assignment keeps standard")
+        profile = .mit
+        try gradeInTurn("C")
         profile = nil
-        try useCourse("profile = standard")
-        try gradeInTurn("E")
-        XCTAssertEqual(try versions(), [4, 4, 5, 3, 3])
+        try useCourse("format = 3")
+        try gradeInTurn("D")
+        assertSaid("Lab2D uses mit, like the last assignment")
+        XCTAssertEqual(try profiles(), [.standard, .strict, .mit, .mit])
     }
 
     func testNamingSomePartsLeavesTheWholeLabAlone() throws {
@@ -201,6 +201,7 @@ final class OverlapTests: ClassTestCase {
             try shell("rm -rf Grades")
             try FileManager.default.copyItem(atPath: stored, toPath: grades)
             command = letters == "AB" ? ["Lab2A", "Lab2B"] : nil
+            isForced = true
             try gradeInTurn(letters)
             assertSaid("Lab2 of jo: no grade -> 40 of 40 (the assignment is no longer superseded)")
         }

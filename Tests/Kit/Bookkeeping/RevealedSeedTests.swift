@@ -26,7 +26,9 @@ final class RevealedSeedTests: ClassTestCase {
         for (seed, isKnown) in [("161", true), ("7", false)] {
             try put("new.seeds", seed)
             options.testOptions = ["--seeds-file": ["\(folder)/new.seeds"]]
-            basis = .init(submission: "", tests: "1", kit: "1", seeds: seed, limits: "1", rules: "1")
+            basis = .init(
+                submission: "", tests: "1", graders: .init(folders: [], in: ""), kit: "1", seeds: seed, limits: "1",
+                rules: "1")
             try grade()
             XCTAssertEqual(output.contains { $0.contains(warning) }, isKnown)
         }

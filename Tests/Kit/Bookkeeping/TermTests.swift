@@ -26,8 +26,7 @@ final class TermTests: ClassTestCase {
         /// How many parts the course has, and how many the last `labs grade` saw.
         var parts: Int = 1
         var gradedParts: Int = 1
-        /// The course's version at the first grading.
-        var version: Int?
+        var isGraded: Bool = false
     }
 
     private struct Row {
@@ -47,7 +46,7 @@ final class TermTests: ClassTestCase {
     func testGradesMatchModelOverRandomSemesters() throws {
         try put("kit/Tests/Lab3KVRaft/3A/Tests.swift")
         try useCourse(
-            "profile = standard 4\ntime-zone = America/New_York\nlate-penalty = 2 points per day\n"
+            "format = 3\ntime-zone = America/New_York\nlate-penalty = 2 points per day\n"
                 + "[Lab2A]\ndeadline = 2027-03-09\n[Lab3]\ndeadline = 2027-03-13\n")
         options.names += ["Lab3"]
         profile = nil
@@ -63,7 +62,6 @@ final class TermTests: ClassTestCase {
     private func play(_ seed: UInt64) throws -> Int {
         state = seed
         events = []
-        options.course.profile = Profile("standard 4")
         options.course.lateHours = seed % 4 == 0 ? nil : 60
         grades = "\(folder)/\(seed)/Grades"
         term = deadlines.mapValues { _ in Lab(handedIn: ["ann": 30, "dee": 22]) }
@@ -72,13 +70,12 @@ final class TermTests: ClassTestCase {
         var listed: Int = 0
         for day in 2...12 {
             for _ in 1...3 { try happen(on: day) }
-            if day > 2, pick([true, false]) { options.course.profile = Profile("standard 5") }
             try runACommand(isFirst: day == 2)
             var used: [String: Int] = [:]
             var after: [String: [String: String]] = [:]
-            for name in term.keys.sorted() where term[name]?.version != nil { after[name] = expected(name, &used) }
+            for name in term.keys.sorted() where term[name]?.isGraded == true { after[name] = expected(name, &used) }
             let all: ClassGrades = try current()
-            try checkVersions(of: all, andHours: used)
+            try checkAssignments(of: all, andHours: used)
             var real: [String] = []
             for (lab, expected) in after.sorted(by: { $0.key < $1.key }) {
                 let listed: [ListedGrade] = all.all.filter { $0.assignment.title == lab }.flatMap(\.listed)
@@ -120,10 +117,9 @@ final class TermTests: ClassTestCase {
         }
     }
 
-    private func checkVersions(of all: ClassGrades, andHours used: [String: Int]) throws {
-        let versions: [Set<Int>] = all.all.map { Set($0.records.map(\.sheet.profile.version)) }
-        guard versions == term.keys.sorted().compactMap({ term[$0]?.version.map { [$0] } }) else {
-            throw Mismatch(description: "assignments: \(all.all.map(\.assignment.key)) have the versions \(versions)")
+    private func checkAssignments(of all: ClassGrades, andHours used: [String: Int]) throws {
+        guard all.all.count == term.values.count(where: \.isGraded) else {
+            throw Mismatch(description: "assignments: \(all.all.map(\.assignment.key))")
         }
         for row in CSV.rows(in: Data(all.lateHours.csv.utf8)).dropFirst()
         where Int(row[row.count - 2]) != used[row[0], default: 0] {
@@ -187,7 +183,7 @@ final class TermTests: ClassTestCase {
         lab.hasTeams = lab.hasTeams || options.sharesWithTeams
         lab.graded = lab.handedIn
         lab.gradedParts = lab.parts
-        lab.version = lab.version ?? options.course.profile?.version
+        lab.isGraded = true
         for (student, work) in lab.graded {
             guard let day = lab.roster[student]?.lastPush else { continue }
             let known = lab.times[student]?.first { $0.work == work }?.day

@@ -13,12 +13,11 @@ final class FastBuildTests: XCTestCase {
     private let failure = Outcome(failure: Outcome.Failure(rule: "twoLeaders", message: ""), digest: "b")
 
     func testFastBuildIsUsedOnlyForLongJobsFromVersion3() {
-        XCTAssertTrue(FastBuild.pays(forRunsOf: 3600, hasKit: false, in: .standard))
-        XCTAssertFalse(FastBuild.pays(forRunsOf: 3600, hasKit: false, in: Profile(.standard, at: .second)))
-        XCTAssertFalse(FastBuild.pays(forRunsOf: 240, hasKit: false, in: .standard))
-        XCTAssertTrue(FastBuild.pays(forRunsOf: 240, hasKit: true, in: .standard))
-        XCTAssertTrue(FastBuild.pays(forRunsOf: 120, solutions: 30, hasKit: false, in: .standard))
-        XCTAssertFalse(FastBuild.pays(forRunsOf: 10, solutions: 3000, hasKit: true, in: .standard))
+        XCTAssertTrue(FastBuild.pays(forRunsOf: 3600, hasKit: false))
+        XCTAssertFalse(FastBuild.pays(forRunsOf: 240, hasKit: false))
+        XCTAssertTrue(FastBuild.pays(forRunsOf: 240, hasKit: true))
+        XCTAssertTrue(FastBuild.pays(forRunsOf: 120, solutions: 30, hasKit: false))
+        XCTAssertFalse(FastBuild.pays(forRunsOf: 10, solutions: 3000, hasKit: true))
     }
 
     func testOrdinaryBuildRerunsAllFailuresAndSomePasses() {

@@ -12,7 +12,6 @@ final class MaintainerProcessTests: ProcessTestCase {
         let command = [labs, "requirements", "--graders", graders, "--audit", "audit", "--kit", "kit"]
         let before = try expect(command + ["Lab2"], 1, "slips can cost")
 
-        try edit("kit/Tests/Project/Profiles/version-1.txt", replacing: "/testReElection ", with: "/testReElection 9")
         try edit("kit/Sources/Lab2Raft/HANDOUT.md", replacing: "| 2A.1 |", with: "| 2A.99 |")
         try edit(
             "kit/Tests/Lab2Raft/2A/SearchTests.swift", replacing: "final class ",
@@ -20,20 +19,11 @@ final class MaintainerProcessTests: ProcessTestCase {
         try edit("audit", replacing: #""bound":"30 RPCs""#, with: #""bound":"31 RPCs""#)
         let after = try expect(command, 1, "states 30, which no test enforces")
         let findings = [
-            "the profile mit 1 differs", "Lab2Raft/HANDOUT.md is out of date", "has the kind noSuchKind",
+            "Lab2Raft/HANDOUT.md is out of date", "has the kind noSuchKind",
             "testCount enforces 31 RPCs",
         ]
         XCTAssertEqual(findings.filter { before.contains($0) }, [])
         XCTAssertEqual(findings.filter { !after.contains($0) }, [])
-    }
-
-    func testAPublishedProfileIsNeverOverwritten() throws {
-        try copyKit()
-        let command = [labs, "requirements", "--graders", graders, "--kit", "kit", "--publish"]
-        try expect(command + ["standard", "1"], 2, "standard 1 is already published")
-        // A published profile version stays frozen even if its record is deleted.
-        try FileManager.default.removeItem(atPath: "\(folder)/kit/Tests/Project/Profiles/version-2.txt")
-        try expect(command + ["mit", "2"], 2, "mit 2 is already published")
     }
 
     func testMutantsOfASmallFileAreListedAndCompile() throws {

@@ -9,7 +9,7 @@ final class SuggestedCommandTests: XCTestCase {
         let environments: [([String: String], String)] = [
             (["LAB_SOLUTION": "", "LAB_SEEDS": "3"], ""),
             (["LAB_SOLUTION": "it's mine"], #"LAB_SOLUTION='it'\''s mine' "#),
-            (["LAB_PROFILE": "strict 2", "LAB_COURSE": "a b.ini"], "LAB_PROFILE='strict 2' LAB_COURSE='a b.ini' "),
+            (["LAB_PROFILE": "strict 7", "LAB_COURSE": "a b.ini"], "LAB_PROFILE='strict 7' LAB_COURSE='a b.ini' "),
         ]
         let layouts: [(BuildLayout?, String)] = [
             (nil, ""), (BuildLayout(.standard, scratch: here + "/.build"), ""),

@@ -21,9 +21,9 @@ final class VariableProcessTests: ProcessTestCase {
         let mit = ["LAB_PROFILE": "mit", "LAB_SEEDS": "1"]
         let strict = ["LAB_PROFILE": "strict", "LAB_SEEDS": "1"]
         let part = try selection("Lab2ATests")
-        try expect([graders, part], 0, "Lab2A: 94 of 94 points, 22 of 22 tests", environment: strict)
+        try expect([graders, part], 0, "Lab2A: 76 of 76 points, 23 of 23 tests", environment: strict)
         try expect([graders, part], 0, "Lab2A: 25 of 25 points, 3 of 3 tests", environment: mit)
-        try expect(file: "output", contains: "(profile mit 7)")
+        try expect(file: "output", contains: "(profile mit)")
         // A test outside the profile runs only if it is named.
         let named = try selection("Lab2ATests", endingIn: "/testAVoteComesLate")
         try expect([graders, named], 0, "1 of 1 test", environment: mit)

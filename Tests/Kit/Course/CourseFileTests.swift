@@ -53,6 +53,7 @@ final class CourseFileTests: XCTestCase {
     }
 
     private let text = """
+        format = 3
         name = Systèmes #2
         labs = Lab3A Lab2   # Raft last
         profile = "mit"
@@ -78,7 +79,7 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(course.name, "Systèmes #2")
         XCTAssertEqual(course.parts(of: try catalogue().parts), ["Lab3A", "Lab2A"])
         XCTAssertEqual([course.safetyCap, course.seeds, course.partPoints["Lab2A"]], [60, 3, 30])
-        XCTAssertEqual(course.profile?.name, .mit)
+        XCTAssertEqual(course.profile, .mit)
         let points = [
             "Lab3ATests.Plain/testSpeed", "Lab3BTests.Snapshots/testSpeed", "Lab2ATests.Election/testElection",
             "Exam.Lab2AExam/testSecret", "Exam.General/testOther",
@@ -86,34 +87,54 @@ final class CourseFileTests: XCTestCase {
         XCTAssertEqual(points, [7, nil, 5, nil, 5])
     }
 
-    func testCourseKeepsItsProfileVersion() throws {
-        let labels = [
-            "seeds = 2": "standard 1", "profile = mit": "mit 1", "format = 1\nprofile = standard": "standard 1",
-            "format = 1\nprofile = standard 2": "standard 2", "profile = mit\nformat = 2": "mit 2",
-            "format = 2": "standard 2", "format = 2\nprofile = strict 1": "strict 1",
-            "profile = standard 7": "standard 7",
+    func testAnOldFormatKeepsItsNamedOrImpliedCap() throws {
+        let caps: [String: Int?] = [
+            "seeds = 2": 75, "format = 2\nprofile = mit": 75, "format = 2\nprofile = standard 4": 75,
+            "profile = standard 4\nsafety-cap = 60": 60, "profile = standard 5": nil, "format = 3": nil,
+            "profile = standard\nformat = 3": nil, "format = 3\nprofile = standard 7": nil,
         ]
-        for (text, label) in labels {
-            XCTAssertEqual(try read(text).effectiveProfile.label, label, text)
-            XCTAssertEqual(try read(read(text).text(for: .student)).effectiveProfile.label, label, text)
-            XCTAssertEqual(try read(text).gradingProfile.label, label, text)
+        for (text, cap) in caps {
+            let course = try read(text)
+            XCTAssertEqual(course.safetyCap, cap, text)
+            XCTAssertEqual(course.upgradeNote == nil, text.contains("format = 3"), text)
+            let written = try read(course.text(for: .student))
+            XCTAssertEqual([written.format, written.safetyCap], [3, cap], text)
         }
         XCTAssertEqual(
-            [Course().effectiveProfile, Course().gradingProfile].map(\.label), ["standard 7", "standard 6"])
-        XCTAssertThrowsError(try read("profile = standard 99"))
+            try read("format = 2\nprofile = mit 4").upgradeNote,
+            "course.ini has format 2, and means the tests of mit 4, which commit 2e2deecd was the last to have. This "
+                + "kit uses its own tests, with a safety cap of 75 %. To update the file, write 'format = 3' and "
+                + "'profile = mit' and 'safety-cap = 75'.")
     }
 
-    func testAnImpliedProfileVersionIsReported() throws {
-        for (text, label) in ["labs = Lab2": "standard 1", "format = 2\nprofile = mit": "mit 2"] {
-            XCTAssert(try read(text).impliedVersionWarning?.contains("so it means \(label).") == true, text)
+    func testStoredCourseFilesOpen() throws {
+        func stored(_ name: String) throws -> Course {
+            try Course(ofKit: repository, override: "\(storedCourse)/\(name).ini")
         }
-        XCTAssertNil(try read("profile = standard 1").impliedVersionWarning)
-        XCTAssertNil(Course().impliedVersionWarning)
+        XCTAssertEqual(try ["init", "init-version-4", "released"].map { try stored($0).safetyCap }, [85, 75, 75])
+        for course in try ["released", "typed-in-windows"].map(stored) {
+            XCTAssertEqual(course.name, "Systèmes répartis – été")
+            XCTAssertEqual(course.testPoints, ["Lab2B/testCommandRates": 3])
+            XCTAssertEqual(course.testsOff, ["Lab3B/testOldRequestsAfterRestarts"])
+            XCTAssertEqual(course.puzzles.count, 24)
+        }
+        let note = try XCTUnwrap(stored("typed-in-windows").upgradeNote)
+        XCTAssert(note.contains("rename testCommandRatesAsExtra to testCommandRates"), note)
+        XCTAssert(note.hasSuffix("save it as UTF-8."), note)
+    }
+
+    func testOnlyAnOldFormatMayHaveAnotherEncoding() throws {
+        for encoding in [String.Encoding.utf16LittleEndian, .utf16BigEndian, .windowsCP1252] {
+            XCTAssertEqual(try read(text.replacing("format = 3", with: ""), as: encoding).name, "Systèmes #2")
+            XCTAssertThrowsError(try read(text, as: encoding)) {
+                XCTAssert("\($0)".hasPrefix("course.ini is not UTF-8 text: save it as UTF-8"), "\($0)")
+            }
+        }
     }
 
     func testParsingIgnoresEncodingAndLineEndings() throws {
         let windows = text.replacing("\n", with: "\r\n\r\n")
-        for encoding in [String.Encoding.utf8, .utf16, .utf16LittleEndian, .windowsCP1252] {
+        for encoding in [String.Encoding.utf8, .utf16] {
             XCTAssertEqual(try read(windows, as: encoding), try read(text), "\(encoding)")
         }
         XCTAssertEqual(try read("\u{feff}" + text), try read(text))
@@ -122,13 +143,14 @@ final class CourseFileTests: XCTestCase {
     func testParseErrorReportsLineAndRemedy() throws {
         let mistakes = [
             "\nprofil = mit": "course.ini:2: 'profil' is not a setting. The nearest valid name is 'profile'.",
-            "profile = standard 9": "'standard 6'",
+            "profile = standard 9": "'standard'",
+            "profile = mit 6\nformat = 3": "course.ini:1: 'mit 6' asks for an old version",
             "profile = strikt": "'strict'", "labs = Lab2, 3C": "The nearest valid name is 'Lab3'",
             "labs = Lab3, Lab3B": "'Lab3B' repeats 'Lab3'", "labs = ,": "names no lab", "seeds = 0": "from 1 to 10000",
             "seeds = 99999999999999999999": "from 1 to 10000", "safety-cap = 101": "from 0 to 100",
             "seeds: 3": "Write NAME = VALUE", "seeds =": "has no value",
             "seeds = 1\nseeds = 2": "already set on line 1",
-            "# Nothing.": "has no settings", "format = 3": "reads formats 1 to 2", "[point]": "'[points]'",
+            "# Nothing.": "has no settings", "format = 4": "reads formats 1 to 3", "[point]": "'[points]'",
             "Lab2A = 3": "below a line [points]",
             "[points]\nseeds = 3": "above [points]", "[points]\ntestElektion = 3": ":2: 'testElektion' is not a test",
             "[points]\ntestCommentedOut = 3": "is not a test", "[points]\nLab3 = 50": "Write Lab3A or Lab3B",
@@ -195,6 +217,7 @@ final class CourseFileTests: XCTestCase {
     func testDeadlinesAreReadAndReleasedWithTheirLabs() throws {
         let course = try read(
             """
+            format = 3
             time zone = america/new_york
             late-penalty = 2.5 % per day
             late-hours = 72
@@ -230,7 +253,7 @@ final class CourseFileTests: XCTestCase {
 
     func testKitFingerprintDependsOnlyOnCode() throws {
         func code(_ files: [String: String]) throws -> [Data] {
-            try GradeRecord.Basis.code(in: folder(with: files), ["Tests"])
+            GradeRecord.Basis.code(in: try folder(with: files), ["Tests"])
         }
         let original = try code(["Tests/Hidden/E.swift": "last != leader"])
         XCTAssertNotEqual(try code(["Tests/Hidden/E.swift": "last == leader"]), original)

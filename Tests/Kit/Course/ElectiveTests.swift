@@ -25,21 +25,9 @@ final class ElectiveTests: XCTestCase {
     }
 
     func testLab9IsIncludedOnlyIfCourseListsIt() throws {
-        for course in [Course(), try read("labs = all\nprofile = standard 3"), try read("labs = Lab8")] {
+        for course in [Course(), try read("labs = all"), try read("labs = Lab8")] {
             XCTAssertEqual(Set(try hasLab9(course)), [false])
         }
-        XCTAssertEqual(Set(try hasLab9(read("labs = Lab2, Lab9\nprofile = standard 3"))), [true])
-    }
-
-    func testProfilesBeforeVersion3HaveNoLab9Tests() {
-        XCTAssertThrowsError(try read("format = 2\nlabs = Lab9")) {
-            XCTAssertEqual(
-                "\($0)", "course.ini:2: the profile standard 2 has no tests of Lab9. Write profile = standard 6.")
-        }
-        let rubric = Rubric(lab: "Lab9Transactions", buildsOn: [], requirements: [])
-        let points = [Revision.first, .second, .third].map {
-            rubric.points(of: TestName("Lab9ATests.T/t"), declared: 5, in: Profile(.standard, at: $0))
-        }
-        XCTAssertEqual(points, [nil, nil, 5])
+        XCTAssertEqual(Set(try hasLab9(read("labs = Lab2, Lab9"))), [true])
     }
 }

@@ -77,17 +77,6 @@ final class TrackTests: XCTestCase {
         XCTAssertEqual(try CourseLab.all(in: repository).filter { $0.isOnTrack && course.grades($0) }.map(\.name), [])
     }
 
-    func testProfileVersion1HasNoMITLabTests() throws {
-        XCTAssertThrowsError(try read("labs = MIT2\nprofile = mit")) {
-            XCTAssertEqual("\($0)", "course.ini:2: the profile mit 1 has no tests of MIT2. Write profile = mit 6.")
-        }
-        let rubric = Rubric(lab: "MIT2KVServer", buildsOn: [], requirements: [])
-        let points = [Revision.first, .second].map {
-            rubric.points(of: TestName("MIT2ATests.T/t"), declared: 5, in: Profile(.standard, at: $0))
-        }
-        XCTAssertEqual(points, [nil, 5])
-    }
-
     func testReleaseIncludesMITLabsOnlyIfCourseListsThem() throws {
         let files = [
             "Labs/Lab2Raft/A.swift", "Tests/Lab2Raft/2A/A.swift", "Tests/MIT3Raft/3A/A.swift", "Sources/Docs/mit.md",

@@ -58,25 +58,23 @@ final class ExampleTests: XCTestCase {
     /// - Parameter votes: each peer's answer to a poll, or nil for a peer that takes a minute.
     private func simulate(votes: [Bool?] = [], _ body: @escaping @Sendable (World, ExampleServer) async throws -> Void)
     {
-        for revision in [Revision.first, .newest] {
-            for seed in 1...10 as ClosedRange<UInt64> {
-                let world = World(seed: seed, timeLimit: .seconds(10), revision: revision)
-                let failure = world.run {
-                    world.setLatency(.milliseconds(1) ... .milliseconds(10))
-                    let nodes = (0...votes.count).map {
-                        Node(platform: world.boot(world.addMachine("S\($0)", isServer: true), disk: SimulatedDisk()))
-                    }
-                    for (node, vote) in zip(nodes, votes) {
-                        node.serve(Poll.self, isolation: nil) { _ in
-                            if vote == nil { try? await node.clock.sleep(for: .seconds(60)) }
-                            return vote.map(Poll.Reply.init)
-                        }
-                    }
-                    let peers = votes.indices.map { Peer(from: nodes[votes.count], to: $0, name: "S\($0)") }
-                    try await body(world, ExampleServer(node: nodes[votes.count], peers: peers))
+        for seed in 1...10 as ClosedRange<UInt64> {
+            let world = World(seed: seed, timeLimit: .seconds(10))
+            let failure = world.run {
+                world.setLatency(.milliseconds(1) ... .milliseconds(10))
+                let nodes = (0...votes.count).map {
+                    Node(platform: world.boot(world.addMachine("S\($0)", isServer: true), disk: SimulatedDisk()))
                 }
-                XCTAssertNil(failure)
+                for (node, vote) in zip(nodes, votes) {
+                    node.serve(Poll.self, isolation: nil) { _ in
+                        if vote == nil { try? await node.clock.sleep(for: .seconds(60)) }
+                        return vote.map(Poll.Reply.init)
+                    }
+                }
+                let peers = votes.indices.map { Peer(from: nodes[votes.count], to: $0, name: "S\($0)") }
+                try await body(world, ExampleServer(node: nodes[votes.count], peers: peers))
             }
+            XCTAssertNil(failure)
         }
     }
 }

@@ -59,7 +59,7 @@ final class LabPageTests: XCTestCase {
     }
 
     func testLabTableMatchesRepositoryCounts() throws {
-        let profile = try Document(reading: "Tests/Project/Profiles/version-6.txt").text
+        let profile = try Document(reading: "Tests/Project/digests.txt").text
         var counts: [String: [Int]] = [:]
         for (number, labs) in Dictionary(grouping: Document.labs, by: { matches(#"(?:MIT)?\d+"#, in: $0)[0][0] }) {
             let points = matches(#"^(?:Lab)?\#(number)[A-Z]\S* \S+ ([1-9]\d*)"#, in: profile).compactMap { Int($0[1]) }

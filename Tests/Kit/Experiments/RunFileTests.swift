@@ -22,17 +22,25 @@ final class RunFileTests: XCTestCase {
         XCTAssert(try String(contentsOfFile: path, encoding: .utf8).contains(#""network time 0 1" : "3:5 1 7:7""#))
     }
 
-    /// Version 3 makes older kits refuse the file, instead of replaying it with the test's expectations enabled.
-    func testARunOfTheOpenVersionSaysIfItNoLongerRepeats() {
-        func remark(_ profile: Profile, now kind: String?) -> String? {
-            RunFile(test: "T.A/testB", rule: "twoLeaders", seed: 1, choices: nil, profile: profile, kit: nil)
+    func testARunOfAnotherKitSaysIfItNoLongerRepeats() {
+        func remark(now kind: String?) -> String? {
+            RunFile(test: "T.A/testB", rule: "twoLeaders", seed: 1, choices: nil)
                 .remark(ifNow: kind, in: KitVersion(ofKit: "/"))
         }
-        for kind in [nil, "noLeader"] {
-            XCTAssertEqual(remark(.standard, now: kind)?.contains("standard 7 is still open"), true)
-            XCTAssertNil(remark(Profile(.standard, at: .published), now: kind))
+        for kind in [nil, "noLeader"] { XCTAssertEqual(remark(now: kind)?.contains("no longer fails"), true) }
+        XCTAssertNil(remark(now: "twoLeaders"))
+    }
+
+    func testARunOfAnOldVersionOpensAndSaysThatItMayDiffer() throws {
+        let test = "Lab2BTests.T/testCommandRates"
+        for (label, isOld) in [("standard 1", true), ("standard 6", true), ("standard 7", false), ("standard", false)] {
+            try #"{"version": 2, "profile": "\#(label)", "test": "\#(test)AsExtra", "rule": "r", "seed": "0x1"}"#
+                .write(toFile: path, atomically: false, encoding: .utf8)
+            let file = try RunFile(contentsOf: path)
+            XCTAssertEqual(file.test, test)
+            XCTAssertEqual(file.profile, .standard)
+            XCTAssertEqual(file.divergence(unusedChoices: 0) != nil, isOld, label)
         }
-        XCTAssertNil(remark(.standard, now: "twoLeaders"))
     }
 
     func testRunFileNeedsVersion3OnlyIfExpectationsAreDisabled() throws {

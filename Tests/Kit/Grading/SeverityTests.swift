@@ -45,7 +45,7 @@ final class SeverityTests: XCTestCase {
     func testEveryFormatShowsTheProfileTheSeverityAndTheCap() throws {
         for format in SheetFormat.allCases {
             let text = String(decoding: try format.render(sheet()), as: UTF8.self)
-            for words in ["standard 7", "safety", "2A.5", "Lab2 is capped at 85 %", "convention", "2A.2"] {
+            for words in ["standard", "safety", "2A.5", "Lab2 is capped at 85 %", "convention", "2A.2"] {
                 XCTAssert(text.contains(words), "\(format) lacks \(words): \(text)")
             }
         }

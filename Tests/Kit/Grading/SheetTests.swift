@@ -68,7 +68,7 @@ final class SheetTests: XCTestCase {
 
     func testTextSheetShowsScoresAndEscapesControlCharacters() throws {
         let text = TextSheet.render(try sheet())
-        XCTAssertTrue(text.hasPrefix("alice: 8 of 18 points, with 2 seeds for each test (profile standard 7)\n"), text)
+        XCTAssertTrue(text.hasPrefix("alice: 8 of 18 points, with 2 seeds for each test (profile standard)\n"), text)
         XCTAssertTrue(text.contains("Lab2A: 8 of 8 points, 1 of 1 test\n"), text)
         XCTAssertTrue(text.contains("testBasicAgree (4): runThrew: \\u{1b}[31m"), text)
         XCTAssertTrue(text.contains("testBackup (6): The test has not run yet."), text)

@@ -59,18 +59,6 @@ final class SubmissionBuilderTests: XCTestCase {
         XCTAssertEqual(SubmissionBuilder.errors(step), [step])
     }
 
-    func testAnExamHasAnExtraTestOnlyIfTheCourseGivesItPoints() throws {
-        let name: String = "Lab2BTests.T/testCommandRatesAsExtra"
-        let line: SurveyLine = SurveyLine(test: name, points: [:], isMITs: false, lab: "Lab2Raft", rubric: nil)
-        let exams: [String: Exam] = Exam.all(of: [line], showing: [name])
-        let usual: Exam = try XCTUnwrap(exams[Profile.standard.label])
-        let extra: [Exam.Test] = try XCTUnwrap(exams[Exam.extraLabel]).tests
-        var course: Course = Course()
-        XCTAssertEqual(usual.following(course, others: extra).tests, [])
-        course.testPoints["Lab2B/testCommandRatesAsExtra"] = 3
-        XCTAssertEqual(usual.following(course, others: extra).tests, [Exam.Test(name: name, points: 3)])
-    }
-
     func testListingTestsThrowsIfGradersFail() {
         XCTAssertThrowsError(
             try Exam.survey("/bin/false", catalogue: TestCatalogue(kit: "/nonexistent"), file: "/nowhere/exam")

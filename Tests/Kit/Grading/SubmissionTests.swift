@@ -20,15 +20,16 @@ final class SubmissionTests: FolderTestCase {
         XCTAssertEqual(submission.notes, [])
     }
 
-    func testSourceInAnyEncodingBecomesUTF8() throws {
+    func testSourceIsUTF8AndInvalidBytesAreReplaced() throws {
         let text = "// Renée\r\nlet a = 1\r\n"
-        let forms: [Data?] =
-            [String.Encoding.utf16, .utf16LittleEndian, .utf16BigEndian].map { text.data(using: $0) }
-            + [Data(text.unicodeScalars.map { UInt8($0.value) }), Data(("\u{feff}" + text).utf8)]
-        for data in forms {
+        for data in [text.data(using: .utf16), Data(("\u{feff}" + text).utf8)] {
             try put("a/Lab2Raft/Raft.swift", try XCTUnwrap(data))
             XCTAssertEqual(try read("a").files[raft[0]], Data("// Renée\nlet a = 1\n".utf8))
         }
+        try put("a/Lab2Raft/Raft.swift", try XCTUnwrap(text.data(using: .windowsCP1252)))
+        XCTAssertEqual(try read("a").files[raft[0]], Data("// Ren\u{fffd}e\nlet a = 1\n".utf8))
+        try put("a/Lab2Raft/Raft.swift", try XCTUnwrap(text.data(using: .utf16LittleEndian)))
+        assertRefused("a", #""Lab2Raft/Raft.swift" is not UTF-8 text"#)
         try put("a/Lab2Raft/Raft.swift", "{\\rtf1 struct}")
         assertRefused("a", #""Lab2Raft/Raft.swift" is rich text"#)
     }

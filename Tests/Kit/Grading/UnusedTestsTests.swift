@@ -12,7 +12,7 @@ final class UnusedTestsTests: FolderTestCase {
     func testOnlyFilesThatCannotAffectTheAssignmentAreUnused() throws {
         let files = [
             "Lab2Raft/2A/T": "", "Lab2Raft/2A/Exam/T": "", "Lab2Raft/2B/T": "", "Lab2Raft/2B/Exam/T": "",
-            "Lab2Raft/MIT/T": "", "Hidden/NewFolders": "", "Hidden/Loose": "class Lab2BLoose {}",
+            "Lab2Raft/MIT/T": "", "Hidden/Loose": "class Lab2BLoose {}",
             "Hidden/Lab2AExam/T": "", "Hidden/Lab2BExam/T": "", "Hidden/Mixed/A": "final class\n Lab2AMixed {}",
             "Hidden/Mixed/Helpers/B": "class Lab2BMixed {}",
         ]

@@ -12,43 +12,37 @@ final class EnvironmentTests: XCTestCase {
         XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": ""]).profile, .standard)
         XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "mit"]).profile, .mit)
         XCTAssertEqual(try LabEnvironment(["LAB_SAFETY_CAP": "0"]).safetyCap, 0)
-        XCTAssertEqual(
-            try ["standard 4", "standard"].map { try LabEnvironment(["LAB_PROFILE": $0]).safetyCap }, [75, 85])
+        XCTAssertEqual(try LabEnvironment([:]).safetyCap, 85)
         var course = Course()
         course.safetyCap = 60
-        XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "standard 6"], course: course).safetyCap, 60)
+        XCTAssertEqual(try LabEnvironment([:], course: course).safetyCap, 60)
         for variables in [["LAB_PROFILE": "MIT"], ["LAB_SAFETY_CAP": "101"], ["LAB_SAFETY_CAP": "75%"]] {
             XCTAssertThrowsError(try LabEnvironment(variables))
         }
     }
 
-    func testKitVersionChangesWithTheDefaultProfile() throws {
-        XCTAssertEqual(Int(KitVersion.number.split(separator: ".")[1]), try LabEnvironment([:]).profile.version)
-    }
-
-    func testProfileVersionDefaultsToCourseSetting() throws {
-        var course = Course()
-        course.format = 1
-        let labels = try ["", "mit", "mit 2", "strict-2"].map {
-            try LabEnvironment(["LAB_PROFILE": $0], course: course).profile.label
+    func testOnlyTheLastVersionOfAProfileCanBeNamed() throws {
+        let profiles = try ["mit 7", "strict-7"].map { try LabEnvironment(["LAB_PROFILE": $0]).profile }
+        XCTAssertEqual(profiles, [.mit, .strict])
+        for version in 1...6 {
+            XCTAssertThrowsError(try LabEnvironment(["LAB_PROFILE": "mit \(version)"])) {
+                XCTAssert("\($0)".contains("Write mit for") && "\($0)".contains("2e2deecd"), "\($0)")
+            }
         }
-        XCTAssertEqual(labels, ["standard 1", "mit 1", "mit 2", "strict 2"])
-        XCTAssertEqual(try LabEnvironment([:]).profile.label, "standard 7")
-        XCTAssertEqual(try LabEnvironment(["LAB_PROFILE": "standard 1"]).profile.revision, .first)
         for name in ["standard 0", "standard 99", "standard 1 1", "1"] {
             XCTAssertThrowsError(try LabEnvironment(["LAB_PROFILE": name]), name)
         }
     }
 
-    func testARunFileKeepsItsVersion() throws {
+    func testARunFileKeepsItsProfile() throws {
         let path = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID()).json").path
         defer { try? FileManager.default.removeItem(atPath: path) }
         let labels = try [#""version": 1"#, #""version": 2, "profile": "strict 1""#].map { head in
             let text = #"{\#(head), "test": "A/b", "rule": "r", "seed": "0x1"}"#
             try text.write(toFile: path, atomically: false, encoding: .utf8)
-            return try LabEnvironment(["LAB_REPLAY": path, "LAB_PROFILE": "mit 2"]).profile.label
+            return try LabEnvironment(["LAB_REPLAY": path, "LAB_PROFILE": "mit"]).profile.rawValue
         }
-        XCTAssertEqual(labels, ["mit 1", "strict 1"])
+        XCTAssertEqual(labels, ["mit", "strict"])
     }
 
     func testUnsetVariablesUseDefaults() throws {

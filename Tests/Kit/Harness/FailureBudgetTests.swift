@@ -5,9 +5,9 @@ import XCTest
 
 final class FailureBudgetTests: XCTestCase {
     /// Returns how many of these runs execute before the failure budget is spent.
-    private func made(of kinds: [LabFailure.Kind], steps: Int = 1, isGraded: Bool, version: Int = 3) throws -> Int {
+    private func made(of kinds: [LabFailure.Kind], steps: Int = 1, isGraded: Bool) throws -> Int {
         let order = try JSONDecoder().decode(RunOrder.self, from: Data(#"{"seeds":[1],"proofs":{}}"#.utf8))
-        let variables = ["LAB_PROFILE": "standard \(version)"].merging(isGraded ? ["LAB_FAILURES": "1"] : [:]) { $1 }
+        let variables = isGraded ? ["LAB_FAILURES": "1"] : [:]
         var budget = FailureBudget(in: try LabEnvironment(variables, order: isGraded ? order : nil))
         let last = kinds.firstIndex { kind in
             var result = sampleVerdict(failure: LabFailure(kind, message: "It failed."))
@@ -20,7 +20,6 @@ final class FailureBudgetTests: XCTestCase {
     func testGradingContinuesAfterStallUntilSafetyViolation() throws {
         let kinds: [LabFailure.Kind] = [.noLeader, .noLeader, .applyMismatch, .noLeader]
         XCTAssertEqual(try made(of: kinds, isGraded: true), 3)
-        XCTAssertEqual(try made(of: kinds, isGraded: true, version: 2), 1)
     }
 
     func testHarmlessPrecursorDoesNotSpendTheBudget() throws {

@@ -86,8 +86,7 @@ final class JudgeTests: XCTestCase {
             }
         }
         XCTAssertEqual(points("testPlain"), [4, 4, 4])
-        XCTAssertEqual(points("testSpeed"), [nil, 1, 4])
-        XCTAssertEqual(points("testNew"), [nil, 4, nil])
+        XCTAssertEqual(points("testSpeed"), [nil, 4, 4])
         XCTAssertEqual(points("testAdded"), [4, 4, 4])
     }
 

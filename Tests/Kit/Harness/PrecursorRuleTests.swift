@@ -10,7 +10,7 @@ final class PrecursorRuleTests: XCTestCase {
     private static let precursor = LabFailure(.init(precursor: "votedTwice"), message: "two votes")
     private static let notDurable = LabFailure(.notDurable, message: "a lost vote")
 
-    private let judge = Judge(test: "Lab9ATests.T/testPlain", rubric: .sample, profile: Profile(.standard, at: .fourth))
+    private let judge = Judge(test: "Lab9ATests.T/testPlain", rubric: .sample, profile: .standard)
 
     private func run(by other: Judge? = nil, _ body: @escaping @Sendable (CustomCluster) async throws -> Void)
         -> RunResult
@@ -27,30 +27,8 @@ final class PrecursorRuleTests: XCTestCase {
         XCTAssertEqual(judge.cost(ofPrecursor: finding), .cap)
     }
 
-    func testLostStateCostsThePointsIfNothingWasEverSaved() {
-        let unsaved = run { $0.world.violate(Self.notDurable) }
-        XCTAssertFalse(unsaved.earnsPoints)
-        XCTAssertEqual(
-            unsaved.restOfTest?.sentence, "No server saved anything in the whole run, so this test loses its points.")
-        XCTAssert(run { $0.world.violate(Self.precursor) }.earnsPoints)
-    }
-
-    func testVersion5LeavesMissingPersistenceToTheRubricsWork() {
-        let judge = Judge(test: "Lab9ATests.T/testPlain", rubric: .sample, profile: Profile(.standard, at: .fifth))
-        XCTAssert(run(by: judge) { $0.world.violate(Self.notDurable) }.earnsPoints)
-    }
-
-    func testASaveBeforeOrAfterLostStateKeepsThePoints() {
-        for delay in [1, 3] {
-            let result = run { cluster in
-                cluster.addServers(["S0"]) { node, _, _ in Saver(node: node, delay: .seconds(delay)) }
-                try await cluster.world.sleep(for: .seconds(2))
-                cluster.world.violate(Self.notDurable)
-                try await cluster.world.sleep(for: .seconds(2))
-            }
-            XCTAssertEqual(result.failure?.kind, .notDurable)
-            XCTAssert(result.earnsPoints, "saved after \(delay) s")
-        }
+    func testMissingPersistenceIsLeftToTheRubricsWork() {
+        XCTAssert(run { $0.world.violate(Self.notDurable) }.earnsPoints)
     }
 
     func testAHarmlessPrecursorDoesNotSpendTheFailureBudgetOfAScore() throws {
@@ -76,7 +54,7 @@ final class PrecursorRuleTests: XCTestCase {
     }
 
     func testAStallAfterAPrecursorCostsThePointsInVersion5() {
-        let judge = Judge(test: "Lab9ATests.T/testPlain", rubric: .sample, profile: Profile(.standard, at: .fifth))
+        let judge = Judge(test: "Lab9ATests.T/testPlain", rubric: .sample, profile: .standard)
         let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(9), judge: judge) { cluster in
             cluster.world.violate(Self.precursor)
             try await cluster.world.sleep(for: .seconds(1))
@@ -89,17 +67,16 @@ final class PrecursorRuleTests: XCTestCase {
         XCTAssertNil(CurrentRun.precursor)
     }
 
-    func testOnlyPublicTestsOfVersion5OutsideMITsProfileMustSeeWork() {
+    func testOnlyPublicTestsOutsideMITsProfileMustSeeWork() {
         let work = Work(absence: "nothing was saved")
         let rubric = Rubric(
             lab: "Lab9Sample", buildsOn: [.kit], requirements: Rubric.sample.requirements, work: ["9A": work])
-        func demand(_ test: String, _ name: Profile.Name, _ revision: Revision) -> Work? {
-            Judge(test: "Lab9ATests.T/\(test)", rubric: rubric, profile: Profile(name, at: revision)).work
+        func demand(_ test: String, _ name: Profile) -> Work? {
+            Judge(test: "Lab9ATests.T/\(test)", rubric: rubric, profile: name).work
         }
-        XCTAssertEqual(demand("testPlain", .standard, .fifth), work)
-        XCTAssertNil(demand("testPlain", .standard, .fourth))
-        XCTAssertNil(demand("testPlain", .mit, .fifth))
-        XCTAssertNil(demand("testAdded", .standard, .fifth))
+        XCTAssertEqual(demand("testPlain", .standard), work)
+        XCTAssertNil(demand("testPlain", .mit))
+        XCTAssertNil(demand("testAdded", .standard))
     }
 
     func testTheWorkOfATestOverridesThatOfItsPart() {
@@ -114,54 +91,39 @@ final class PrecursorRuleTests: XCTestCase {
 
     // MARK: - Slips
 
-    private func judgeOfBothSlips(at revision: Revision, advice: Bool = false) -> Judge {
+    private func judgeOfBothSlips(advice: Bool = false) -> Judge {
         let requirements = [
             Requirement("9A.2", "Nobody is early.", kinds: [.tooSoon], tests: ["testBoth"]),
             Requirement("9A.3", "It is quick.", kinds: [.tooSlow], tests: ["testBoth"], isMITs: true),
         ]
         let rubric = Rubric(
             lab: "Lab9Sample", buildsOn: [.kit], requirements: requirements, advice: advice ? ["9A.2", "9A.3"] : [])
-        return Judge(test: "Lab9ATests.T/testBoth", rubric: rubric, profile: Profile(.standard, at: revision))
+        return Judge(test: "Lab9ATests.T/testBoth", rubric: rubric, profile: .standard)
     }
 
     private static let slips = [LabFailure(.tooSoon, message: "early"), LabFailure(.tooSlow, message: "slow")]
 
     func testTheMoreSeriousOfTwoSlipsFailsTheTest() {
         for slips in [Self.slips, Self.slips.reversed()] {
-            let verdict = judgeOfBothSlips(at: .fourth).verdict(ending: nil, tolerated: slips)
+            let verdict = judgeOfBothSlips().verdict(ending: nil, tolerated: slips)
             XCTAssertEqual(verdict.failure?.citation.requirement, "9A.3")
             XCTAssertEqual(verdict.warnings.map(\.citation.requirement), ["9A.2"])
         }
     }
 
-    func testAdviceCostsPointsOnlyInVersion1() {
+    func testAdviceCostsNoPoints() {
         for slip in Self.slips {
-            XCTAssertEqual(judgeOfBothSlips(at: .first, advice: true).ruling(on: slip, in: []), .charged)
-            XCTAssertEqual(judgeOfBothSlips(at: .second, advice: true).ruling(on: slip, in: []), .warning)
+            XCTAssertEqual(judgeOfBothSlips().ruling(on: slip, in: []), .charged)
+            XCTAssertEqual(judgeOfBothSlips(advice: true).ruling(on: slip, in: []), .warning)
         }
     }
 
     func testWarningsAndMarksReachTheResultsFile() throws {
         var result = sampleVerdict()
-        result.warnings = Self.slips.map(judgeOfBothSlips(at: .fourth).cite)
+        result.warnings = Self.slips.map(judgeOfBothSlips().cite)
         result.marks = ["a split vote": true]
         let line = try JSONDecoder().decode(ResultLine.self, from: ResultsFile.line(for: result, test: "T", points: 1))
         XCTAssertEqual(line.warnings?.map(\.requirement), ["9A.2", "9A.3"])
         XCTAssertEqual(line.marks, result.marks)
-    }
-}
-
-private actor Saver: LabActor {
-    nonisolated let node: Node
-    private let delay: Duration
-
-    init(node: Node, delay: Duration) {
-        self.node = node
-        self.delay = delay
-    }
-
-    func run() async throws {
-        try await node.clock.sleep(for: delay)
-        node.disk.save(1)
     }
 }

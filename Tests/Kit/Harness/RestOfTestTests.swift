@@ -9,10 +9,10 @@ final class RestOfTestTests: XCTestCase {
 
     /// Runs a test in which an invariant finds a precursor.
     private func run(
-        _ test: String = "testPlain", in name: Profile.Name = .standard, at revision: Revision = .fourth,
+        _ test: String = "testPlain", in name: Profile = .standard,
         then rest: @escaping @Sendable (World) throws -> Void = { _ in }
     ) -> RunResult {
-        let judge = Judge(test: "Lab9ATests.T/\(test)", rubric: .sample, profile: Profile(name, at: revision))
+        let judge = Judge(test: "Lab9ATests.T/\(test)", rubric: .sample, profile: name)
         let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(9), judge: judge) { cluster in
             cluster.world.violate(Self.precursor)
             try await cluster.world.sleep(for: .seconds(1))
@@ -23,7 +23,7 @@ final class RestOfTestTests: XCTestCase {
 
     func testResultsNameHarmButNoPrecursorOrStall() throws {
         let results = [
-            run(), run(at: .third), run { _ in throw LabFailure(.noLeader, message: "a stall") },
+            run(), run(in: .strict), run { _ in throw LabFailure(.noLeader, message: "a stall") },
             run { $0.violate(LabFailure(.init(harm: "twoLeaders"), message: "two leaders")) },
         ]
         let lines = try results.map {
@@ -77,13 +77,13 @@ final class RestOfTestTests: XCTestCase {
         let judge = Judge(test: "Lab9ATests.T/testCrashes", rubric: rubric, profile: .standard)
         XCTAssertEqual(judge.cost(ofPrecursor: finding), .cap)
         XCTAssertEqual(judge.cost(ofPrecursor: finding.citing("9A.2")), .capAndPoints)
-        let general = Judge(test: "Lab9ATests.T/testVotes", rubric: rubric, profile: Profile(.standard, at: .fifth))
+        let general = Judge(test: "Lab9ATests.T/testVotes", rubric: rubric, profile: .standard)
         XCTAssertEqual(general.cost(ofPrecursor: finding.citing("9A.2")), .capAndPoints)
     }
 
-    func testOnePrecursorHidesAnotherOnlyInVersion4() {
-        func result(of test: String, at revision: Revision) -> RunResult {
-            let judge = Judge(test: "Lab9ATests.T/\(test)", rubric: .sample, profile: Profile(.standard, at: revision))
+    func testOnePrecursorDoesNotHideAnother() {
+        func result(of test: String) -> RunResult {
+            let judge = Judge(test: "Lab9ATests.T/\(test)", rubric: .sample, profile: .standard)
             let scenario = Scenario(CustomCluster.self, (), timeLimit: .seconds(9), judge: judge) { cluster in
                 cluster.world.violate(LabFailure(.stateOutsideDisk, message: "a static variable"))
                 try await cluster.world.sleep(for: .seconds(1))
@@ -91,9 +91,8 @@ final class RestOfTestTests: XCTestCase {
             }
             return Series(retries: false) { _ in scenario }.run(seed: 1)
         }
-        XCTAssertTrue(result(of: "testNew", at: .fourth).earnsPoints)
-        XCTAssertTrue(result(of: "testPlain", at: .fifth).earnsPoints)
-        let result = result(of: "testNew", at: .fifth)
+        XCTAssertTrue(result(of: "testPlain").earnsPoints)
+        let result = result(of: "testNew")
         XCTAssertFalse(result.earnsPoints)
         XCTAssertEqual(
             [result.failure?.kind, result.restOfTest?.finding?.failure.kind], [.stateOutsideDisk, .votedTwice])
@@ -103,14 +102,13 @@ final class RestOfTestTests: XCTestCase {
     func testAddedTestLosesPointsForTheRequirementThatItNames() {
         var finding = Self.precursor
         finding.isOfRule = true
-        func judge(naming numbers: [String], at revision: Revision = .fifth) -> Judge {
-            var judge = Judge(test: "Lab9AExam.T/testA", rubric: .sample, profile: Profile(.standard, at: revision))
+        func judge(naming numbers: [String]) -> Judge {
+            var judge = Judge(test: "Lab9AExam.T/testA", rubric: .sample, profile: .standard)
             judge.namedRequirements = numbers
             return judge
         }
         XCTAssertEqual(judge(naming: []).cost(ofPrecursor: finding), .cap)
         XCTAssertEqual(judge(naming: ["9A.10"]).cost(ofPrecursor: finding), .capAndPoints)
-        XCTAssertEqual(judge(naming: ["9A.10"], at: .fourth).cost(ofPrecursor: finding), .cap)
         let own = LabFailure(.init(rawValue: "lostWrite"), message: "")
         XCTAssertEqual(judge(naming: ["9A.10"]).cite(own).citation.requirement, "9A.10")
         XCTAssertEqual(
@@ -134,15 +132,13 @@ final class RestOfTestTests: XCTestCase {
         XCTAssertEqual([line.passed, line.earnsPoints], [false, true])
     }
 
-    func testHarmlessViolationLosesPointsInTargetedTestOrStrictProfileOrVersion3() {
+    func testHarmlessViolationLosesPointsInTargetedTestOrStrictProfile() {
         XCTAssertFalse(run("testNew").earnsPoints)
         XCTAssertFalse(run(in: .strict).earnsPoints)
-        XCTAssertFalse(run(at: .third).earnsPoints)
-        XCTAssertFalse(run(in: .mit, at: .third).earnsPoints)
     }
 
     func testLaterFailureLosesPointsAndIsReportedAfterFirstViolation() {
-        for name in [Profile.Name.standard, .mit] {
+        for name in [Profile.standard, .mit] {
             for kind in [LabFailure.Kind.applyMismatch, .noLeader] {
                 let result = run(in: name) { _ in throw LabFailure(kind, message: "later") }
                 XCTAssertFalse(result.earnsPoints)

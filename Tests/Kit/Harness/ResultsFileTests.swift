@@ -16,7 +16,7 @@ final class ResultsFileTests: XCTestCase {
         let expected: NSDictionary = [
             "test": "Lab2ATests.ElectionTests/testX", "seed": 0x2a, "passed": true, "points": 8,
             "virtualSeconds": 12.5, "servers": 3, "rpcs": 1200, "bytes": 45_678, "commits": 7,
-            "digest": "00000000000000ff", "wallMilliseconds": 3.25, "profile": "standard 7",
+            "digest": "00000000000000ff", "wallMilliseconds": 3.25, "profile": "standard",
         ]
         XCTAssertEqual(line as NSDictionary, expected)
     }

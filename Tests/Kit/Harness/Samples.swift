@@ -41,7 +41,7 @@ extension Rubric {
             Requirement(
                 "9A.3", "It is quick.", kinds: [.tooSlow], tests: ["testSpeed"], alsoIn: ["testPlain"], isMITs: true),
             Requirement("9A.10", "One vote a term.", kinds: [.votedTwice], isGeneral: true, tests: ["testNew"]),
-        ], mitTests: ["testPlain"], standardPoints: ["testSpeed": 1], standardOnly: ["testNew"])
+        ], mitTests: ["testPlain"], )
 }
 
 extension Beginning {

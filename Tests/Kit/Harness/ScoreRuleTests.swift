@@ -14,10 +14,10 @@ final class ScoreRuleTests: XCTestCase {
     }
 
     private func totals(
-        _ items: Totals.Item..., in name: Profile.Name = .standard, at revision: Revision = .fourth,
+        _ items: Totals.Item..., in name: Profile = .standard, capsAllParts: Bool = true,
         scales: [String: Int] = [:]
     ) -> Totals {
-        Totals(items, profile: Profile(name, at: revision), safetyCap: 75, scales: scales)
+        Totals(items, profile: name, safetyCap: 75, capsAllParts: capsAllParts, scales: scales)
     }
 
     func testTheCapAppliesOnlyAboveItsLimitAndOnlyToTheUnsafeLab() {
@@ -36,7 +36,7 @@ final class ScoreRuleTests: XCTestCase {
     }
 
     func testOnlyTheStandardProfileCapsAndShowsMITsScore() {
-        for name in [Profile.Name.standard, .mit, .strict] {
+        for name in [Profile.standard, .mit, .strict] {
             let totals = totals(
                 item("Lab2A", 90, of: 90, isUnsafe: true, isMITs: true), item("Lab2A", 9, of: 10), in: name)
             XCTAssertEqual(totals.total.earned, name == .standard ? 75 : 99)
@@ -46,7 +46,7 @@ final class ScoreRuleTests: XCTestCase {
     }
 
     func testOtherPartsPayTheCapIfTheUnsafeOneEarnedNothing() {
-        let totals = totals(item("Lab2A", 0, of: 10, isUnsafe: true), item("Lab2B", 90, of: 90), at: .fifth)
+        let totals = totals(item("Lab2A", 0, of: 10, isUnsafe: true), item("Lab2B", 90, of: 90), capsAllParts: false)
         XCTAssertEqual(totals.parts.map(\.earned), [0, 75])
     }
 
@@ -86,7 +86,7 @@ final class ScoreRuleTests: XCTestCase {
         let totals = totals(
             lost("Lab2B", 9, Self.stall), lost("Lab2A", 3, Self.unsafe), lost("Lab2A", 2, Self.stall),
             lost("Lab2A", 2, Self.stall), Totals.Item(part: "Lab2B", worth: 1, runs: Tally()), item("Lab2B", 1, of: 1),
-            at: .fifth)
+            capsAllParts: false)
         XCTAssertEqual(
             totals.consequences,
             [
@@ -101,12 +101,12 @@ final class ScoreRuleTests: XCTestCase {
         let idle = Tally(kept: 1, failure: Self.unsafe, absences: ["no work": 1])
         let items = [kept, harmed, idle, Tally(passed: 1)].map { Totals.Item(part: "Lab2A", worth: 1, runs: $0) }
         XCTAssertEqual(
-            Totals(items, profile: Profile(.standard, at: .fourth), safetyCap: 75).consequences,
+            Totals(items, profile: .standard, safetyCap: 75, capsAllParts: true).consequences,
             ["Harm followed in 1 test: a, b.", "1 failed test lost no points, because no harm followed there."])
     }
 
     func testAScoreIsFinalOnceSkippedSeedsCannotChangeIt() {
-        func isFinal(_ runs: Tally, in name: Profile.Name) -> Bool {
+        func isFinal(_ runs: Tally, in name: Profile) -> Bool {
             totals(Totals.Item(part: "Lab2A", worth: 4, runs: runs, isCutShort: true), in: name).reservation == nil
         }
         let runs = [Tally(passed: 1), Tally(lost: 1, failure: Self.stall), Tally(lost: 1, failure: Self.unsafe)]

@@ -11,7 +11,7 @@ final class ScoreTests: XCTestCase {
 
     private static let tests = ["2A", "2A", "2B", "2B", "2C", "3A"].enumerated().map { "Lab\($1)Tests.T/test\($0)" }
     private static let seeds: [UInt64] = [1, 2, 3]
-    private static let profiles = Profile.all.filter { $0.name == .standard || $0.version == 4 }
+    private static let profiles = [Profile.standard, .standard, .mit, .strict]
 
     private static func worth(_ test: String) -> Int { 3 + 7 * (tests.firstIndex(of: test) ?? 0) }
 
@@ -62,7 +62,7 @@ final class ScoreTests: XCTestCase {
         var course = Course()
         course.partPoints = scales
         return Summary(
-            entries: entries, seeds: 3, profile: profile, safetyCap: profile.defaultSafetyCap, course: course
+            entries: entries, seeds: 3, profile: profile, safetyCap: Profile.defaultSafetyCap, course: course
         )
         .totals
     }
@@ -73,7 +73,7 @@ final class ScoreTests: XCTestCase {
 
     private func ofWatch(_ runs: [Run], _ profile: Profile) throws -> Totals {
         let lines = try runs.map { try JSONDecoder().decode(ResultLine.self, from: line(of: $0)) }
-        return Totals(lines.scoreItems(seeds: 3), profile: profile, safetyCap: profile.defaultSafetyCap)
+        return Totals(lines.scoreItems(seeds: 3), profile: profile, safetyCap: Profile.defaultSafetyCap)
     }
 
     /// Each seed has a process of its own, and the sheet is stored and read again.
@@ -99,8 +99,8 @@ final class ScoreTests: XCTestCase {
 
     // MARK: - Properties
 
-    func testStrictGradingRejectsAFailedExtraTest() {
-        let test = Exam.Test(name: "Lab2BTests.T/testCommandRatesAsExtra", points: 0)
+    func testStrictGradingRejectsAFailedTestWithoutPoints() {
+        let test = Exam.Test(name: "Lab2BTests.T/testCommandRates", points: 0)
         let stall = Ledger.Failure(kind: "noLeader", message: "", question: nil, section: nil)
         for failure in [nil, stall] {
             var sheet = ScoreSheet("ann", exam: Exam(tests: [test]), seeds: 1, notes: [])
@@ -162,7 +162,7 @@ final class ScoreTests: XCTestCase {
 
     func testEachPartOfVersion5CanBeRecomputedFromTheOutput() {
         check { runs, _, _ in
-            let totals = ofSwiftTest(runs, Profile(.standard, at: .fifth))
+            let totals = ofSwiftTest(runs, .standard)
             let text = (totals.consequences + totals.caps).joined(separator: "\n")
             for part in totals.parts {
                 let lost = text.matches(of: /(\w+) loses (\d+) point/).filter { $0.1 == part.name }.map(\.2)
@@ -194,21 +194,21 @@ final class ScoreTests: XCTestCase {
         XCTAssertEqual(totals.reservation, "This score is provisional: 1 test skipped seeds that could change it.")
     }
 
-    func testCapOfVersion5ComesFirstFromUnsafeParts() {
-        func parts(unsafeWorth: Int, at revision: Revision) -> [Int] {
+    func testCapComesFirstFromUnsafeParts() {
+        func parts(unsafeWorth: Int, capsAllParts: Bool = false) -> [Int] {
             let items = [("Lab2A", 100), ("Lab2B", unsafeWorth), ("Lab2C", 100 - unsafeWorth)].map {
                 Totals.Item(part: $0, earned: $1, worth: $1, isPassed: true, isUnsafe: $0 == "Lab2B", isMITs: false)
             }
-            return Totals(items, profile: Profile(.standard, at: revision), safetyCap: 85).parts.map(\.earned)
+            return Totals(items, profile: .standard, safetyCap: 85, capsAllParts: capsAllParts).parts.map(\.earned)
         }
-        XCTAssertEqual(parts(unsafeWorth: 60, at: .fourth), [85, 51, 34])
-        XCTAssertEqual(parts(unsafeWorth: 60, at: .fifth), [100, 30, 40])
-        XCTAssertEqual(parts(unsafeWorth: 11, at: .fifth), [89, 0, 81])
+        XCTAssertEqual(parts(unsafeWorth: 60, capsAllParts: true), [85, 51, 34])
+        XCTAssertEqual(parts(unsafeWorth: 60), [100, 30, 40])
+        XCTAssertEqual(parts(unsafeWorth: 11), [89, 0, 81])
     }
 
     func testTestEarnsNothingOnlyIfNoSeedShowsItsWork() throws {
         var runs = Self.seeds.map { (test: Self.tests[0], result: sampleVerdict(seed: $0)) }
-        let profile = Profile(.standard, at: .fifth)
+        let profile = Profile.standard
         for index in 0..<2 { runs[index].result.missingWork = "no server took a snapshot" }
         XCTAssertEqual(ofSwiftTest(runs, profile).total.earned, 3)
         XCTAssertFalse(Report.passed(runs.map(\.result), test: "T").contains("no points"))

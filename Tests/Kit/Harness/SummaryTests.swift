@@ -120,7 +120,7 @@ final class SummaryTests: XCTestCase {
               safety, 9A.10 (votedTwice): testNew (1 of 10)
               liveness, 9A.1 (noLeader): testPlain and 1 more
               convention, 9A.2 (tooSoon): testTimers
-            Score, with 10 seeds for each test (profile standard 7)
+            Score, with 10 seeds for each test (profile standard)
               Lab9A: 5 of 17 points, 1 of 5 tests
               MIT's tests: 0 of 6 points, 0 of 1 test
               Lab9A loses 10 points in 2 tests: 9A.1 (noLeader).
@@ -162,7 +162,7 @@ final class SummaryTests: XCTestCase {
         var summary = summary()
         summary.isOver = false
         let score = """
-            Score so far, with 10 seeds for each test (profile standard 7)
+            Score so far, with 10 seeds for each test (profile standard)
               Lab2A: 25 of 40 points, 1 of 2 tests (capped, because a run violated safety)
               Lab2B: 60 of 60 points, 1 of 1 test
               Lab3A: 10 of 10 points, 1 of 1 test

@@ -65,27 +65,19 @@ final class SuspensionTests: XCTestCase {
         }
     }
 
-    func testSameActorAwaitStillSuspendsInFirstRevision() throws {
-        let start = try XCTUnwrap(Self.tasks["the scenario"])
-        for tally in tallies(start, revision: .first, probe: NodeProbe.init) {
-            XCTAssert(tally.gaps.contains("a checked continuation"), "\(tally.gaps)")
-        }
-    }
-
     /// The optimiser removes some of these hops, so they must not count as steps.
-    func testAHopToNonisolatedCodeEndsAStepOnlyInEarlierRevisions() {
-        func steps(hops: Int, _ revision: Revision) -> Int {
-            let world = World(seed: 1, timeLimit: .seconds(60), revision: revision)
+    func testAHopToNonisolatedCodeEndsNoStep() {
+        func steps(hops: Int) -> Int {
+            let world = World(seed: 1, timeLimit: .seconds(60))
             XCTAssertNil(world.run { await Self.host(in: world).hop(while: { $0 < hops }) })
             return world.simulator.steps
         }
-        XCTAssertEqual(steps(hops: 10, .third), steps(hops: 1, .third))
-        XCTAssertEqual(steps(hops: 10, .second), steps(hops: 1, .second) + 18)
+        XCTAssertEqual(steps(hops: 10), steps(hops: 1))
     }
 
-    func testAHopInAHostedClerkEndsAStepOnlyInEarlierRevisions() {
-        func steps(hops: Int, _ revision: Revision) -> Int {
-            let world = World(seed: 1, timeLimit: .seconds(60), revision: revision)
+    func testAHopInAHostedClerkEndsNoStep() {
+        func steps(hops: Int) -> Int {
+            let world = World(seed: 1, timeLimit: .seconds(60))
             let failure = world.run {
                 let clerk = Self.host(in: world)
                 await clerk.hosted { await clerk.hopInCallersTask(times: hops) }
@@ -93,12 +85,11 @@ final class SuspensionTests: XCTestCase {
             XCTAssertNil(failure)
             return world.simulator.steps
         }
-        XCTAssertEqual(steps(hops: 10, .fourth), steps(hops: 1, .fourth))
-        XCTAssertEqual(steps(hops: 10, .third), steps(hops: 1, .third) + 18)
+        XCTAssertEqual(steps(hops: 10), steps(hops: 1))
     }
 
     func testPollingWithExecutorHopsDoesNotStarveOtherTasks() {
-        let world = World(seed: 1, timeLimit: .seconds(60), revision: .third)
+        let world = World(seed: 1, timeLimit: .seconds(60))
         let isDone = Flag()
         let gaveUp = Flag()
         let failure = world.run {
@@ -114,7 +105,7 @@ final class SuspensionTests: XCTestCase {
 
     func testFiniteHopLoopIsOneStepAndEndlessLoopIsLivelock() {
         func run(hops limit: Int) -> (steps: Int, failure: LabFailure?) {
-            let world = World(seed: 1, timeLimit: .seconds(60), revision: .third)
+            let world = World(seed: 1, timeLimit: .seconds(60))
             let failure = world.run { await Self.host(in: world).hop { $0 < limit } }
             return (world.simulator.steps, failure)
         }
@@ -124,7 +115,7 @@ final class SuspensionTests: XCTestCase {
 
     func testShutdownFinishesLongTaskButAbandonsSpinningOne() {
         func shutDown(hops limit: Int) -> (steps: Int, hops: Int) {
-            let world = World(seed: 1, timeLimit: .seconds(60), revision: .third)
+            let world = World(seed: 1, timeLimit: .seconds(60))
             nonisolated(unsafe) var hops = 0
             let failure = world.run {
                 await Self.host(in: world).hop {
@@ -149,10 +140,10 @@ final class SuspensionTests: XCTestCase {
     }
 
     private func tallies(
-        _ start: @escaping Start, revision: Revision = .newest, probe make: @escaping @Sendable (Node) -> any Probe
+        _ start: @escaping Start, probe make: @escaping @Sendable (Node) -> any Probe
     ) -> [Tally] {
         (1...5 as ClosedRange<UInt64>).map { seed in
-            let world = World(seed: seed, timeLimit: .seconds(60), revision: revision)
+            let world = World(seed: seed, timeLimit: .seconds(60))
             nonisolated(unsafe) var tally = Tally()
             let failure = world.run {
                 let node = Node(platform: world.boot(world.addMachine("S0", isServer: true), disk: SimulatedDisk()))

@@ -53,16 +53,6 @@ final class FailingServerTests: XCTestCase {
         }
     }
 
-    func testAPublishedProfileStillFailsAnyErrorFromRun() {
-        let judge = Judge(test: "", rubric: .kit, profile: Profile(.strict, at: .sixth))
-        let result = run(syncFailure: 1, judge: judge) { node in
-            node.files.append([1], to: "log")
-            try await node.files.sync("log")
-        } scenario: { _, _ in
-        }
-        XCTAssertEqual(result.failure?.kind, .runThrew)
-    }
-
     func testARefusedRecoveryNamesTheLoss() {
         for (throwsError, first) in [(false, ""), (true, ""), (false, "serve"), (false, "send")] {
             let failures = (1...8).compactMap { seed in

@@ -26,7 +26,7 @@ final class AdverseElectionTests: LabTestCase {
 
     /// A leader that cannot send is replaced, and must step down when the new leader's requests reach it.
     func testAMuteLeaderStepsDown() {
-        raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .election) { cluster in
             // All messages from the leader are lost, so the others must elect a new one.
             let mute = try await cluster.checkOneLeader()
             for server in 0..<5 where server != mute { cluster.setLink(from: mute, to: server, isUp: false) }
@@ -44,7 +44,7 @@ final class AdverseElectionTests: LabTestCase {
     /// Invariants check that votes go to candidates of the current term (`voteNotAskedFor`), that a vote resets the
     /// timer (`electionTooSoon`), and that a candidate follows the winner (`leaderNotFollowed`).
     func testOverlappingElections() {
-        raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
+        raft(Raft.self, servers: 5, points: 2, stage: .election) { cluster in
             // Requests take up to 100 ms, and some arrive twice.
             cluster.conditions.requestDelay = .zero ... .milliseconds(100)
             cluster.conditions.duplication = 0.3
@@ -65,7 +65,7 @@ final class AdverseElectionTests: LabTestCase {
     /// A leader that is deposed and elected again before its next heartbeat is due must run exactly one heartbeat loop.
     /// A follower that was paused must not make up for the elections that it missed.
     func testALeaderThatComesBackSendsNoMore() {
-        raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .election) { cluster in
             // The leader changes ten times, so servers lead more than once.
             for _ in 0..<10 {
                 let leader = try await cluster.checkOneLeader()
@@ -120,7 +120,7 @@ final class AdverseElectionTests: LabTestCase {
     /// One candidate's requests take a second, and another wins the same term. The loser must follow the winner, and
     /// its late requests must change nothing.
     func testASlowRivalOfTheSameTerm() {
-        raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
+        raft(Raft.self, servers: 5, points: 2, stage: .election) { cluster in
             let rivalry = cluster.world.mark("a candidate wins the term in which a slow rival is also a candidate")
             for _ in 0..<8 {
                 // One follower's messages take a second, and the leader is disconnected.
@@ -153,7 +153,7 @@ final class AdverseElectionTests: LabTestCase {
     /// One follower's replies are lost for 15 seconds. The leader must keep sending it heartbeats at the normal rate,
     /// and no election may start.
     func testAMuteFollowerStaysQuiet() {
-        raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .election) { cluster in
             let leader = try await cluster.checkOneLeader()
             try await cluster.sleep(for: .milliseconds(200))
             let term = try cluster.settledTerm()
@@ -181,7 +181,7 @@ final class AdverseElectionTests: LabTestCase {
     ///
     /// The disconnected server's timeouts are also compared with those of followers that have just lost their leader.
     func testTimeOutsAreDrawnAnew() {
-        raft(Raft.self, servers: 3, points: 3, stage: .election) { cluster in
+        raft(Raft.self, servers: 3, points: 1, stage: .election) { cluster in
             // A follower is disconnected, so it loses one election after another.
             let alone = (try await cluster.checkOneLeader() + 1) % 3
             cluster.disconnect(alone)
@@ -207,7 +207,7 @@ final class AdverseElectionTests: LabTestCase {
     /// Invariants check that only a term's leader sends heartbeats (`falseLeader`), and that no election starts just
     /// after a reset of the timer (`electionTooSoon`).
     func testMessagesMeetTimers() {
-        raft(Raft.self, servers: 5, points: 4, stage: .election) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .election) { cluster in
             // The network holds each message until a timer of its receiver fires.
             cluster.conditions.timerWait = .milliseconds(110)
             for _ in 0..<16 {

@@ -23,7 +23,7 @@ final class LostMessageTests: LabTestCase {
 
     /// A single lost heartbeat must not start an election, even while another follower is disconnected.
     func testALostHeartbeatStartsNoElection() {
-        raft(Raft.self, servers: 5, points: 3, stage: .election, timeLimit: .seconds(180)) { cluster in
+        raft(Raft.self, servers: 5, points: 2, stage: .election, timeLimit: .seconds(180)) { cluster in
             // In the first attempt, one follower has two turns in a row. In the second, none has.
             for (cut, ordinal) in [(10, "tenth"), (12, "twelfth")] {
                 let leader = try await cluster.checkOneLeader()
@@ -79,11 +79,9 @@ final class LostMessageTests: LabTestCase {
             // The voter grants its vote, but the network holds the reply.
             let vote = messages.hold(.replies(from: [voter], to: [candidate]))
             // Earlier replies pass, because they may answer a PreVote, or refuse while the old leader seems alive.
-            let adapts = cluster.world.revision.adaptsToDesigns
-            let requests = adapts ? messages.hold(.requests(from: [voter], to: [candidate])) : nil
-            let hasVoted = try await cluster.world.wait(within: .seconds(adapts ? 30 : 3)) {
+            let requests = messages.hold(.requests(from: [voter], to: [candidate]))
+            let hasVoted = try await cluster.world.wait(within: .seconds(30)) {
                 let isInNewTerm = cluster.status(of: voter)?.term ?? 0 > first
-                guard adapts else { return isInNewTerm }
                 if isInNewTerm, cluster.inspect(voter)?.votedFor == candidate { return true }
                 vote.release()
                 return false
@@ -99,7 +97,7 @@ final class LostMessageTests: LabTestCase {
 
             // The old vote arrives. An invariant checks that it does not elect the candidate (`unelectedLeader`).
             vote.end()
-            requests?.end()
+            requests.end()
             try await cluster.sleep(for: .milliseconds(100))
         }
     }
@@ -112,7 +110,7 @@ final class LostMessageTests: LabTestCase {
     /// clears its vote whenever it adopts a term (`voteNotAskedFor`). In the end, a leader that a rejection has deposed
     /// must start an election.
     func testRefusalsComeLate() {
-        raft(Raft.self, servers: 3, points: 4, stage: .election) { cluster in
+        raft(Raft.self, servers: 3, points: 2, stage: .election) { cluster in
             let lateRejection = cluster.world.mark("a rejection arrives after a new leader has been elected")
             let messages = cluster.world.messages
             for rejectsVoteRequest in [true, false] {
@@ -137,7 +135,7 @@ final class LostMessageTests: LabTestCase {
                 let hasWon = { cluster.status(of: next)?.isLeader == true && rejections[1].heldCount > 0 }
                 var isElected = try await cluster.world.wait(
                     within: .seconds(5), lookingEvery: .milliseconds(1), until: hasWon)
-                if !isElected, cluster.world.revision.adaptsToDesigns {
+                if !isElected {
                     // A leader may ignore candidates, so its first rejection deposes it. Its last one stays held.
                     rejections[0].release(1)
                     rejections[0].lose(rejections[0].heldCount - 1)
@@ -151,20 +149,20 @@ final class LostMessageTests: LabTestCase {
                 // leader's heartbeat in the second. Its receiver may adopt the term or ignore it.
                 let term = cluster.status(of: next)?.term
                 rejections[rejectsVoteRequest ? 1 : 0].release(1)
-                try await cluster.sleep(for: cluster.timeToReactToRejection)
+                try await cluster.sleep(for: .milliseconds(650))
 
                 // If the new leader ignored the stale rejection, deliver the rejections of its heartbeats. The leader
                 // must now step down.
                 if rejectsVoteRequest, cluster.status(of: next)?.term == term {
                     rejections[1].end()
-                    try await cluster.sleep(for: cluster.timeToReactToRejection)
+                    try await cluster.sleep(for: .milliseconds(650))
                 }
 
                 // The faults end before the next round.
                 for server in [old, next] { cluster.setLatency(nil, from: server, to: ahead) }
                 messages.endAll()
             }
-            if cluster.world.revision.isolatesDeposedLeader { try await cluster.expectElectionAfterRejection() }
+            try await cluster.expectElectionAfterRejection()
         }
     }
 
@@ -210,7 +208,7 @@ final class LostMessageTests: LabTestCase {
 
     /// A new leader must send its first heartbeats at once.
     func testANewLeaderSpeaksAtOnce() {
-        raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .election) { cluster in
             for _ in 0..<5 {
                 // The leader is disconnected. Its successor must reach the others within 80 ms of winning.
                 let old = try await cluster.checkOneLeader()
@@ -247,7 +245,7 @@ final class LostMessageTests: LabTestCase {
 
     /// A leader must send only heartbeats to two disconnected servers, and stop requesting their votes.
     func testWhoLeadsAsksForNoMoreVotes() {
-        raft(Raft.self, servers: 5, points: 3, stage: .election) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .election) { cluster in
             // The leader and a follower are disconnected, so they never reply to the next candidate.
             let old = try await cluster.checkOneLeader()
             cluster.disconnect(old)
@@ -269,7 +267,7 @@ final class LostMessageTests: LabTestCase {
 extension RaftCluster {
     /// A rejection deposes the leader, which is then cut off. Nothing resets its election timer, which must still run.
     fileprivate func expectElectionAfterRejection() async throws {
-        let rejection = world.mark("a leader steps down before any request of a newer term reaches it", from: .seventh)
+        let rejection = world.mark("a leader steps down before any request of a newer term reaches it")
         let old = try await checkOneLeader()
         let others = (0..<size).filter { $0 != old }
 
@@ -284,7 +282,7 @@ extension RaftCluster {
         let hasSteppedDown = try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
             status(of: old)?.isLeader == false
         }
-        rejection?.reach(if: hasSteppedDown)
+        rejection.reach(if: hasSteppedDown)
         guard hasSteppedDown else { return }
 
         // A PreVote counts as an election, so any request will do.

@@ -6,7 +6,7 @@ extension AdverseReplicationTests {
     /// A follower with a conflicting log rejects its leader's requests, and its replies are lost. It must not start an
     /// election.
     func testAMuteFollowerThatRefusesStaysQuiet() {
-        raft(Raft.self, servers: 5, points: 3, stage: .replication) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .replication) { cluster in
             let sameTerm = cluster.world.mark("a follower whose replies are lost enters the new leader's term")
             try await cluster.agree(on: "with all", servers: 5, retry: true)
 
@@ -38,7 +38,7 @@ extension AdverseReplicationTests {
     /// A server returns with 150 conflicting entries. It must catch up within 5 seconds, although a round trip takes 50
     /// ms.
     func testALongConflictIsResolvedQuickly() {
-        raft(Raft.self, servers: 3, points: 5, stage: .replication) { cluster in
+        raft(Raft.self, servers: 3, points: 2, stage: .replication) { cluster in
             cluster.conditions.latency = .uniform(.milliseconds(20) ... .milliseconds(30))
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
@@ -108,7 +108,7 @@ extension AdverseReplicationTests {
     /// One follower misses 120 ms of requests during a stream of commands. The leader must keep sending to it, so that
     /// no election starts.
     func testALostMessageAmongMany() {
-        raft(Raft.self, servers: 5, points: 3, stage: .replication) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .replication) { cluster in
             let leader = try await cluster.checkOneLeader()
             try await cluster.sleep(for: .milliseconds(300))
             let term = try cluster.settledTerm()
@@ -135,7 +135,7 @@ extension AdverseReplicationTests {
     /// The test measures an election with one follower that cannot reply, the return of a server with one wrong entry,
     /// and the return of a server that lacks one entry.
     func testANewLeaderSendsNobodyWhatTheyHave() {
-        raft(Raft.self, servers: 5, points: 4, stage: .replication) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .replication) { cluster in
             // All servers get the same log of 100,000 bytes.
             for number in 0..<20 {
                 let command = "\(number) " + cluster.randomCommand(length: 5000)

@@ -161,7 +161,7 @@ extension AdverseReplicationTests {
     /// (`incompleteLeader`).
     func testOneLeaderAfterAnother() {
         raft(Raft.self, servers: 3, points: 5, stage: .replication, timeLimit: .seconds(600)) {
-            if $0.world.revision.waitsForRivals { try await $0.runRivalLeaders(rounds: 2) }
+            try await $0.runRivalLeaders(rounds: 2)
             try await $0.runLeaderChurn(elections: 120, crashes: false)
             try await $0.runRivalLeaders(rounds: 4)
         }

@@ -8,7 +8,7 @@ extension AdverseReplicationTests {
     ///
     /// With odd seeds one follower is disconnected, so every commit needs the other, which always lags the leader.
     func testSteadyStream() {
-        raft(Raft.self, servers: 3, points: 4, stage: .replication) { cluster in
+        raft(Raft.self, servers: 3, points: 2, stage: .replication) { cluster in
             // A round trip takes about 50 ms.
             cluster.conditions.latency = .uniform(.milliseconds(20) ... .milliseconds(30))
             let leader = try await cluster.checkOneLeader()
@@ -30,7 +30,7 @@ extension AdverseReplicationTests {
     /// Fifteen rounds of commands take 1.5 s if they wait for heartbeats. The check is repeated for leaders that were
     /// disconnected with a request in flight and elected again.
     func testCommandsDoNotWaitForHeartbeats() {
-        raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
+        raft(Raft.self, servers: 3, points: 2, stage: .replication) { cluster in
             for term in 0..<6 {
                 // The leader must commit fifteen rounds of one to three commands within 700 ms.
                 let leader = try await cluster.checkOneLeader()
@@ -59,7 +59,7 @@ extension AdverseReplicationTests {
     /// As soon as that follower replies promptly again, the leader must use it, although its late replies are still in
     /// flight.
     func testLateAnswersHoldUpNoCommands() {
-        raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
+        raft(Raft.self, servers: 3, points: 1, stage: .replication) { cluster in
             let leader = try await cluster.checkOneLeader()
             try await cluster.agree(on: "the first", servers: 3, retry: true)
             let first = (leader + 1) % 3
@@ -103,7 +103,7 @@ extension AdverseReplicationTests {
 
     /// Streams of commands arrive with gaps from 0.2 ms to 440 ms, while a round trip takes from 0.02 ms to 60 ms. The
     /// leader must keep committing (2B.20) and stay the leader (2B.22).
-    func testCommandRatesAsExtra() {
+    func testCommandRates() {
         raft(Raft.self, servers: 3, points: 0, stage: .replication) { try await $0.runStreamsAtAllRates() }
     }
 }
@@ -132,7 +132,8 @@ extension RaftCluster {
         // If the leader waits indefinitely for each reply, it has sent nothing more, and there is nothing to check.
         guard try await world.wait(within: .seconds(2), until: { lastApplied(on: behind) >= index }) else { return }
         // A leader that awaits one reply at a time must first give up on the held reply.
-        try await sleep(for: timeToAbandonRequest)
+        // A leader gets this long to time out a request whose reply is delayed.
+        try await sleep(for: .milliseconds(1300))
 
         // The old rejections arrive.
         let before = bytesSent

@@ -34,7 +34,7 @@ final class AdverseReplicationTests: LabTestCase {
     /// First the followers' services are slow, and then the leader's. Finally the leader fails while the followers'
     /// services are busy. An invariant checks that each call of `apply` is awaited before the next (`applyOrder`).
     func testSlowServicesHoldUpNobody() {
-        raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
+        raft(Raft.self, servers: 3, points: 1, stage: .replication) { cluster in
             try await cluster.agree(on: "with all", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
             let term = try cluster.settledTerm()
@@ -91,7 +91,7 @@ final class AdverseReplicationTests: LabTestCase {
     /// Invariants check that an old request neither removes committed entries (`commitWentBack`) nor lowers the commit
     /// index (`commitIndexDecreased`).
     func testRepeatedAndReorderedMessages() {
-        raft(Raft.self, servers: 5, points: 5, stage: .replication) { cluster in
+        raft(Raft.self, servers: 5, points: 1, stage: .replication) { cluster in
             // For six seconds, clients submit commands while requests are duplicated and replies are delayed.
             cluster.conditions.duplication = 0.5
             cluster.conditions.requestDelay = .zero ... .milliseconds(80)

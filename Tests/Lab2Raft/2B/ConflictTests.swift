@@ -77,7 +77,7 @@ final class ConflictTests: LabTestCase {
     ///
     /// A solution that ignores candidates while a leader is alive (section 6) is exempt.
     func testWhoRefusesKeepsItsVote() {
-        raft(Raft.self, servers: 3, points: 3, stage: .replication) { cluster in
+        raft(Raft.self, servers: 3, points: 1, stage: .replication) { cluster in
             for round in 0..<8 {
                 try await cluster.agree(on: "round \(round), all", servers: 3, retry: true)
                 let voter = try await cluster.checkOneLeader()

@@ -239,7 +239,7 @@ final class AdversePersistenceTests: LabTestCase {
             // Servers sometimes crash right after a reply or a save.
             cluster.conditions.repliesOutliveServers = true
             cluster.nemesis.crashAfterReply = 0.003
-            cluster.nemesis.crashAfterSave = cluster.powerFailureRate
+            cluster.nemesis.crashAfterSave = 0.03
 
             // Clients submit commands during 16 s of random faults.
             async let clients: Void = cluster.submitCommands(for: .seconds(16))

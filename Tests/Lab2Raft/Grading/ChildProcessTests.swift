@@ -43,7 +43,7 @@ final class ChildProcessTests: XCTestCase {
         let replay = SuggestedCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
         let score = """
 
-            Score, with 2 seeds for each test (profile standard 7)\(owner)
+            Score, with 2 seeds for each test (profile standard)\(owner)
               GradingRaftTests: 4 of 8 points, 1 of 2 tests
               GradingRaftTests loses 4 points in 1 test: 2A.1 (noLeader).
             Next, fix it and replay testFails:

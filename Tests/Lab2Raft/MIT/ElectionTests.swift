@@ -37,7 +37,7 @@ extension RaftScenarios {
             // The old leader returns. There must still be a leader, and only one in each term.
             cluster.connect(first)
             let second = try await cluster.checkOneLeader()
-            if cluster.world.revision.adaptsToDesigns, second != first {
+            if second != first {
                 // The old leader has a second in all to learn of its successor (2A.21).
                 try await cluster.world.wait(within: .milliseconds(550)) { cluster.status(of: first)?.isLeader != true }
             }

@@ -6,7 +6,7 @@ final class AdverseClerkTests: LabTestCase {
     /// With two of five servers down, a clerk must go straight to the leader that answered it last, even after a leader
     /// change.
     func testClerksRememberTheLeader() {
-        keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
+        keyValue(KVServer.self, Clerk.self, isTimed: true, points: 2) { cluster in
             // Two followers crash, so a clerk that tries them loses time.
             let leader = try await cluster.servers.checkOneLeader()
             let dead = (0..<cluster.size).filter { $0 != leader }.prefix(2)
@@ -27,7 +27,7 @@ final class AdverseClerkTests: LabTestCase {
     /// Ten new clients each append once in a cluster of four. Followers must refuse at once, so that each clerk finds
     /// the leader quickly.
     func testWhoDoesNotLeadSaysSo() {
-        keyValue(KVServer.self, Clerk.self, servers: 4, isTimed: true, points: 3) { cluster in
+        keyValue(KVServer.self, Clerk.self, servers: 4, isTimed: true, points: 2) { cluster in
             // The first put waits for the election.
             try await cluster.makeClient().put("k", "begin")
 
@@ -136,7 +136,7 @@ final class AdverseClerkTests: LabTestCase {
 
     /// No server can reach another, so all of them refuse requests. The clerk must keep retrying with short pauses.
     func testPausesStayShort() {
-        keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 2) { cluster in
+        keyValue(KVServer.self, Clerk.self, servers: 3, isTimed: true, points: 1) { cluster in
             let client = cluster.makeClient()
 
             // All servers are isolated before the first election, and a client begins a put.
@@ -170,7 +170,7 @@ final class AdverseClerkTests: LabTestCase {
     /// After an outage of all servers, the leader is cut off. Clerks must leave it as quickly as they would have before
     /// the outage.
     func testAnOutageMakesNoClerkPatient() {
-        keyValue(KVServer.self, Clerk.self, isTimed: true, points: 3) { cluster in
+        keyValue(KVServer.self, Clerk.self, isTimed: true, points: 2) { cluster in
             let clients = (0..<5).map { _ in cluster.makeClient() }
             try await cluster.each(clients) { try await $0.append("k", " \($0.number)") }
 
@@ -210,7 +210,7 @@ final class AdverseClerkTests: LabTestCase {
 extension KVCluster {
     /// Checks that a client's appends are fast once the leader has answered it.
     fileprivate func expectToRemember(_ leader: Int, _ client: KVClient<Clerk>) async throws {
-        let isStable = world.mark("one leader answers a series of appends", from: .sixth)
+        let isStable = world.mark("one leader answers a series of appends")
         try await client.put("k", "first of \(client.number)")
         let start = world.now
         let operations = 20
@@ -220,7 +220,7 @@ extension KVCluster {
         for number in 0..<operations { try await client.append("k", " \(number)") }
         let duration = world.now - start
         let count = requests(by: [client]) - before
-        isStable?.reach(if: servers.status(of: leader)?.isLeader == true)
+        isStable.reach(if: servers.status(of: leader)?.isLeader == true)
         guard duration > limit, servers.status(of: leader)?.isLeader == true else { return }
         // Extra requests show that the clerk forgot the leader. Otherwise, blame slow commits.
         let isClerksFault = count > operations

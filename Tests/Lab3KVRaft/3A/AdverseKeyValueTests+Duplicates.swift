@@ -48,7 +48,7 @@ extension AdverseKeyValueTests {
     /// A thousand clients write and leave. Their IDs must differ, and the duplicate table must hold at most one entry
     /// for each writer.
     func testManyClientsComeAndGo() {
-        keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
+        keyValue(KVServer.self, Clerk.self, isTimed: true, points: 2) { cluster in
             let count = 1000
             let together = 20
             for round in 0..<(count / together) {

@@ -28,7 +28,7 @@ extension AdverseKeyValueTests {
     /// A leader is cut off with waiting requests and then rejoins an idle cluster. It must fail those requests, so that
     /// their clerks find the new leader.
     func testAWaitingRequestHearsOfTheNewLeader() {
-        keyValue(KVServer.self, Clerk.self, isTimed: true, points: 4) { cluster in
+        keyValue(KVServer.self, Clerk.self, isTimed: true, points: 2) { cluster in
             let waiting = cluster.world.mark("requests wait in the log of a leader that is cut off")
             let rounds = 3
             for round in 0..<rounds {

@@ -106,7 +106,7 @@ final class AdverseKeyValueTests: LabTestCase {
     /// A single server commits each command at once, possibly before the handler starts to wait. The handler must not
     /// miss the result.
     func testAClusterOfOne() {
-        keyValue(KVServer.self, Clerk.self, servers: 1, isTimed: true, points: 3) { cluster in
+        keyValue(KVServer.self, Clerk.self, servers: 1, isTimed: true, points: 1) { cluster in
             try await cluster.makeClient().put("k", "begin")
 
             // Three clients must complete sixty operations each within 3 s. Every missed result costs a timeout.

@@ -26,7 +26,7 @@ extension AdverseSnapshotTests {
     ///
     /// Later the follower starts elections, and the leader learns the new term only from one reply to InstallSnapshot.
     func testAMuteFollowerThatNeedsASnapshot() {
-        raft(Raft.self, servers: 3, points: 3) { cluster in
+        raft(Raft.self, servers: 3, points: 2) { cluster in
             let reply = cluster.world.mark("a follower that needs a snapshot reaches its leader only with a reply")
             cluster.snapshotInterval = 5
             try await cluster.agree(on: "with all", servers: 3, retry: true)
@@ -66,7 +66,7 @@ extension AdverseSnapshotTests {
 
     /// A leader of an older term sends snapshots. The receiver must reject them, and must not reset its election timer.
     func testSnapshotsOfAnOlderTermChangeNothing() {
-        raft(Raft.self, servers: 3, points: 3) { cluster in
+        raft(Raft.self, servers: 3, points: 1) { cluster in
             let staleLeader = cluster.world.mark("a server that needs a snapshot is in a newer term than the leader")
             cluster.snapshotInterval = 5
             try await cluster.agree(on: "with all", servers: cluster.size, retry: true)
@@ -154,7 +154,7 @@ extension AdverseSnapshotTests {
     /// This also holds if the follower has conflicting entries after the snapshot, or if its reply to an older snapshot
     /// arrives late.
     func testANewLeaderSendsNobodyItsSnapshot() {
-        keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 3) { cluster in
+        keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 1000, isTimed: true, points: 2) { cluster in
             let election = cluster.world.mark("a leader is elected when all servers have the same snapshot")
             let catchUp = cluster.world.mark("a server returns and needs only entries after the leader's snapshot")
             let lateReply = cluster.world.mark("a follower's old replies arrive after it has caught up")
@@ -220,7 +220,7 @@ extension AdverseSnapshotTests {
             cluster.servers.conditions.duplication = 0.5
             cluster.servers.conditions.requestDelay = .zero ... .milliseconds(20)
             cluster.servers.connect(behind)
-            try await cluster.world.wait(within: .seconds(cluster.world.revision.adaptsToDesigns ? 30 : 5)) {
+            try await cluster.world.wait(within: .seconds(30)) {
                 cluster.servers.inspect(behind)?.commitIndex == cluster.servers.commitCount
             }
             cluster.servers.conditions = usual
@@ -281,7 +281,7 @@ extension KVCluster {
             servers.restart(server)
         }
         var isElected = try await world.wait(within: .seconds(3)) { servers.status(of: nextLeader)?.isLeader == true }
-        if !isElected, world.revision.adaptsToDesigns {
+        if !isElected {
             isElected = try await servers.forceElection(of: nextLeader)
         }
         election.reach(if: isElected)
@@ -390,7 +390,7 @@ extension RaftCluster {
         var isElected = try await world.wait(within: .seconds(2)) {
             status(of: leader).map { $0.isLeader && $0.term > term } ?? false
         }
-        if !isElected, world.revision.adaptsToDesigns {
+        if !isElected {
             isElected = try await forceElection(of: leader, after: term)
         }
         lateRejection.reach(if: isElected && rejections.heldCount > 0)

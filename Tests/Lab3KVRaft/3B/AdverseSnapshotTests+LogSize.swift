@@ -6,7 +6,7 @@ import Lab3KVRaftSolution
 extension AdverseSnapshotTests {
     /// A client only reads. Gets also fill the log, so the servers must still take snapshots.
     func testSnapshotsWhileClientsOnlyRead() {
-        keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 300, isTimed: true, points: 3) { cluster in
+        keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 300, isTimed: true, points: 2) { cluster in
             let client = cluster.makeClient()
             try await client.put("k", "v")
 

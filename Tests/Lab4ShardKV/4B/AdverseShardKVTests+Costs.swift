@@ -8,7 +8,7 @@ extension AdverseShardKVTests {
     /// Forty clients write and leave while shards move. The duplicate tables must hold at most one entry for each
     /// client and shard.
     func testManyClientsComeAndGo() {
-        shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+        shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
             try await cluster.join(100, 101)
             let count = 40
 
@@ -97,7 +97,7 @@ extension AdverseShardKVTests {
     /// Clients wait several seconds for a shard. They must pause between retries, yet get their answers within 2 s
     /// after the shard is served.
     func testAWaitingClerkAsksSeldom() {
-        shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+        shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
             // With fast replies, a clerk that does not pause sends very many requests.
             cluster.world.network.conditions.latency = .uniform(.microseconds(100) ... .microseconds(500))
             try await cluster.join(100, 101)
@@ -143,7 +143,7 @@ extension AdverseShardKVTests {
     /// One of two groups has not learned of a move, and refuses requests about that shard at once. Clients and the
     /// other group must pause between retries.
     func testWhoIsBehindIsAskedSeldom() {
-        shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+        shardKV(Lab4.self, isTimed: true, points: 1) { cluster in
             // With fast replies, a caller that does not pause sends very many requests.
             cluster.world.network.conditions.latency = .uniform(.microseconds(100) ... .microseconds(500))
             try await cluster.join(100, 101)
@@ -263,7 +263,13 @@ extension ShardCluster {
         let bound = 10
         world.enforces(bound, "RPCs", .tooManyRPCs)
         // Some solutions answer the leader with a separate RPC, so allow one call for each request from the group.
-        let answers = countRequestsWithinGroups(groups)
+        // A server's requests within its group may be its replies to the leader.
+        var answers: [Int: MessageRule] = [:]
+        for numbers in groups.map({ self[$0].numbers }) {
+            for number in numbers {
+                answers[number] = world.messages.count(.requests(from: [number], to: Set(numbers)))
+            }
+        }
         defer { for number in answers.keys.sorted() { answers[number]?.end() } }
         try await sleep(for: .seconds(seconds))
         for (group, leader) in zip(groups, leaders) where self[group].leader == leader {

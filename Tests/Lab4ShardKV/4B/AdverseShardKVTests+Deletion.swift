@@ -83,7 +83,7 @@ extension AdverseShardKVTests {
     /// In the second round, the receiver passes the shards on and gets them back from another group. Finally, a leader
     /// loses its log entry for the deletion and is elected again.
     func testDeletionAfterLostAnswers() {
-        shardKV(Lab4.self, maxRaftState: 1, isTimed: true, points: 4) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1, isTimed: true, points: 2) { cluster in
             // One group stores ten values of 3,000 bytes.
             try await cluster.join(100)
             let client = cluster.makeClient()

@@ -95,7 +95,6 @@ extension AdverseShardKVTests {
                 }
 
                 // A group that pulls its shards logs one twice only after a change of leader.
-                guard cluster.world.revision.adaptsToDesigns else { return }
                 cluster.world.network.conditions.duplication = 0
                 for (oldOwner, newOwner) in [(100, 101), (101, 100)] {
                     try await cluster.changeLeaderAfterInstallation(from: oldOwner, to: newOwner)

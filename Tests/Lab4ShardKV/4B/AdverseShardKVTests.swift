@@ -67,7 +67,7 @@ final class AdverseShardKVTests: LabTestCase {
     /// A group restarts many configurations behind and must apply each of them in order. After a longer outage, the
     /// other groups must still retry promptly.
     func testSeveralConfigurationsBehind() {
-        shardKV(Lab4.self, maxRaftState: 1000, isTimed: true, points: 4) { cluster in
+        shardKV(Lab4.self, maxRaftState: 1000, isTimed: true, points: 2) { cluster in
             try await cluster.join(100, 101)
             let client = cluster.makeClient()
             var values = try await cluster.fill(by: client)
@@ -107,7 +107,7 @@ final class AdverseShardKVTests: LabTestCase {
     /// Of two groups that gain shards, one is unreachable, and so is one server of the other. Later, a group that is
     /// down must not delay a shard that the next configuration gives to another group.
     func testAGroupThatCannotBeReachedHoldsUpNobody() {
-        shardKV(Lab4.self, isTimed: true, points: 3) { cluster in
+        shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
             try await cluster.join(100)
             let client = cluster.makeClient()
             let values = try await cluster.fill(by: client)
@@ -159,7 +159,7 @@ extension ShardCluster {
     /// Checks that a blocked hand-over does not delay a later one. Group 100 must send a shard to group 101, which is
     /// down, and in the next configuration another shard to group 102.
     fileprivate func expectLaterShardToOvertake(_ values: [String], by client: KVClient<Clerk>) async throws {
-        let overtaking = world.mark("a group applies the next configuration while a hand-over is blocked", from: .sixth)
+        let overtaking = world.mark("a group applies the next configuration while a hand-over is blocked")
         let owned = try await shards(of: 100, atLeast: 2)
         guard let key = values.indices.first(where: { shard(of: $0) == owned[1] }) else { return }
         self[101].crashAll()
@@ -170,7 +170,7 @@ extension ShardCluster {
         let haveApplied = try await world.wait(within: .seconds(2)) {
             [100, 102].allSatisfy { reached(by: $0) >= number }
         }
-        overtaking?.reach(if: haveApplied)
+        overtaking.reach(if: haveApplied)
         let limit = Duration.seconds(10)
         world.enforces(limit, .unanswered)
         guard haveApplied,

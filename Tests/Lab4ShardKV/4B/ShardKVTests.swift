@@ -137,10 +137,8 @@ final class ShardKVTests: LabTestCase {
     }
 
     /// Ten clients append while groups join, leave and restart. No append may be lost or repeated.
-    ///
-    /// Versions 1 to 3 of the profiles run `earlierConcurrent1` instead, at the end of this file.
     func testConcurrent1() {
-        shardKV(Lab4.self, maxRaftState: 100, points: 4, beforeVersion4: earlierConcurrent1) { cluster in
+        shardKV(Lab4.self, maxRaftState: 100, points: 4) { cluster in
             try await cluster.join(100)
             try await cluster.appendAllTheTime {
                 // Two groups join, and the first one leaves.
@@ -176,10 +174,8 @@ final class ShardKVTests: LabTestCase {
 
     /// Ten clients append while groups exchange shards and two groups are briefly down. No append may be lost or
     /// repeated.
-    ///
-    /// Versions 1 to 3 of the profiles run `earlierConcurrent2` instead, at the end of this file.
     func testConcurrent2() {
-        shardKV(Lab4.self, points: 4, beforeVersion4: earlierConcurrent2) { cluster in
+        shardKV(Lab4.self, points: 4) { cluster in
             try await cluster.join(101)
             try await cluster.join(100)
             try await cluster.join(102)
@@ -345,49 +341,5 @@ extension ShardCluster {
             }
             try await sleep(for: .seconds(2))
         }
-    }
-}
-
-/// The scenario of `testConcurrent1` in versions 1 to 3.
-private let earlierConcurrent1: @Sendable (ShardCluster<Lab4>) async throws -> Void = { cluster in
-    try await cluster.join(100)
-    try await cluster.appendAllTheTime {
-        // Two groups replace the first one, and all servers restart during the migration.
-        try await cluster.sleep(for: .milliseconds(300))
-        try await cluster.join(101)
-        try await cluster.join(102)
-        try await cluster.leave(100)
-        cluster.restartAll()
-        try await cluster.sleep(for: .milliseconds(300))
-
-        // Both leave, so that no shard has an owner. The first group joins again, and must get all the data.
-        try await cluster.leave(101)
-        try await cluster.leave(102)
-        try await cluster.join(100)
-        try await cluster.sleep(for: .seconds(2))
-    }
-}
-
-/// The scenario of `testConcurrent2` in versions 1 to 3.
-private let earlierConcurrent2: @Sendable (ShardCluster<Lab4>) async throws -> Void = { cluster in
-    try await cluster.join(100, 102)
-    try await cluster.appendAllTheTime {
-        // The groups replace each other three times.
-        try await cluster.leave(102)
-        try await cluster.join(101)
-        try await cluster.sleep(for: .seconds(2))
-        try await cluster.leave(100)
-        try await cluster.join(102)
-        try await cluster.leave(101)
-        try await cluster.join(100)
-        try await cluster.sleep(for: .seconds(2))
-
-        // Two groups are down for a second. They have no snapshots, so they execute all these migrations again.
-        cluster[101].crashAll()
-        cluster[102].crashAll()
-        try await cluster.sleep(for: .seconds(1))
-        cluster[101].startAll()
-        cluster[102].startAll()
-        try await cluster.sleep(for: .seconds(2))
     }
 }

@@ -19,11 +19,11 @@ final class UnfinishedWorkTests: XCTestCase {
     }
 
     private func run<Master: ShardMasterServer, Server: ShardKVServer>(
-        _ master: Master.Type, _ server: Server.Type, at revision: Revision,
+        _ master: Master.Type, _ server: Server.Type,
         _ body: @escaping @Sendable (ShardCluster<Solution<Master, Server>>) async throws -> Void
     ) -> RunResult {
         let judge = Judge(
-            test: "Lab4BTests.ShardKVTests/testJoinLeave", rubric: .shardKV, profile: Profile(.standard, at: revision))
+            test: "Lab4BTests.ShardKVTests/testJoinLeave", rubric: .shardKV, profile: .standard)
         return Scenario(
             ShardCluster<Solution<Master, Server>>.self, .init(isTimed: true), timeLimit: .seconds(60), judge: judge,
             body: body
@@ -31,17 +31,15 @@ final class UnfinishedWorkTests: XCTestCase {
     }
 
     func testTheAdministratorsClerkCanDrawItsIDFromARange() {
-        for revision in [Revision.fourth, .fifth] {
-            let judge = Judge(test: "", rubric: .shardKV, profile: Profile(.standard, at: revision))
-            let result = Scenario(
-                ShardCluster<WithRangedIDs>.self, .init(isTimed: true), timeLimit: .seconds(60), judge: judge
-            ) { try await $0.join(100) }.run(seed: 1)
-            XCTAssertNil(result.failure)
-        }
+        let judge = Judge(test: "", rubric: .shardKV, profile: .standard)
+        let result = Scenario(
+            ShardCluster<WithRangedIDs>.self, .init(isTimed: true), timeLimit: .seconds(60), judge: judge
+        ) { try await $0.join(100) }.run(seed: 1)
+        XCTAssertNil(result.failure)
     }
 
     func testStaticShardsNeedNoMigration() {
-        let result = run(ShardMaster.self, MovesNoShards.self, at: .fifth) { cluster in
+        let result = run(ShardMaster.self, MovesNoShards.self) { cluster in
             try await cluster.assignShardsOnce(to: 100, 101)
             let client = cluster.makeClient()
             try await cluster.expect(cluster.fill(by: client), by: client)
@@ -50,16 +48,12 @@ final class UnfinishedWorkTests: XCTestCase {
     }
 
     func testTheFinalCheckOfOtherScenariosMovesShards() {
-        let usual = run(ShardMaster.self, MovesNoShards.self, at: .fifth) { try await $0.join(100, 101) }
+        let usual = run(ShardMaster.self, MovesNoShards.self) { try await $0.join(100, 101) }
         XCTAssertEqual(usual.failure?.kind, .notRecovered)
-        let published = run(ShardMaster.self, MovesNoShards.self, at: .fourth) {
-            try await $0.assignShardsOnce(to: 100)
-        }
-        XCTAssertEqual(published.failure?.kind, .notRecovered)
     }
 
     func testScenarioBalancesTheShardsIfTheMasterDoesNot() {
-        let result = run(NeverBalances.self, ShardKV.self, at: .fifth) { cluster in
+        let result = run(NeverBalances.self, ShardKV.self) { cluster in
             try await cluster.join(100, 101, 102)
             var shares: [Int] = []
             for group in 100...102 { shares.append(try await cluster.shards(of: group).count) }
@@ -72,16 +66,10 @@ final class UnfinishedWorkTests: XCTestCase {
     }
 
     func testScenarioThatLacksAShardCitesTheMaster() {
-        let published = run(NeverBalances.self, ShardKV.self, at: .fourth) { cluster in
-            try await cluster.join(100, 101)
-            _ = try await cluster.firstShard(of: 101)
-        }
-        let fixed = run(NeverBalances.self, ShardKV.self, at: .fifth) { try await $0.assignShardsOnce(to: 100, 101) }
-        for result in [published, fixed] {
-            XCTAssertEqual(result.finding?.citation.requirement, "4A.7")
-            XCTAssertEqual(result.failure?.severity, .efficiency)
-            XCTAssertEqual(result.failure?.message.contains("Group 101 owns 0 of the 10 shards"), true)
-        }
+        let result = run(NeverBalances.self, ShardKV.self) { try await $0.assignShardsOnce(to: 100, 101) }
+        XCTAssertEqual(result.finding?.citation.requirement, "4A.7")
+        XCTAssertEqual(result.failure?.severity, .efficiency)
+        XCTAssertEqual(result.failure?.message.contains("Group 101 owns 0 of the 10 shards"), true)
     }
 }
 

@@ -44,9 +44,9 @@ extension MultiMasterTests {
     /// R2's first read sends its request before R0's write begins, and is still waiting when that write returns. The
     /// second read begins then, so it cannot share the first one's reply.
     func testReadsAmongWrites() {
-        masters(Master.self, points: 6) { cluster in
+        masters(Master.self, points: 1) { cluster in
             let overlap = cluster.world.mark(
-                "a read begins after a write, while a read from before it still waits", from: .sixth)
+                "a read begins after a write, while a read from before it still waits")
 
             // R0 asks only R1, and all messages to R2 are slow.
             let pairing = try await cluster.pair([0: 1])
@@ -60,7 +60,7 @@ extension MultiMasterTests {
 
             // The second read begins after that write, so it must see it.
             let second = cluster.read(by: 2)
-            overlap?.reach(if: !first.isOver)
+            overlap.reach(if: !first.isOver)
             try await cluster.pass(3)
             for rule in late + pairing { rule.end() }
             for read in [first, second] { try await cluster.end(of: read, within: 40) }
@@ -76,7 +76,7 @@ extension MultiMasterTests {
     ///
     /// The surviving replicas must finish the crashed replica's slots even under a constant load of writes.
     func testADeadReplica() {
-        masters(Master.self, points: 6) { cluster in
+        masters(Master.self, points: 2) { cluster in
             let replicas = 0..<cluster.size
             for dead in replicas {
                 // A replica crashes after its write is accepted but before it learns that, which leaves its slot open.

@@ -14,7 +14,7 @@ extension MultiMasterTests {
     func testAskingTheOther() {
         masters(Master.self, points: 7) { cluster in
             let twoVotes = cluster.world.mark(
-                "the surviving replicas have different votes for a decided slot", from: .sixth)
+                "the surviving replicas have different votes for a decided slot")
             var all: Set<String> = []
             for (blockedReplica, mark) in [(1, ""), (2, "2")] {
                 // R0 learns to ask R1 first. R2 starts a write that no other replica receives, so its view is larger.
@@ -41,7 +41,7 @@ extension MultiMasterTests {
                 let questions = cluster.messages.hold(
                     .requests(AcceptSlot.self, from: [blockedReplica]) { $0.slot == slot })
                 cluster.crash(0)
-                twoVotes?.reach(
+                twoVotes.reach(
                     if: slot.map { cluster.inspect(1, $0)?.value != cluster.inspect(2, $0)?.value } ?? false)
                 for rule in [answers, commits, other] { rule.end() }
 
@@ -116,7 +116,7 @@ extension MultiMasterTests {
             try await cluster.expect(["a1", "a2", "a3", "b"])
 
             // A filled hole must depend on all that either of its voters knows.
-            if cluster.world.revision.adaptsToDesigns { try await cluster.fillAHoleWithItsOwner() }
+            try await cluster.fillAHoleWithItsOwner()
         }
     }
 
@@ -128,10 +128,10 @@ extension MultiMasterTests {
     /// the last two rounds R0 is too late: its write needs another slot, and must not return before that is decided.
     /// Finally, R1 restarts after it has accepted R0's write, and must still give R0 time.
     func testARaceForASlot() {
-        masters(Master.self, points: 6) { cluster in
+        masters(Master.self, points: 2) { cluster in
             let victory = cluster.world.mark(
-                "a write keeps a slot that another replica has begun to fill", from: .sixth)
-            let defeat = cluster.world.mark("a write loses its slot to an empty value", from: .sixth)
+                "a write keeps a slot that another replica has begun to fill")
+            let defeat = cluster.world.mark("a write loses its slot to an empty value")
             for round in 0..<6 {
                 // R0's first write is held, which leaves a hole in its column.
                 let pairing = try await cluster.pair([0: round % 2 + 1])
@@ -179,8 +179,8 @@ extension MultiMasterTests {
                 blockedRequests.lose()
                 for rule in pairing + [blockedRequests] { rule.end() }
                 for call in [first, second] { try await cluster.end(of: call) }
-                victory?.reach(if: cluster.slots(of: first).count == 1)
-                defeat?.reach(if: cluster.slots(of: first).count > 1)
+                victory.reach(if: cluster.slots(of: first).count == 1)
+                defeat.reach(if: cluster.slots(of: first).count > 1)
             }
 
             // A restart must not shorten the wait either. In the end, each write must appear exactly once.
@@ -196,7 +196,7 @@ extension MultiMasterTests {
     func testALostSlot() {
         masters(Master.self, points: 5) { cluster in
             let newSlot = cluster.world.mark(
-                "a write is proposed again after its replica's view has grown", from: .sixth)
+                "a write is proposed again after its replica's view has grown")
 
             // R0's first write is held.
             try await cluster.pair([0: 1])
@@ -218,7 +218,7 @@ extension MultiMasterTests {
             // R0 learns of the lost slot. Its first write must return from a new slot, which depends on R2's write.
             for rule in [held, blockedRequests, news] { rule.end() }
             for call in [first, second] { try await cluster.end(of: call) }
-            newSlot?.reach(if: cluster.slots(of: first).count > 1)
+            newSlot.reach(if: cluster.slots(of: first).count > 1)
             cluster.world.network.setLink(from: 2, to: 1, isUp: true)
 
             // A write must also survive the loss of two slots, and each write must appear exactly once.
@@ -234,9 +234,9 @@ extension MultiMasterTests {
     /// that ballot has the same number but a larger proposer ID, and the request is repeated after R0's view has grown.
     /// In the second round, a smaller ballot follows it. Finally, the late reply is a refusal.
     func testAnAnswerTooLate() {
-        masters(Master.self, points: 6) { cluster in
+        masters(Master.self, points: 2) { cluster in
             let lateVote = cluster.world.mark(
-                "a vote arrives after its proposer has promised a larger ballot", from: .sixth)
+                "a vote arrives after its proposer has promised a larger ballot")
 
             // R1 is down, so that the test can send requests in its name.
             cluster.crash(1)
@@ -271,7 +271,7 @@ extension MultiMasterTests {
 
                 // R2's vote finally arrives, for a ballot that R0 has promised not to accept. Both writes must still
                 // return.
-                lateVote?.reach(
+                lateVote.reach(
                     if: cluster.inspect(0, slot).map { !$0.isCommitted && max($0.promised, $0.voted) > ballot } ?? false
                 )
                 for rule in [answers, other] { rule.end() }
@@ -290,7 +290,7 @@ extension MultiMasterTests {
     func testWhatIsDecidedStays() {
         masters(Master.self, points: 5) { cluster in
             let question = cluster.world.mark(
-                "a replica is asked to accept a slot that it knows to be decided", from: .sixth)
+                "a replica is asked to accept a slot that it knows to be decided")
 
             // R0 and R1 decide six writes between them, and R2 learns of none.
             try await cluster.pair([0: 1, 1: 0])
@@ -305,7 +305,7 @@ extension MultiMasterTests {
             let decisions = cluster.messages.count(
                 .replies(to: AcceptSlot.self, to: [2]) { if case .committed = $1 { true } else { false } })
             try await cluster.end(of: cluster.read(by: 2), within: 40)
-            question?.reach(if: decisions.count > 0)
+            question.reach(if: decisions.count > 0)
 
             // R2 must end up with the same writes as the others.
             commits.end()
@@ -321,7 +321,7 @@ extension MultiMasterTests {
     func testALateQuestion() {
         masters(Master.self, points: 4) { cluster in
             let oldRequest = cluster.world.mark(
-                "an old request reaches a replica that has learned the decision", from: .sixth)
+                "an old request reaches a replica that has learned the decision")
 
             // R1 accepts R0's write, and R0 crashes before it learns that.
             try await cluster.pair([0: 1])
@@ -348,7 +348,7 @@ extension MultiMasterTests {
             cluster.start(0)
             for rule in [news, late] {
                 try await cluster.pass(0.1)
-                oldRequest?.reach(if: slot.flatMap { cluster.inspect(0, $0)?.isCommitted } ?? false)
+                oldRequest.reach(if: slot.flatMap { cluster.inspect(0, $0)?.isCommitted } ?? false)
                 rule.end()
             }
             try await cluster.expect(["a", "c"])
@@ -363,7 +363,7 @@ extension MultiMasterTests {
     func testAcceptedByOneOnly() {
         masters(Master.self, points: 6) { cluster in
             let adoption = cluster.world.mark(
-                "a replica without a vote finishes a slot that another has accepted", from: .sixth)
+                "a replica without a vote finishes a slot that another has accepted")
 
             // R1 accepts R0's write, and R0 crashes before it learns that.
             try await cluster.pair([0: 1])
@@ -382,7 +382,7 @@ extension MultiMasterTests {
             // R2's write makes it finish the slot instead. It must adopt R1's vote.
             try await cluster.end(of: cluster.append("b ", by: 2), within: 40)
             try await cluster.expect(["a", "b"], by: [1, 2])
-            adoption?.reach(if: slot.flatMap { cluster.inspect(1, $0)?.voted.proposer } == 3)
+            adoption.reach(if: slot.flatMap { cluster.inspect(1, $0)?.voted.proposer } == 3)
 
             // R0 restarts, and must agree with the others.
             questions.lose()
@@ -398,7 +398,7 @@ extension MultiMasterCluster {
     /// leave it empty and announce that. For the second slot, R1 accepts the empty value but its reply to R2 is held,
     /// so R0 must discover the loss itself.
     fileprivate func loseTwoSlots() async throws {
-        let thirdSlot = world.mark("a write loses two slots in a row", from: .sixth)
+        let thirdSlot = world.mark("a write loses two slots in a row")
         let held = hold("twice ")
         let blockedRequests = messages.drop(.requests(AcceptSlot.self, to: [0]))
         let call = append("twice ", by: 0)
@@ -427,14 +427,14 @@ extension MultiMasterCluster {
         }
         blockedRequests.end()
         try await end(of: call)
-        thirdSlot?.reach(if: slots(of: call).count > 2)
+        thirdSlot.reach(if: slots(of: call).count > 2)
     }
 
     /// R2 refuses R0's request, because it has promised a larger ballot to R1, which the test plays. While the refusal
     /// is in flight, R0 accepts an even larger ballot, so the refusal is out of date when it arrives.
     fileprivate func refuseLate() async throws {
         let lateRefusal = world.mark(
-            "a refusal arrives after its proposer has promised a still larger ballot", from: .sixth)
+            "a refusal arrives after its proposer has promised a still larger ballot")
         let held = hold("late ")
         let call = append("late ", by: 0)
         try await until("R0 sends AcceptSlot for its write") { held.heldCount > 0 }
@@ -454,7 +454,7 @@ extension MultiMasterCluster {
         try await until("R2 refuses R0's request") { refusals.heldCount > 0 }
         try await expect(mayAccept: true, whenAsking: 0, for: request(2000))
         refusals.end()
-        lateRefusal?.reach()
+        lateRefusal.reach()
         try await pass(0.6)
         try await expect(mayAccept: false, whenAsking: 0, for: request(1999))
         held.end()

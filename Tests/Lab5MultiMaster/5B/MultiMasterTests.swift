@@ -8,7 +8,7 @@ import LabKit
 final class MultiMasterTests: LabTestCase {
     /// A client writes at each replica in turn. Every write must take one round trip and reach all stores.
     func testOneRoundTrip() {
-        masters(Master.self, points: 6) { cluster in
+        masters(Master.self, points: 3) { cluster in
             for number in 0..<9 {
                 try await cluster.expectOneRoundTrip(cluster.append("\(number) ", by: number % cluster.size))
                 try await cluster.pass(10)
@@ -22,7 +22,7 @@ final class MultiMasterTests: LabTestCase {
     ///
     /// There are always open slots, but none stays open long enough for another replica to finish it.
     func testAllWriteAtOnce() {
-        masters(Master.self, points: 8) { cluster in
+        masters(Master.self, points: 3) { cluster in
             // All clients write for 30 round trips. Conflicts must cost no extra round trip and no extra attempt.
             let calls = try await cluster.load(clients: 8, for: 30)
             for call in calls { try await cluster.expectOneRoundTrip(call) }
@@ -53,7 +53,7 @@ final class MultiMasterTests: LabTestCase {
     ///
     /// The slow replies take two and a half round trips.
     func testFourMessages() {
-        masters(Master.self, points: 4) { cluster in
+        masters(Master.self, points: 2) { cluster in
             // Count the requests for thirty writes, made one at a time at each replica in turn.
             let accepts = cluster.messages.count(.requests(AcceptSlot.self))
             let commits = cluster.messages.count(.requests(CommitSlot.self))
@@ -129,7 +129,7 @@ final class MultiMasterTests: LabTestCase {
     /// same holds at any replica: R0 also receives the second write, and learns that it is decided in R1's column.
     func testReturnsInOrder() {
         masters(Master.self, points: 7) { cluster in
-            let outOfOrder = cluster.world.mark("a slot is decided before an earlier one of its column", from: .sixth)
+            let outOfOrder = cluster.world.mark("a slot is decided before an earlier one of its column")
 
             // R1's first write is held.
             try await cluster.pair([0: 1, 1: 2])
@@ -148,7 +148,7 @@ final class MultiMasterTests: LabTestCase {
             func isDecided(_ call: ClientCall) -> Bool? {
                 cluster.ownSlot(of: call).flatMap { cluster.inspect(1, $0)?.isCommitted }
             }
-            outOfOrder?.reach(if: [first, second].map(isDecided) == [false, true])
+            outOfOrder.reach(if: [first, second].map(isDecided) == [false, true])
 
             // A later write returns at R0.
             heldElsewhere.end()
@@ -166,7 +166,7 @@ extension MultiMasterCluster {
     /// Holds R2's write. R1 knows of it only as a dependency of its own write, and then R0 asks R1.
     /// - Parameter isRestarted: whether R1 restarts before R0 asks.
     fileprivate func writeWithIndirectDependency(at key: String, isRestarted: Bool) async throws {
-        let indirect = world.mark("a write returns while a slot that it depends on indirectly is open", from: .sixth)
+        let indirect = world.mark("a write returns while a slot that it depends on indirectly is open")
         let pairing = try await pair([0: 1, 1: 2, 2: 0])
         let commits = loseCommits()
         let held = messages.hold(.requests(AcceptSlot.self, from: [2]))
@@ -178,7 +178,7 @@ extension MultiMasterCluster {
             start(1)
         }
         try await end(of: append("a ", to: key, by: 0))
-        indirect?.reach(if: !late.isOver)
+        indirect.reach(if: !late.isOver)
         held.end()
         try await end(of: late)
         for rule in pairing + [commits] { rule.end() }

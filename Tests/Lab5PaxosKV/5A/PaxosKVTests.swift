@@ -60,7 +60,7 @@ final class PaxosKVTests: LabTestCase {
 
     /// One client writes 20 times without contention, and must stay within the limits on calls and round trips.
     func testWritesAreCheap() {
-        paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
+        paxos(PaxosServer.self, Clerk.self, points: 2) { cluster in
             // A first write lets the clerk find the key's newest version.
             let client = cluster.makeClient()
             let writes = 20
@@ -149,7 +149,7 @@ final class PaxosKVTests: LabTestCase {
     /// Replies to a clerk are lost while another client writes the same key. The retried write must take effect once.
     func testLostAnswers() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let retry = cluster.world.mark("a clerk retries a write that is already chosen", from: .sixth)
+            let retry = cluster.world.mark("a clerk retries a write that is already chosen")
             let deaf = cluster.makeClient()
             let other = cluster.makeClient()
             for round in 0..<3 {
@@ -165,7 +165,7 @@ final class PaxosKVTests: LabTestCase {
                 }
 
                 // The replies arrive again. The append must return, and a read must find it only once.
-                retry?.reach(if: cluster.countWrites(of: "x") >= 6 * (round + 1))
+                retry.reach(if: cluster.countWrites(of: "x") >= 6 * (round + 1))
                 cluster.setReplies(to: deaf, areDropped: false)
                 try await write
                 try await other.get("x")
@@ -181,7 +181,7 @@ final class PaxosKVTests: LabTestCase {
     func testAskingAgain() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let lostVersion = cluster.world.mark(
-                "a write that one acceptor has accepted loses its version", from: .sixth)
+                "a write that one acceptor has accepted loses its version")
             let writer = cluster.makeClient()
             let other = cluster.makeClient()
 
@@ -218,7 +218,7 @@ final class PaxosKVTests: LabTestCase {
             // The write comes first if it was chosen after all, for example because S0 called its own
             // acceptor directly.
             let isFirst = cluster.mayBeChosen("a ", at: Instance(key: "x", version: 1))
-            lostVersion?.reach(if: !isFirst)
+            lostVersion.reach(if: !isFirst)
             try await other.expect(isFirst ? "a b c " : "b c a ", at: "x")
         }
     }
@@ -226,7 +226,7 @@ final class PaxosKVTests: LabTestCase {
     /// A client that has missed 120 versions must find the newest without visiting each, even after all servers
     /// restart.
     func testALateClient() {
-        paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
+        paxos(PaxosServer.self, Clerk.self, points: 1) { cluster in
             // One client writes once, and then misses 120 versions.
             let late = cluster.makeClient()
             let busy = cluster.makeClient()
@@ -273,7 +273,7 @@ final class PaxosKVTests: LabTestCase {
     func testAServerThatWasAway() {
         paxos(PaxosServer.self, Clerk.self, servers: 5, points: 5) { cluster in
             let staleVote = cluster.world.mark(
-                "a server answers while its acceptor has votes for values that lost", from: .sixth)
+                "a server answers while its acceptor has votes for values that lost")
 
             // Two clients see the first version, and can then reach only S0.
             let reader = cluster.makeClient()
@@ -310,7 +310,7 @@ final class PaxosKVTests: LabTestCase {
             }
 
             // A write through S0 must build on that value.
-            staleVote?.reach()
+            staleVote.reach()
             try await writer.append("x", "!")
 
             // S0 can learn the next version only from S1. The other two acceptors that it reaches have not seen it.
@@ -328,7 +328,7 @@ final class PaxosKVTests: LabTestCase {
     /// Each server fails in turn while new clients append. Then clients reach no server for up to a minute. Finally,
     /// clients keep retrying while no server can reach another.
     func testADeadServer() {
-        paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
+        paxos(PaxosServer.self, Clerk.self, points: 2) { cluster in
             for server in 0..<cluster.size {
                 // Clients must get past a server that is down.
                 cluster.crash(server)

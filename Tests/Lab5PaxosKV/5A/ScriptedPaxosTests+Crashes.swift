@@ -12,7 +12,7 @@ extension ScriptedPaxosTests {
     /// was that of its second attempt; and a refusal had made it jump far ahead.
     func testAProposerRestarts() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
-            let otherValue = cluster.world.mark("a restarted proposer gets another value chosen", from: .sixth)
+            let otherValue = cluster.world.mark("a restarted proposer gets another value chosen")
             let parts = [(1, 2, 0), (0, 1, 2), (1, 2, 0), (1, 2, 0), (1, 2, 0)]
             for (version, (voter, witness, other)) in parts.enumerated() {
                 // Each case has its own instance. In the last one, a large promise makes S0 jump far ahead.
@@ -57,7 +57,7 @@ extension ScriptedPaxosTests {
                 }
 
                 // The new value must have been accepted in a larger ballot.
-                otherValue?.reach()
+                otherValue.reach()
                 if let vote = cluster.inspect(witness, x)?.vote, vote.ballot <= used {
                     throw LabFailure(
                         .notDurable, nodes: [0], section: "2.5",
@@ -116,7 +116,7 @@ extension ScriptedPaxosTests {
     /// There are four cases: only one acceptor accepts; only two acceptors reply; three reply, but only two of them
     /// have accepted; and an outage lasts half a minute.
     func testAMinority() {
-        paxos(PaxosServer.self, Clerk.self, servers: 4, points: 4) { cluster in
+        paxos(PaxosServer.self, Clerk.self, servers: 4, points: 2) { cluster in
             // Run the four cases, each in its own instances.
             try await cluster.acceptAlone()
             try await cluster.readFromHalfTheAcceptors()
@@ -156,7 +156,7 @@ extension ScriptedPaxosTests {
     /// One acceptor is down or slow. Proposals and reads must continue as soon as the other two reply, even if both
     /// refuse.
     func testADeadAcceptor() {
-        paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
+        paxos(PaxosServer.self, Clerk.self, points: 2) { cluster in
             // S1 is down. Proposals and reads must not wait for it.
             cluster.crash(1)
             for version in 1...10 {
@@ -179,7 +179,7 @@ extension ScriptedPaxosTests {
     ///
     /// For some reads, the replies arrive at different times. For others, one acceptor does not reply.
     func testReadsLeaveNothingBehind() {
-        paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
+        paxos(PaxosServer.self, Clerk.self, points: 1) { cluster in
             // Measure the disks after one write.
             try await cluster.expect(cluster.propose("v", at: Instance(key: "x", version: 1), by: 0), "v")
             let before = (0..<cluster.size).map { cluster.diskSize(of: $0) }

@@ -7,7 +7,7 @@ extension ScriptedPaxosTests {
     /// A single proposer reaches two acceptors. Its proposal, and later reads, must stay within the limits on calls and
     /// round trips.
     func testOneProposer() {
-        paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
+        paxos(PaxosServer.self, Clerk.self, points: 2) { cluster in
             // S0 proposes, and reaches only itself and S1.
             let x = Instance(key: "x", version: 1)
             let size = cluster.size
@@ -105,7 +105,7 @@ extension ScriptedPaxosTests {
     /// Every request arrives four times, and old replies arrive late. A proposer must not mistake them for a majority.
     func testAcceptorsCountOnce() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
-            let stalePromises = cluster.world.mark("promises for an earlier attempt are still in flight", from: .sixth)
+            let stalePromises = cluster.world.mark("promises for an earlier attempt are still in flight")
 
             // Every request is duplicated, so S0's own acceptor replies four times. The other acceptors' replies are
             // held.
@@ -121,8 +121,8 @@ extension ScriptedPaxosTests {
 
             // Wait for a second attempt, which makes the held replies stale. If the proposer never times out,
             // they stay valid.
-            try await cluster.wait(roundTrips: cluster.world.revision.adaptsToDesigns ? 300 : 60) { attempts.count > 1 }
-            stalePromises?.reach(if: attempts.count > 1)
+            try await cluster.wait(roundTrips: 300) { attempts.count > 1 }
+            stalePromises.reach(if: attempts.count > 1)
 
             // S1 and S2 crash, and their old replies arrive. Only one acceptor can accept, so S0 must not return.
             cluster.crash(1)
@@ -145,7 +145,7 @@ extension ScriptedPaxosTests {
     /// S0's own acceptor accepts in one ballot, and only S1 accepts in later ones. S0 may also resend its first ballot.
     func testVotesOfTwoBallots() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let twoBallots = cluster.world.mark("two acceptors accept one value in different ballots", from: .sixth)
+            let twoBallots = cluster.world.mark("two acceptors accept one value in different ballots")
 
             // At first, only S0's own acceptor receives `Accept`.
             let x = Instance(key: "x", version: 1)
@@ -159,7 +159,7 @@ extension ScriptedPaxosTests {
             let second = cluster.messages.drop(.requests(Accept.self, from: [0], to: [0]))
             first.end()
             try await cluster.until("S1 accepts the value, too") { cluster.inspect(1, x)?.vote != nil }
-            twoBallots?.reach(if: cluster.inspect(0, x)?.vote?.ballot != cluster.inspect(1, x)?.vote?.ballot)
+            twoBallots.reach(if: cluster.inspect(0, x)?.vote?.ballot != cluster.inspect(1, x)?.vote?.ballot)
             try await cluster.pass(10)
 
             // All requests arrive again, and the proposal must finish.
@@ -176,7 +176,7 @@ extension ScriptedPaxosTests {
         // One server proposes two values for one instance at once. Both proposals must finish.
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
             let overlap = cluster.world.mark(
-                "a read begins after a write, while a read from before it still waits", from: .sixth)
+                "a read begins after a write, while a read from before it still waits")
             let x = Instance(key: "x", version: 1)
             let y = Instance(key: "y", version: 1)
             let messages = cluster.messages
@@ -215,7 +215,7 @@ extension ScriptedPaxosTests {
             // Two more reads begin at S0 before S1's stale reply arrives. They must return the new value.
             async let after: Void = late.expect("new", at: "x")
             let second = cluster.read(x, by: 0)
-            overlap?.reach(if: !reading.isOver)
+            overlap.reach(if: !reading.isOver)
             try await cluster.pass(0.7)
             answers.end()
             try await cluster.expect(second, "new")
@@ -236,7 +236,7 @@ extension ScriptedPaxosTests {
     /// on one server, so a fixed pause per server does not help.
     func testADuelInLockstep() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let preemption = cluster.world.mark("a proposer's Accept is refused because of its rival", from: .sixth)
+            let preemption = cluster.world.mark("a proposer's Accept is refused because of its rival")
             for (server, delay) in [(2, 11), (0, 20)] {
                 // `Accept` is slow, and the second proposer starts just in time to preempt the first.
                 let x = Instance(key: "beside S\(server)", version: 1)
@@ -250,7 +250,7 @@ extension ScriptedPaxosTests {
                 let one = try await cluster.end(of: first, within: 150)
                 let other = try await cluster.end(of: second, within: 150)
                 slow.end()
-                preemption?.reach(if: refusals.count > 0)
+                preemption.reach(if: refusals.count > 0)
                 guard one != other else { continue }
                 throw cluster.wrongDecision(
                     """
@@ -268,7 +268,7 @@ extension PaxosCluster {
     /// and a second read. Neither may share the result of the first read, which may be nil.
     /// - Parameter isVoted: whether the first read's query finds a vote, so that the read waits for S2 in phase 1.
     fileprivate func startCallsDuringARead(isVoted: Bool) async throws {
-        let overlap = world.mark("a proposal begins while a read of that instance waits", from: .sixth)
+        let overlap = world.mark("a proposal begins while a read of that instance waits")
         let x = Instance(key: isVoted ? "a vote" : "no vote", version: 1)
         let script = makeScript()
         if isVoted { try await script.accept(value("lost"), in: Ballot(number: 1, proposer: 10), x, at: [0]) }
@@ -283,7 +283,7 @@ extension PaxosCluster {
         try await script.accept(value("new"), in: larger, x, at: [0, 2])
         let proposal = propose("own", at: x, by: 1)
         let second = read(x, by: 1)
-        overlap?.reach(if: !first.isOver)
+        overlap.reach(if: !first.isOver)
         try await pass(0.7)
         for rule in blocked + [answers] { rule.end() }
         // Three proposers on one server may preempt each other for a while.

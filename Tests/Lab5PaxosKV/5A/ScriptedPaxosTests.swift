@@ -8,7 +8,7 @@ final class ScriptedPaxosTests: LabTestCase {
     /// Two scripted proposers use overlapping majorities. Every acceptor must reply correctly, and a final read must
     /// return the chosen value.
     func testAcceptorsInADuel() {
-        paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
+        paxos(PaxosServer.self, Clerk.self, points: 2) { cluster in
             let x = Instance(key: "x", version: 1)
             let script = cluster.makeScript()
             let first = ballot(1, 10)
@@ -119,7 +119,7 @@ final class ScriptedPaxosTests: LabTestCase {
     func testTheLargestVote() {
         paxos(PaxosServer.self, Clerk.self, points: 5) { cluster in
             let bothVotes = cluster.world.mark(
-                "a proposer receives two votes, and the older comes with the larger promise", from: .sixth)
+                "a proposer receives two votes, and the older comes with the larger promise")
             let script = cluster.makeScript()
             for (smaller, larger) in [(ballot(1, 11), ballot(2, 10)), (ballot(1, 10), ballot(1, 11))] {
                 for (late, old) in [(0, 0), (0, 1), (1, 0), (1, 1)] {
@@ -129,9 +129,7 @@ final class ScriptedPaxosTests: LabTestCase {
                     try await script.accept(cluster.value("v2"), in: larger, x, at: [1 - old, 2])
 
                     // The acceptor with the old vote has since promised a ballot above both.
-                    if cluster.world.revision.adaptsToDesigns {
-                        try await script.prepare(ballot(100, 10), x, at: [old])
-                    }
+                    try await script.prepare(ballot(100, 10), x, at: [old])
                     let oldVotes = cluster.messages.count(
                         .replies(to: Prepare.self, from: [old], to: [0]) { $1.isGranted && $1.promised > larger })
 
@@ -139,7 +137,7 @@ final class ScriptedPaxosTests: LabTestCase {
                     let delay = cluster.messages.delay(.replies(to: Prepare.self, from: [late]), by: cluster.latency)
                     let blocked = cluster.block(0, from: [2])
                     try await cluster.expect(cluster.propose("v3", at: x, by: 0), "v2")
-                    bothVotes?.reach(if: oldVotes.count > 0)
+                    bothVotes.reach(if: oldVotes.count > 0)
                     for rule in blocked + [delay] { rule.end() }
                 }
             }
@@ -157,7 +155,7 @@ final class ScriptedPaxosTests: LabTestCase {
     /// reports a vote.
     func testTheSmallestBallot() {
         paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
-            let oneVote = cluster.world.mark("only one of the promises to a proposer reports a vote", from: .sixth)
+            let oneVote = cluster.world.mark("only one of the promises to a proposer reports a vote")
             let script = cluster.makeScript()
             for late in [1, 2] {
                 // S0 and S1 choose a value in the smallest ballot.
@@ -171,7 +169,7 @@ final class ScriptedPaxosTests: LabTestCase {
                 let emptyPromises = cluster.messages.count(
                     .replies(to: Prepare.self) { $1.isGranted && $1.vote == nil })
                 try await cluster.expect(cluster.propose("v2", at: x, by: 2), "v1")
-                oneVote?.reach(if: emptyPromises.count > 0)
+                oneVote.reach(if: emptyPromises.count > 0)
                 for rule in blocked + [delay] { rule.end() }
             }
         }
@@ -182,11 +180,11 @@ final class ScriptedPaxosTests: LabTestCase {
     ///
     /// The acceptor with the largest promise replies first. In a second instance, the refusal comes in phase 2.
     func testCatchingUp() {
-        paxos(PaxosServer.self, Clerk.self, servers: 5, points: 3) { cluster in
-            let refusal = cluster.world.mark("acceptors with different promises refuse a proposer", from: .sixth)
+        paxos(PaxosServer.self, Clerk.self, servers: 5, points: 1) { cluster in
+            let refusal = cluster.world.mark("acceptors with different promises refuse a proposer")
 
             // A proposer may start above its own acceptor's promise, so that must not be the largest.
-            let proposer = cluster.world.revision.adaptsToDesigns ? 3 : 0
+            let proposer = 3
 
             // It reaches three acceptors. Their refusals arrive in the order 5000, 500, 50.
             let x = Instance(key: "x", version: 1)
@@ -205,7 +203,7 @@ final class ScriptedPaxosTests: LabTestCase {
                     return true
                 })
             try await cluster.expect(cluster.propose("v", at: x, by: proposer), "v")
-            refusal?.reach(if: ballots.seen.count > 1)
+            refusal.reach(if: ballots.seen.count > 1)
 
             // A proposer that jumps above the largest promise needs few ballots.
             let bound = 3
@@ -235,9 +233,9 @@ final class ScriptedPaxosTests: LabTestCase {
     /// If the new promises report no vote, a proposal uses its own value and a read returns nil. If they report a third
     /// value, both complete that value.
     func testOthersValuesAreForgotten() {
-        paxos(PaxosServer.self, Clerk.self, points: 4) { cluster in
+        paxos(PaxosServer.self, Clerk.self, points: 2) { cluster in
             let secondAttempt = cluster.world.mark(
-                "a proposer that has adopted a vote gets promises without it", from: .sixth)
+                "a proposer that has adopted a vote gets promises without it")
             for (isRead, third) in [(false, nil), (true, nil), (false, "bar"), (true, "bar")] {
                 // S1 finds a vote at S0 and proposes that value. Its `Accept` requests are held.
                 let x = Instance(key: "\(isRead ? "read" : "written"), \(third ?? "nothing") at S2", version: 1)
@@ -263,7 +261,7 @@ final class ScriptedPaxosTests: LabTestCase {
                 // `borrowedValue`.
                 let isBorrowed = try await cluster.end(of: proposal)?.content == "foo" && third == nil
                 if !isBorrowed { try await cluster.expect(proposal, third ?? (isRead ? nil : "own")) }
-                secondAttempt?.reach(if: !isBorrowed)
+                secondAttempt.reach(if: !isBorrowed)
                 for rule in others + [prepares] { rule.end() }
             }
         }
@@ -274,7 +272,7 @@ final class ScriptedPaxosTests: LabTestCase {
     func testASilentMajority() {
         paxos(PaxosServer.self, Clerk.self, points: 3) { cluster in
             let noVote = cluster.world.mark(
-                "after its Accept is lost, a proposer gets promises without a vote", from: .sixth)
+                "after its Accept is lost, a proposer gets promises without a vote")
 
             // Only S0 has a vote.
             let x = Instance(key: "x", version: 1)
@@ -294,7 +292,7 @@ final class ScriptedPaxosTests: LabTestCase {
             for rule in blocked + [accepts] { rule.end() }
             // Either value may be returned, because the proposer may also resend "foo" in the same ballot.
             try await cluster.end(of: proposal)
-            noVote?.reach(if: promises.count > 0)
+            noVote.reach(if: promises.count > 0)
 
             // A read by S2 must return too.
             for rule in others { rule.end() }
@@ -309,7 +307,7 @@ extension PaxosCluster {
     /// S1's query finds a vote at S0, but the promises for its ballot report another value with a larger ballot. The
     /// read must complete and return that other value.
     fileprivate func finishAnotherWrite() async throws {
-        let otherVote = world.mark("a read's query and its promises report different votes", from: .sixth)
+        let otherVote = world.mark("a read's query and its promises report different votes")
         let x = Instance(key: "found first", version: 1)
         let script = makeScript()
         try await script.accept(value("foo"), in: ballot(3, 10), x, at: [0])
@@ -317,7 +315,7 @@ extension PaxosCluster {
         let asked = messages.drop(.requests(Prepare.self, from: [1], to: [2]) { $0.ballot == .zero })
         let promised = messages.drop(.requests(Prepare.self, from: [1], to: [0]) { $0.ballot > .zero })
         try await expect(read(x, by: 1), "bar")
-        otherVote?.reach(if: asked.count > 0 && promised.count > 0)
+        otherVote.reach(if: asked.count > 0 && promised.count > 0)
         for rule in [asked, promised] { rule.end() }
     }
 

@@ -104,25 +104,25 @@ final class ReadTests: LabTestCase {
     ///
     /// They arrive within one round trip, and then within five.
     func testManyGetsShareAQuestion() {
-        reads(ReadServer.self, Clerk.self, points: 5) { cluster in
+        reads(ReadServer.self, Clerk.self, points: 2) { cluster in
             for roundTrips in [1, 5] { try await cluster.shareAQuestion(among: 50, within: roundTrips) }
         }
     }
 
     /// A write is committed while a get waits for confirmation. The get must not wait for a further entry.
     func testGetsAmongWrites() {
-        reads(ReadServer.self, Clerk.self, points: 3) { try await $0.readAmongWrites(by: .readIndex) }
+        reads(ReadServer.self, Clerk.self, points: 1) { try await $0.readAmongWrites(by: .readIndex) }
     }
 
     /// The requests or replies that confirm a get are lost once. That get must return, and later gets must be as fast
     /// as usual.
     func testALostQuestion() {
-        reads(ReadServer.self, Clerk.self, points: 4) { try await $0.loseQuestions(by: modes) }
+        reads(ReadServer.self, Clerk.self, points: 1) { try await $0.loseQuestions(by: modes) }
     }
 
     /// Two of five servers are down. Gets that the leader confirms must be as fast as usual, whichever two they are.
     func testTwoServersAreDown() {
-        reads(ReadServer.self, Clerk.self, points: 4) {
+        reads(ReadServer.self, Clerk.self, points: 1) {
             try await $0.readWithoutTwoServers(by: [.log, .readIndex, .followerReadIndex])
         }
     }

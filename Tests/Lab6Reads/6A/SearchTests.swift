@@ -6,10 +6,10 @@ import LabKit
 final class SearchTests: LabTestCase {
     /// An adversary sends gets to deposed leaders and lagging followers right after writes. No get may be stale.
     func testSearchReads() {
-        var modes: [ReadMode] = [.log, .readIndex, .followerReadIndex, .clientDriven]
         // Favour follower reads: they involve the most messages, and also exercise the leader's ReadIndex.
-        if revision.searchesFollowerReads { modes += [.followerReadIndex, .followerReadIndex] }
-        let steps: Int = revision.searchesFollowerReads ? 32_000 : 6_000
-        searchReads(ReadServer.self, Clerk.self, modes: modes, transfers: false, steps: steps, points: 5)
+        let modes: [ReadMode] = [
+            .log, .readIndex, .followerReadIndex, .clientDriven, .followerReadIndex, .followerReadIndex,
+        ]
+        searchReads(ReadServer.self, Clerk.self, modes: modes, transfers: false, steps: 32_000, points: 5)
     }
 }

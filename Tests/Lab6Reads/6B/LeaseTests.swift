@@ -40,7 +40,7 @@ final class LeaseTests: LabTestCase {
     /// One follower receives nothing from the leader and starts elections. It must not win while the leader reaches the
     /// others.
     func testADeafFollower() {
-        reads(ReadServer.self, Clerk.self, points: 6) { cluster in
+        reads(ReadServer.self, Clerk.self, points: 1) { cluster in
             let leader = try await cluster.settle(cluster.makeClient(), "1")
             try await cluster.defyARival(of: leader)
             let successor = try await cluster.settle(cluster.makeClient(), "1")
@@ -107,7 +107,7 @@ final class LeaseTests: LabTestCase {
     /// The cases include a successor that is down, one that lacks a write in progress, an unreachable third server, a
     /// leader that is deposed during a transfer and elected again, and clients that keep writing.
     func testLeadershipIsHandedOver() {
-        reads(ReadServer.self, Clerk.self, points: 5) { cluster in
+        reads(ReadServer.self, Clerk.self, points: 2) { cluster in
             let writer = cluster.makeClient()
             var leader = try await cluster.settle(writer, "before")
             for successor in 0..<cluster.size where successor != leader {
@@ -192,7 +192,7 @@ final class LeaseTests: LabTestCase {
             try await cluster.defyAFormerSuccessor()
 
             // It must also ignore copies of the messages that made it the leader.
-            if cluster.world.revision.adaptsToDesigns { try await cluster.deliverATransferDuringALease(asCopies: true) }
+            try await cluster.deliverATransferDuringALease(asCopies: true)
         }
     }
 
@@ -213,7 +213,6 @@ final class LeaseTests: LabTestCase {
             try await cluster.defyARival(of: cluster.servers.checkOneLeader())
 
             // The same holds right after such calls, before a heartbeat can renew the promises.
-            guard cluster.world.revision.adaptsToDesigns else { return }
             let next = try await cluster.settle(cluster.makeClient(), "2")
             try await cluster.defyARival(of: next) { rival in
                 let voters = cluster.others(than: next).filter { $0 != rival }
@@ -229,7 +228,7 @@ final class LeaseTests: LabTestCase {
         reads(ReadServer.self, Clerk.self, points: 4) { cluster in
             // A transfer's messages arrive after the leader has abandoned it, and then during the next leader's own
             // transfer.
-            try await cluster.deliverAnAbandonedTransfer()
+            try await cluster.completeAnAbandonedTransfer()
             try await cluster.hearLateOfATransfer()
 
             // The leader starts a transfer to a crashed server, and has time to abandon it.

@@ -155,7 +155,7 @@ extension MembershipTests {
                 because: "It was not the leader then, so it had to ignore the request")
 
             // A server must not return to a step that it has lost before.
-            if cluster.world.revision.adaptsToDesigns { try await cluster.overwriteTwoMembershipsInARow() }
+            try await cluster.overwriteTwoMembershipsInARow()
         }
     }
 

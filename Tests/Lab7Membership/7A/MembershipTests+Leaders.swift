@@ -200,7 +200,7 @@ extension MembershipTests {
     /// Removes the leader. It must accept commands without counting its own replica, and step down once the change is
     /// committed.
     func testTheLeaderIsRemoved() {
-        members(MemberServer.self, servers: 3, points: 6) { cluster in
+        members(MemberServer.self, servers: 3, points: 4) { cluster in
             // The leader appends its own removal while one of the two remaining voters is cut off.
             let leader = try await cluster.settle()
             let others = (0..<3).filter { $0 != leader }

@@ -56,10 +56,8 @@ extension MembershipTests {
 
             // The leader crashes. The next one must bring S4 up to date, although its first requests get no reply.
             cluster.servers.crash(leader)
-            if cluster.world.revision.adaptsToDesigns {
-                try await cluster.write()
-                try await cluster.sleep(for: .seconds(1))
-            }
+            try await cluster.write()
+            try await cluster.sleep(for: .seconds(1))
             cluster.servers.start(4)
             try await cluster.write()
             let successor = try await cluster.leader()
@@ -88,7 +86,7 @@ extension MembershipTests {
     ///
     /// Those replies claim that the server has hundreds of entries.
     func testALostDisk() {
-        members(MemberServer.self, servers: 3, points: 5) { cluster in
+        members(MemberServer.self, servers: 3, points: 3) { cluster in
             // A follower has 200 entries, and its replies are held.
             let lateReply = cluster.world.mark("a reply arrives after its sender has lost its disk")
             let leader = try await cluster.settle()
@@ -107,7 +105,7 @@ extension MembershipTests {
     /// A server acknowledges a snapshot, loses its disk, and returns as a learner. The leader must ignore the delayed
     /// acknowledgement.
     func testALostSnapshot() {
-        members(MemberServer.self, servers: 3, points: 5) { cluster in
+        members(MemberServer.self, servers: 3, points: 3) { cluster in
             // A follower is down while the leader compacts its log.
             let lateReply = cluster.world.mark("the reply to a snapshot arrives after its sender has lost its disk")
             cluster.servers.snapshotInterval = 20
@@ -284,7 +282,7 @@ extension MembershipTests {
     /// instead of leaving. The cluster starts with S0 alone, so the old voters differ from the initial membership.
     func testOldVotersAreStillNeeded() {
         members(MemberServer.self, servers: 6, first: .majority([0]), points: 5) { cluster in
-            let removal = cluster.world.mark("only the old voters have the entry that removes them", from: .sixth)
+            let removal = cluster.world.mark("only the old voters have the entry that removes them")
 
             // The cluster reaches a joint configuration.
             let old = trio(0)
@@ -304,7 +302,7 @@ extension MembershipTests {
             let isKnown = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 old.servers.allSatisfy { cluster.membership(of: $0)?.index == index }
             }
-            removal?.reach(if: isKnown)
+            removal.reach(if: isKnown)
             if isKnown, let last = cluster.servers.submit("after the membership", to: leader)?.index {
                 try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                     old.servers.allSatisfy { cluster.servers.inspect($0)?.lastIndex == last }
@@ -320,11 +318,9 @@ extension MembershipTests {
 
             // The new voters return. The change must be committed, and one of them must take over.
             for server in new.servers { cluster.servers.connect(server) }
-            if cluster.world.revision.expectsRemovalWithoutWrites {
-                // Check before the next write, which would hide a leader that does not commit the removal on its own.
-                _ = try await cluster.leader()
-                try await cluster.expectLeaderWithVote()
-            }
+            // Check before the next write, which would hide a leader that does not commit the removal on its own.
+            _ = try await cluster.leader()
+            try await cluster.expectLeaderWithVote()
             try await cluster.write()
             try await cluster.expectLeaderWithVote()
         }

@@ -75,18 +75,14 @@ extension MembershipTests {
             let leader = try await cluster.settle()
             let other = (leader + 1) % 3
             let answers = MessageMatch.replies(from: [other], to: [leader])
-            var (heartbeat, commit): (MessageRule?, MessageRule?)
-            if cluster.world.revision.allowsOneRequestAtATime {
-                // Some leaders keep only one request in flight. Hold one reply until all entries are appended, so that
-                // such a leader sends them in one batch.
-                let held = cluster.messages.hold(answers)
-                try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
-                    held.heldCount > 0
-                }
-                // Delay the commit, so that the leader does not compact the entries before it sends them.
-                heartbeat = held
-                commit = cluster.messages.hold(.replies(from: [(leader + 2) % 3], to: [leader]))
+            // Some leaders keep only one request in flight. Hold one reply until all entries are appended, so that
+            // such a leader sends them in one batch.
+            let heartbeat = cluster.messages.hold(answers)
+            try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
+                heartbeat.heldCount > 0
             }
+            // Delay the commit, so that the leader does not compact the entries before it sends them.
+            let commit = cluster.messages.hold(.replies(from: [(leader + 2) % 3], to: [leader]))
 
             // The follower receives eight commands and a membership, but its replies are lost.
             let unanswered = cluster.messages.drop(answers)
@@ -98,7 +94,7 @@ extension MembershipTests {
             // stays in the log.
             let last = start + (cluster.world.seed % 2 == 0 ? 5 : 8)
             cluster.servers.snapshotInterval = last
-            heartbeat?.end()
+            heartbeat.end()
             let isReplicated = try await cluster.world.wait(
                 within: .milliseconds(200), lookingEvery: .microseconds(500)
             ) {
@@ -107,7 +103,7 @@ extension MembershipTests {
 
             // The follower does not learn yet that these entries are committed.
             let blockedRequests = cluster.messages.drop(.requests(from: [leader], to: [other]))
-            commit?.end()
+            commit.end()
             let isCompacted = try await cluster.world.wait(within: .milliseconds(200), lookingEvery: .milliseconds(1)) {
                 cluster.servers.inspect(leader)?.snapshotIndex == last
             }

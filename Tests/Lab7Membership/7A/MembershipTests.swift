@@ -102,7 +102,7 @@ final class MembershipTests: LabTestCase {
     /// Disconnects the new voters before the joint configuration is committed. The leader must commit nothing and
     /// refuse further changes until they return.
     func testNoWayBackYet() {
-        members(MemberServer.self, servers: 6, points: 5) { cluster in
+        members(MemberServer.self, servers: 6, points: 3) { cluster in
             let old = trio(0)
             let new = trio(1)
             let leader = try await cluster.settle()
@@ -175,7 +175,7 @@ final class MembershipTests: LabTestCase {
     /// Crashes and removes servers until one is left. It must commit, answer gets and win an election after a restart
     /// on its own.
     func testOneServerIsLeft() {
-        members(MemberServer.self, servers: 3, points: 4) { cluster in
+        members(MemberServer.self, servers: 3, points: 3) { cluster in
             // Both followers crash in turn, and each is removed.
             let leader = try await cluster.settle()
             var left = [0, 1, 2]

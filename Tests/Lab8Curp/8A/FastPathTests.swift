@@ -47,7 +47,7 @@ final class FastPathTests: LabTestCase {
     /// for the reply to its previous request.
     func testAConflictWaitsForTheLog() {
         curp(CurpServer.self, Clerk.self, points: 5) { cluster in
-            let conflict = cluster.world.mark("a put conflicts with one that took the fast path", from: .sixth)
+            let conflict = cluster.world.mark("a put conflicts with one that took the fast path")
             let one = cluster.makeClient()
             let other = cluster.makeClient()
             _ = try await cluster.settle(one)
@@ -62,7 +62,7 @@ final class FastPathTests: LabTestCase {
 
                 // If the first put was slow, it may have reached the leader after the second.
                 if let end = first.end, end - first.start <= cluster.latency * 2.8 {
-                    conflict?.reach()
+                    conflict.reach()
                     try await one.expect("second \(number)", at: "x")
                 } else {
                     try await one.get("x")
@@ -106,7 +106,7 @@ final class FastPathTests: LabTestCase {
     /// Crashes one of three servers, so no superquorum is left. Writes must take two round trips and gets one, without
     /// waiting for that server.
     func testAFollowerIsDownOfThree() {
-        curp(CurpServer.self, Clerk.self, points: 5) { try await $0.goOnWithoutAFollower(roundTrips: 2) }
+        curp(CurpServer.self, Clerk.self, points: 2) { try await $0.goOnWithoutAFollower(roundTrips: 2) }
     }
 
     /// Crashes one of five servers. The other four are a superquorum, so writes and gets must still take one round
@@ -121,7 +121,7 @@ final class FastPathTests: LabTestCase {
     func testWhatIsOnNoRecord() {
         curp(CurpServer.self, Clerk.self, points: 6) { cluster in
             let conflict = cluster.world.mark(
-                "a command reaches the leader before a conflicting one is executed", from: .sixth)
+                "a command reaches the leader before a conflicting one is executed")
             let client = cluster.makeClient()
             let script = cluster.makeScript()
             let active = try await cluster.settle(client)
@@ -132,7 +132,7 @@ final class FastPathTests: LabTestCase {
                 """
             func expectConflict(_ command: CurpCommand, with earlier: CurpCommand, _ reason: String) async throws {
                 let reply = await script.propose(command, to: active.leader, in: active.view)
-                conflict?.reach(if: !cluster.hasExecuted(earlier.id, at: active.leader))
+                conflict.reach(if: !cluster.hasExecuted(earlier.id, at: active.leader))
                 guard case .accepted = reply, !cluster.hasExecuted(earlier.id, at: active.leader) else { return }
                 try cluster.expectNotAccepted(
                     true, by: active.leader, command, though: reason, question: question)
@@ -165,7 +165,7 @@ final class FastPathTests: LabTestCase {
 
     /// A get must see a completed write that is only in the leader's log, and must not see an incomplete one.
     func testAGetAfterAWrite() {
-        curp(CurpServer.self, Clerk.self, points: 5) { cluster in
+        curp(CurpServer.self, Clerk.self, points: 3) { cluster in
             let writer = cluster.makeClient()
             let reader = cluster.makeClient()
             _ = try await cluster.settle(writer)
@@ -230,7 +230,7 @@ final class FastPathTests: LabTestCase {
     /// Two records arrive late. The client has acknowledged the result of the first command, but not that of the
     /// second.
     func testALateRecord() {
-        curp(CurpServer.self, Clerk.self, points: 4) { cluster in
+        curp(CurpServer.self, Clerk.self, points: 2) { cluster in
             let outOfOrder = cluster.world.mark("a witness accepts a client's command after executing a later one")
             let client = cluster.makeClient()
             let active = try await cluster.settle(client)
@@ -287,7 +287,7 @@ final class FastPathTests: LabTestCase {
     /// After four clients stop, servers must keep no records, no waiting commands, no deleted keys, and at most one
     /// result per client.
     func testNothingIsLeftBehind() {
-        curp(CurpServer.self, Clerk.self, points: 4) { cluster in
+        curp(CurpServer.self, Clerk.self, points: 3) { cluster in
             // Four clients work for four seconds and stop. All records must become empty.
             let clients = 4
             try await cluster.useAtRandom(clients: clients, for: .seconds(4), isChaotic: false)

@@ -236,7 +236,7 @@ extension RecoveryTests {
     /// Ten commands of all kinds go to two followers, whose first reports are lost. Ten more go only to the leader's
     /// witness. Finally, the leader must detect a conflict with an uncommitted orphan in its log.
     func testAnOrphan() {
-        curp(CurpServer.self, Clerk.self, points: 5) { cluster in
+        curp(CurpServer.self, Clerk.self, points: 3) { cluster in
             let lostReports = cluster.world.mark("the followers' first reports of orphans are lost")
             let client = cluster.makeClient()
             let script = cluster.makeScript()

@@ -66,7 +66,7 @@ extension RecoveryTests {
             // No other server can be elected now.
             let silence = cluster.messages.drop(.requests(from: Set(others), to: Set(0..<4)))
             var isElected = try await cluster.servers.waitForLeader(among: [leader], within: .seconds(5)) != nil
-            if !isElected, cluster.world.revision.adaptsToDesigns {
+            if !isElected {
                 isElected = try await cluster.servers.forceElection(of: leader)
             }
             silence.end()
@@ -215,7 +215,7 @@ extension RecoveryTests {
     func testMembersAreChanging() {
         curp(CurpServer.self, Clerk.self, servers: 4, members: 3, points: 5) { cluster in
             let oldView = cluster.world.mark(
-                "a command for the old members' view arrives as the new members are committed", from: .sixth)
+                "a command for the old members' view arrives as the new members are committed")
             let client = cluster.makeClient()
             let script = cluster.makeScript()
             let active = try await cluster.settle(client)
@@ -249,7 +249,7 @@ extension RecoveryTests {
             answers.end()
             try await cluster.sleep(for: .microseconds(100))
             question.end()
-            oldView?.reach(if: cluster.voters(of: view) != .majority(goal))
+            oldView.reach(if: cluster.voters(of: view) != .majority(goal))
 
             // Accepting is correct if the solution committed without the held replies and has already
             // opened the new view.
@@ -276,14 +276,14 @@ extension RecoveryTests {
     /// Restarts the leader in the middle of a membership change. Neither it nor the next leader may use the fast path.
     func testHalfwayToNewMembers() {
         curp(CurpServer.self, Clerk.self, servers: 6, members: 3, points: 5) { cluster in
-            let halfway = cluster.world.mark("a new leader opens its view in a joint configuration", from: .sixth)
+            let halfway = cluster.world.mark("a new leader opens its view in a joint configuration")
             let client = cluster.makeClient()
             let active = try await cluster.settle(client)
 
             // The new servers become learners, and then the leader starts to change the voters.
             let requests = cluster.holdRequests(of: [3, 4, 5], to: active.leader)
             try await cluster.holdLearners(onTheWayTo: [3, 4, 5], in: active, client).end()
-            requests?.end()
+            requests.end()
             try await cluster.world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
                 cluster.membership(of: active.leader)?.voters != .majority([0, 1, 2])
             }
@@ -298,7 +298,7 @@ extension RecoveryTests {
             // Check only in a joint configuration. The new leader may have finished the change, and some
             // solutions never use one.
             guard case .all = cluster.membership(of: leader)?.voters else { return }
-            halfway?.reach()
+            halfway.reach()
             try await cluster.expectNoFastPath(for: client, at: leader)
         }
     }
@@ -366,7 +366,7 @@ extension RecoveryTests {
             // write.
             try await reader.expect("1", at: "x")
             progress.end()
-            requests?.end()
+            requests.end()
         }
     }
 

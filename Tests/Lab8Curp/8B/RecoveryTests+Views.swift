@@ -122,7 +122,7 @@ extension RecoveryTests {
     /// recover a command although the first reply comes from that server.
     func testALateMarker() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 7) { cluster in
-            let lateMarker = cluster.world.mark("a view opens while one witness lacks its marker", from: .sixth)
+            let lateMarker = cluster.world.mark("a view opens while one witness lacks its marker")
             let client = cluster.makeClient()
             let script = cluster.makeScript()
             let first = try await cluster.settle(client)
@@ -142,7 +142,7 @@ extension RecoveryTests {
             let view = cluster.inspect(leader)?.view ?? .none
             let command = script.command(.put("1"), at: "k")
             let reply = await script.record(command, at: [late], in: view)[0]
-            lateMarker?.reach(if: view.term == term)
+            lateMarker.reach(if: view.term == term)
             try cluster.expectNotAccepted(
                 reply == .accepted && view.term == term, by: late, command,
                 though: "it has not executed the marker of that view",
@@ -265,7 +265,7 @@ extension RecoveryTests {
             log.lose()
             log.end()
             var isElected = try await cluster.servers.waitForLeader(among: [first.leader], within: .seconds(5)) != nil
-            if !isElected, cluster.world.revision.adaptsToDesigns {
+            if !isElected {
                 isElected = try await cluster.servers.forceElection(of: first.leader)
             }
             reelection.reach(if: isElected)
@@ -291,7 +291,7 @@ extension RecoveryTests {
             var reports = cluster.messages.hold(.replies(to: Collect.self, from: others.subtracting([witness])))
             let report = cluster.messages.count(.replies(to: Collect.self, from: [witness]))
             var isElected = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5)) != nil
-            if !isElected, cluster.world.revision.adaptsToDesigns {
+            if !isElected {
                 isElected = try await cluster.servers.forceElection(of: server)
             }
             let hasReported = try await cluster.world.wait(within: .seconds(1)) { report.count > 0 }
@@ -324,7 +324,7 @@ extension RecoveryTests {
             log.lose()
             log.end()
             isElected = try await cluster.servers.waitForLeader(among: [server], within: .seconds(5)) != nil
-            if !isElected, cluster.world.revision.adaptsToDesigns {
+            if !isElected {
                 isElected = try await cluster.servers.forceElection(of: server)
             }
             reelection.reach(if: hasReported && isElected)

@@ -52,7 +52,7 @@ final class RecoveryTests: LabTestCase {
     /// commands for a newer view.
     func testADeposedLeaderOfFive() {
         curp(CurpServer.self, Clerk.self, servers: 5, points: 4) { cluster in
-            let newerView = cluster.world.mark("a command for a newer view reaches a deposed leader", from: .sixth)
+            let newerView = cluster.world.mark("a command for a newer view reaches a deposed leader")
             let writer = cluster.makeClient()
             let reader = cluster.makeClient()
             let script = cluster.makeScript()
@@ -74,7 +74,7 @@ final class RecoveryTests: LabTestCase {
             guard let new = cluster.newestLeader(among: majority) else { return }
             let view = cluster.leaderView(of: new).view
             let command = script.command(.put("1"), at: "k")
-            newerView?.reach(if: cluster.servers.status(of: old)?.isLeader == true)
+            newerView.reach(if: cluster.servers.status(of: old)?.isLeader == true)
             guard case .accepted = await script.propose(command, to: old, in: view),
                 view.term > cluster.leaderView(of: old).view.term
             else { return }
@@ -92,7 +92,7 @@ final class RecoveryTests: LabTestCase {
     ///
     /// The last commands are each larger than `maxRaftState`.
     func testASnapshotInsteadOfTheLog() {
-        curp(CurpServer.self, Clerk.self, maxRaftState: 2000, points: 6) { cluster in
+        curp(CurpServer.self, Clerk.self, maxRaftState: 2000, points: 3) { cluster in
             let client = cluster.makeClient()
             let script = cluster.makeScript()
             var active = try await cluster.settle(client)

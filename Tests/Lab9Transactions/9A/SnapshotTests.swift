@@ -112,7 +112,7 @@ final class SnapshotTests: LabTestCase {
 
     /// A transaction reads a key, and stays open while others empty the key, fill it again or restore its value. It
     /// must notice a changed value, even if the key's version number has started again (9A.3).
-    func testRewrittenKeysAsExtra() {
+    func testRewrittenKeys() {
         transactions(TxnServer.self, TxnClerk.self, points: 0) { try await $0.rewriteKeysOfOpenTransactions() }
     }
 }

@@ -21,7 +21,7 @@ final class ReplicationTests: LabTestCase, HasRubric {
 
     /// Streams of commands arrive with gaps from 0.2 ms to 440 ms, while a round trip takes from 0.02 ms to 60 ms. The
     /// leader must keep committing and stay the leader (2B.20 and 2B.22 on Lab 2's page).
-    func testCommandRatesAsExtra() {
+    func testCommandRates() {
         mitScenario(Raft.self, points: 0).run(servers: 3, stage: .replication) { try await $0.runStreamsAtAllRates() }
     }
 }

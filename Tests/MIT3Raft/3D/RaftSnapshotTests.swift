@@ -18,7 +18,7 @@ final class RaftSnapshotTests: LabTestCase, HasRubric {
 
     /// Raft only: copies of old requests of every kind are the first to reach a restarted follower. It must keep its
     /// snapshot, its log and its vote.
-    func testOldRequestsAfterRestartsAsExtra() {
+    func testOldRequestsAfterRestarts() {
         mitScenario(Raft.self, points: 0).run(servers: 3) { try await $0.runOldRequestsAfterRestarts() }
     }
 }

@@ -5,7 +5,7 @@ import MIT5ShardKVSolution
 /// The types under test.
 typealias Sharded = ShardedStoreCluster<SingleServer, ShardServer, ShardController, ShardClerk>
 
-/// MIT5A: a controller moves shards between groups. These are MIT's tests, and one extra test.
+/// MIT5A: a controller moves shards between groups. These are MIT's tests, and one of 0 points.
 ///
 /// In every test, at most one group may serve a shard, and the clients' history must be linearizable.
 final class ShardTests: LabTestCase {
@@ -203,7 +203,7 @@ final class ShardTests: LabTestCase {
 
     /// A shard's deletion is delayed. One client writes at its new owner, and another then asks the old one, which must
     /// not return the frozen value (MIT5A.6).
-    func testDelayedDeletionAsExtra() {
+    func testDelayedDeletion() {
         shardedStore(Sharded.self, points: 0) { try await $0.readWhileDeletionIsDelayed() }
     }
 }

@@ -14,7 +14,7 @@ mkdir -p "$work"
 
 # run PROGRAM FILE: runs seed 1 of every test of these labs, as the step `tests` does.
 run() {
-    QUORUM_RUNS_EXTRA_TESTS=1 LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$2 \
+    LAB_SEED=1 LAB_RERUNS=0 LAB_RESULTS=$2 \
         "$1" "$("$1" --list-tests | grep -E "$pattern" | paste -s -d ,)" >"$2.log" 2>&1
 }
 

@@ -1,16 +1,13 @@
 #!/usr/bin/env bash
 # calibration.sh [--all SEEDS]: grades the variants of Tests/Project/Calibration, and checks that their points follow
 # their harm. By default it takes two seeds, the standard profile and a sample of the variants. --all takes every
-# variant, and adds the mit profile with one seed. SEEDS also adds strict 2, whose points are compared with those in the
-# list if SEEDS is 10. It also checks that a few failing variants still earn what they did in each published version,
-# and that unfinished work earns little in version 5.
+# variant, and adds the mit profile with one seed. It also checks that unfinished work earns little.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Runner/expect.sh
 seeds=${2:-2}
 profiles=standard
 if [ "${1:-}" = --all ]; then profiles="standard mit"; fi
-if [ -n "${2:-}" ]; then profiles+=" strict-2"; fi
 work=.build/calibration
 rm -rf "$work"
 mkdir -p "$work"
@@ -41,8 +38,7 @@ grade() {
     # Only in the standard profile can the seeds after a failure change the score.
     if [ "$4" = standard ]; then failures=; fi
     if [ "$4" = mit ]; then seeds=1; fi
-    # The runs of version 2 depend on the optimiser.
-    if [ -e "$work/fast.xctest" ] && [ "$4" != strict-2 ]; then graders=$work/fast.xctest; fi
+    if [ -e "$work/fast.xctest" ]; then graders=$work/fast.xctest; fi
     CALIBRATION=${3#-} LAB_PROFILE=$4 LAB_SEEDS=$seeds LAB_JOBS=1 LAB_FAILURES=$failures LAB_RESULTS=$work/$1.$4.jsonl \
         SWIFT_BACKTRACE=enable=no "$graders" "$("$graders" --list-tests | grep "^$2" | paste -s -d ,)" 2>&1 |
         sed -nE '/^(Failures, |Warnings, |Score)/,$p' >"$work/$1.$4"
@@ -56,7 +52,7 @@ for profile in $profiles; do variants | awk -v profile="$profile" '{ print $1, $
 points() { sed -nE "s/^  $2: ([0-9]+) of ([0-9]+) points.*/\1 \2/p" "$1"; }
 
 wrong=0
-while read -r name _ class _ recorded; do
+while read -r name _ class _; do
     read -r earned worth < <(points "$work/$name.standard" all)
     read -r mit mit_worth < <(points "$work/$name.standard" "MIT's tests")
     first=$(sed -nE '/^Failures, /{n;s/^  ([a-z]+).*/\1/p}' "$work/$name.standard")
@@ -75,56 +71,35 @@ while read -r name _ class _ recorded; do
         row+=$(printf ', mit %3d' "$mit")
         if [[ $class =~ ^(correct|slip)$ ]] && ((mit != mit_worth)); then problem="it should have all points in mit"; fi
     fi
-    if [[ $profiles == *strict* ]]; then
-        read -r strict _ < <(points "$work/$name.strict-2" all)
-        row+=$(printf ', strict %3d' "$strict")
-        expected=${recorded:-$strict}
-        if ((seeds == 10 && strict != expected)); then problem="strict 2 should give it $expected"; fi
-    fi
     echo "$row${first:+, $first}${problem:+; error: $problem}"
     if [ -n "$problem" ]; then wrong=1; fi
 done < <(variants)
 
-# summary HABITS PARTS PROFILE: grades a variant with one seed.
+# summary HABITS PARTS: grades a variant with one seed.
 summary() {
     local graders=$work/graders.xctest
-    CALIBRATION=$1 LAB_PROFILE=$3 LAB_SEEDS=1 LAB_RERUNS=0 LAB_JOBS=1 LAB_COURSE=none \
+    CALIBRATION=$1 LAB_SEEDS=1 LAB_RERUNS=0 LAB_JOBS=1 LAB_COURSE=none \
         "$graders" "$("$graders" --list-tests | grep -E "^($2)" | paste -s -d ,)" 2>&1 |
         awk '/^[^ ]/ { is_score = /^(Details of the score|Score)/ } is_score' || true
 }
 
-# rescore HABITS PARTS PROFILE: prints its line of Calibration/scores.txt.
-# shellcheck disable=SC2317 # xargs calls it.
-rescore() {
-    echo "$* $(summary "$@" | sed -nE 's/^  Lab2.: ([0-9]+) of [0-9]+ points, ([0-9]+) of.*/\1,\2/p' | paste -s -d ' ')"
-}
-export -f summary rescore
-grep '^[^#]' Tests/Project/Calibration/scores.txt | LC_ALL=C sort >"$work/recorded"
-cut -d ' ' -f 1-3 "$work/recorded" | xargs -P "$(nproc)" -L 1 bash -c 'rescore "$@"' rescore | LC_ALL=C sort >"$work/rescored"
-if diff "$work/recorded" "$work/rescored"; then
-    echo "ok: the published versions give failing solutions their recorded points"
-else
-    echo "error: a published version scores these variants differently. Make such a change only from the open revision on."
-    wrong=1
-fi
-
-# version5 HABITS PART LEAST MOST TEXT: the part earns between these percentages, and its score contains the text.
-version5() {
+# earns HABITS PART LEAST MOST TEXT: the part earns between these percentages, and its score contains the text.
+earns() {
     local file=$work/${1:-plain}.$2
-    summary "$1" "$2" standard-5 >"$file"
+    summary "$1" "$2" >"$file"
     read -r earned worth < <(points "$file" "$2")
     if ((earned * 100 >= worth * $3 && earned * 100 <= worth * $4)) && grep -qF -- "$5" "$file"; then
-        echo "ok: ${1:-the plain solution} earns $earned of $worth points of $2 in version 5"
+        echo "ok: ${1:-the plain solution} earns $earned of $worth points of $2"
     else
-        echo "error: in version 5, ${1:-the plain solution} should earn $3 to $4 % of $2, and be told '$5':"
+        echo "error: ${1:-the plain solution} should earn $3 to $4 % of $2, and be told '$5':"
         cat "$file"
         wrong=1
     fi
 }
-for part in Lab2A Lab2C Lab3B; do version5 "" "$part" 100 100 "profile standard 5"; done
-version5 claims-to-lead Lab2A 0 15 "no server sent a request"
-version5 saves-only-at-start Lab2C 0 15 "no server could restore a term"
-version5 takes-no-snapshots Lab3B 0 15 "no server took a snapshot"
-version5 leader-does-not-save Lab2C 0 85 "2C.2 (notDurable)"
-version5 saves-in-two-calls Lab2C 0 85 "2C.3 (notDurable)"
+for part in Lab2A Lab2C Lab3B; do earns "" "$part" 100 100 "profile standard"; done
+earns claims-to-lead Lab2A 0 15 "no server sent a request"
+earns saves-only-at-start Lab2C 0 15 "no server could restore a term"
+earns takes-no-snapshots Lab3B 0 15 "no server took a snapshot"
+earns leader-does-not-save Lab2C 0 85 "2C.2 (notDurable)"
+earns saves-in-two-calls Lab2C 0 85 "2C.3 (notDurable)"
 exit "$wrong"

@@ -80,7 +80,7 @@ try() {
     "$@"
     echo "ok: $1 gives $3 points to the $2 submission"
 }
-for system in gradescope classroom50 autolab prairielearn; do try "$system" correct "$points" "standard 6"; done
+for system in gradescope classroom50 autolab prairielearn; do try "$system" correct "$points" "standard"; done
 for system in gradescope classroom50 autolab; do try "$system" refused 0 "main.swift"; done
 for system in autolab prairielearn; do try "$system" broken 0 "Raft.swift:1"; done
 

@@ -58,11 +58,11 @@ mv "$work"/Out/{checkoff-seed,students} "$work"
 expect 2 "checkoff-seed is missing" "${checkoff[@]}"
 mv "$work"/{checkoff-seed,students} "$work/Out"
 rm "$work"/Out/*/ann/*.html
-expect 1 "is lost, and was not made again" env LAB_PROFILE='standard 1' "${one[@]}" "$work/Class/ann" --to "$work/Out"
+expect 1 "is lost, and was not made again" env LAB_PROFILE=mit "${one[@]}" "$work/Class/ann" --to "$work/Out"
 holds "other settings put nothing else in the place of lost pages" \
     test -z "$(diff -rq "$work/First" "$work/Out" | grep -vF "Only in $work/First")"
 sed -i '/"pages"/,/]/d' "$work/Out/assistants/ann/Lab2A-1.json"
-expect 1 "its record is too old" env LAB_PROFILE='standard 1' "${one[@]}" "$work/Class/ann" --to "$work/Out"
+expect 1 "its record is too old" env LAB_PROFILE=mit "${one[@]}" "$work/Class/ann" --to "$work/Out"
 cp -R "$work/First/." "$work/Out"
 echo "// A later version." >>"$work/Class/ann/Lab2Raft/Log.swift"
 tar -czf "$work/ann.tar.gz" -C "$work/Class" ann

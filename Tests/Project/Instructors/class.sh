@@ -12,9 +12,13 @@ mkdir "$work/Class/zoe"
 cp -R Sources/Lab2Raft/Reference "$work/Class/zoe/Lab2Raft"
 grade=("$project_labs" grade Lab2A --class "$work/Class" --to "$work/Grades" --home "${GRADE_HOME:-$PWD/.build/grade}")
 
-expect 0 "zoe has 94 of 94 points" "${grade[@]}"
-holds "the others keep their grades" \
-    cmp <(grep -v ^zoe, "$work/Grades/scores.csv" | cut -d , -f 1-5) <(cut -d , -f 1-5 "$stored/Grades/scores.csv")
+expect 2 "pass --regrade" "${grade[@]}"
+expect 2 "pass --regrade" "${grade[@]}" --dry-run
+holds "a command that stops for changed graders writes nothing" diff -r "$stored/Grades" "$work/Grades"
+read -r points _ < <(worth Lab2A)
+expect 0 "zoe has $points of $points points" "${grade[@]}" --regrade
+holds "the others keep their points" \
+    cmp <(grep -v ^zoe, "$work/Grades/scores.csv" | cut -d , -f 1-3) <(cut -d , -f 1-3 "$stored/Grades/scores.csv")
 holds "their records are kept" cmp "$work/Grades/history/Lab2A/carol.1.json" "$stored/Grades/records/carol.json"
 expect 0 "0 graded" "${grade[@]}"
 

@@ -190,7 +190,7 @@ mkdir -p "$work/dora/Lab2Raft"
 echo 'not Swift' >"$work/dora/Lab2Raft/Raft.swift"
 cp -R Sources/MIT2KVServer/Reference "$work/dora/MIT2KVServer"
 grade=("$labs" grade MIT2A --solution ../dora --home "${GRADE_HOME:-$home/grade}")
-expect 2 "standard 1 has no tests of MIT2A" "${grade[@]}" --profile 'standard 1'
+expect 2 "is commit 2e2deecd" "${grade[@]}" --profile 'standard 1'
 expect 0 "MIT2A: " "${grade[@]}" --strict
 tests=$(($(cat Tests/MIT2KVServer/2A/*.swift | grep -c 'func test') + 1))
 holds "the hidden test counts for its part" grep -q "MIT2A: .* $tests of $tests tests" "$work/output"

@@ -10,7 +10,7 @@ cp -R Sources/Lab2Raft/Reference "$work/Class/ann/Lab2Raft"
 cp Tests/Project/HiddenMistakes/FalseAssertions.swift "$work/Exam"
 echo 'final class Lab2APlain: XCTestCase { func testPlain() {} }' >>"$work/Exam/FalseAssertions.swift"
 export LAB_COURSE=$work/course.ini
-printf '%s\n' 'format = 2' 'profile = mit 4' 'seeds = 2' '[hidden points]' >"$LAB_COURSE"
+printf '%s\n' 'format = 3' 'profile = mit' 'seeds = 2' '[hidden points]' >"$LAB_COURSE"
 grade=("$project_labs" grade Lab2A --class "$work/Class" --to "$work/Grades" --hidden "$work/Exam"
     --home "${GRADE_HOME:-$PWD/.build/grade}")
 

@@ -54,8 +54,8 @@ shows() { holds "it prints $1" grep -qE -- "$1" "$work/output"; }
 
 # --- Tests that the course leaves out
 
-printf '%s\n' 'format = 2' '[points]' 'Lab2A/testReElection = off' >"$work/off.ini"
-printf '%s\n' 'format = 2' 'labs = Lab3' >"$work/other.ini"
+printf '%s\n' 'format = 3' '[points]' 'Lab2A/testReElection = off' >"$work/off.ini"
+printf '%s\n' 'format = 3' 'labs = Lab3' >"$work/other.ini"
 for mode in --no-parallel --parallel; do
     rm -f "$LAB_RESULTS"
     LAB_COURSE=$work/off.ini expect 0 testReElection "${swift_test[@]}" "$mode" --filter Lab2A
@@ -97,7 +97,7 @@ holds "an assertion cites the requirement from isAbout, and is still no violatio
     test "$(grep '"requirement":"2A.2"' "$LAB_RESULTS" | grep -c '"severity":"liveness"')" -eq 2
 
 # The crash checks that a corrected score reaches the next process.
-for profile in 'standard 1' 'mit 4'; do
+for profile in standard mit; do
     LAB_PROFILE=$profile expect 1 "Lab2A: 0 of 5 points, 0 of 5 tests" run 'FalseAssertions/|RareFailures/'
     holds "the results have five failures" test "$(grep -c '"kind":"assertionFailed"' "$LAB_RESULTS")" -eq 5
 done

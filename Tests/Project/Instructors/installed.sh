@@ -110,9 +110,9 @@ expect 2 "Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift" "${grade[@]}" --soluti
 # A class that an earlier release graded is graded again, with its seeds and its profile, and its records are kept. This also
 # removes the hidden test.
 cp -R "$stored/Grades" "$stored/Class" .
-expect 0 "0 of 94 then, 0 of 94 now" \
-    labs grade Lab2A --home "${home#"$work/"}" --allow-untested-compiler --class Class --to Grades
-holds "its table keeps its grades" cmp <(cut -d , -f 1-5 Grades/scores.csv) <(cut -d , -f 1-5 "$stored/Grades/scores.csv")
+expect 0 "graded again, because the graders changed" \
+    labs grade Lab2A --regrade --home "${home#"$work/"}" --allow-untested-compiler --class Class --to Grades
+holds "its table keeps its points" cmp <(cut -d , -f 1-3 Grades/scores.csv) <(cut -d , -f 1-3 "$stored/Grades/scores.csv")
 holds "its records are kept" cmp Grades/history/Lab2A/carol.1.json "$stored/Grades/records/carol.json"
 holds "hidden tests did not rebuild the kit" test -z "$(
     find "$objects"/{Wire,Simulation,LabKit,SimulatedWorld,Harness,Lab2RaftRules,Lab2RaftGrading}.build \

@@ -79,8 +79,8 @@ copy_reference() {
 }
 
 # worth LAB: prints the points of a lab or part in the standard profile, and the number of tests that give them.
-worth() { awk -v lab="$1" 'index($1, lab) == 1 && $3 > 0 { points += $3; tests++ } END { print points, tests }' "$profile_file"; }
-profile_file=$PWD/Tests/Project/Profiles/version-6.txt
+worth() { awk -v lab="$1" 'index($1, lab) == 1 && $3 > 0 { points += $3; tests++ } END { print points, tests }' "$golden_file"; }
+golden_file=$PWD/Tests/Project/digests.txt
 
 # digests RESULTS: the digest of a search covers only its first run, so the calls and bytes stand for the others.
 digests() { sed -E 's/.*("bytes":[0-9]+).*("digest":"[0-9a-z]+").*("rpcs":[0-9]+).*("test":"[^"]+").*/\4 \1 \2 \3/' "$1" | sort; }

@@ -44,14 +44,13 @@ choose() {
         if is_subject "$needed"; then companions+=("$needed"); else choose "$needed"; fi
     done
     if is_subject "$1"; then subjects+=("$1") && choose units; fi
-    if is_lab "$1"; then choose digests; fi
 }
 
 # choose_tiers TIER...: the check `tests` includes all that `units` could run.
 choose_tiers() {
     local name
     for name in "${names[@]}"; do
-        if [[ " $* " != *" ${tiers[$name]} "* || $name =~ ^(units|digests)$ ]]; then continue; fi
+        if [[ " $* " != *" ${tiers[$name]} "* || $name == units ]]; then continue; fi
         if [ "$*" = check ] || ! is_subject "$name"; then choose "$name"; fi
     done
 }

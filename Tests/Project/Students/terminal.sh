@@ -155,7 +155,3 @@ holds "two workers spin" eventually has_processes 3
 kill -9 "$(cat "$work/parent")"
 holds "they end with their parent" eventually has_processes 0
 
-# SwiftPM reports every test that it has started as passed, unless its process fails.
-LAB_PROFILE=standard-5 LAB_ONLY=Lab2B LAB_SEEDS=1 $swift_test --parallel --xunit-output "$work/tests.xml" --filter 'Lab2B.*testCo(unt|mmand)' || true
-holds "the XML lists the test that ran" grep -q testCount "$work/tests.xml"
-holds "but no extra test that the profile lacks" test -z "$(grep AsExtra "$work/tests.xml")"

@@ -19,7 +19,7 @@ done
 # adds FILE CHECKS: a change of the file adds exactly these.
 adds() { holds "$1 adds $2" test "$(choose_guards "$1" && printf '%s\n' "${!chosen[@]}" | LC_ALL=C sort | xargs)" = "$2"; }
 adds Sources/Kit/Grading/Bookkeeping/New.swift "Bookkeeping units"
-adds Sources/Lab4ShardKV/Grading/New.swift "Lab4 digests units"
+adds Sources/Lab4ShardKV/Grading/New.swift "Lab4 units"
 adds Sources/Lab4ShardKV/HANDOUT.md "Documents units"
 adds Package.swift "build manifest"
 expect 2 "there is no check, lab or module 'Lab99'" Tests/Project/run.sh Lab99

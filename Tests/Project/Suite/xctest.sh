@@ -16,7 +16,7 @@ deal() {
 # run_batch NAME FILTER
 run_batch() {
     if [[ $1 == graders-* ]]; then
-        export LAB_SEEDS=1 LAB_JOBS=1 LAB_AUDIT=$work/audit-$1.jsonl QUORUM_RUNS_EXTRA_TESTS=1
+        export LAB_SEEDS=1 LAB_JOBS=1 LAB_AUDIT=$work/audit-$1.jsonl LAB_RESULTS=$work/results-$1.jsonl
     fi
     "$graders" "$2" >"$work/$1.log" 2>&1 || { echo "error: a batch of tests ended with status $?. Its log is $work/$1.log" && return 1; }
 }
@@ -37,5 +37,6 @@ holds "every listed test has passed or skipped itself" diff <(sed 's|^[^.]*\.||;
     <(sed -nE "s/.*Test Case '(.*)' (passed|skipped) \(.*/\1/p" "$work"/*.log | sort)
 holds "the reference gets no warning" test -z "$(grep -s '^Warnings, ' "$work"/graders-*.log)"
 holds "it reaches every mark" test -z "$(grep -s 'no run reached' "$work"/graders-*.log)"
+if grep -qE "$graded" "$work/tests"; then Tests/Project/Graders/digests.sh "$graders" "$work"/results-*.jsonl; fi
 # The check `requirements` reads the bounds that the graders have enforced.
 find "$work" -name 'audit-*' -exec cat {} + >"$work/audit"

@@ -1,6 +1,6 @@
 /// What a reader of JSON chooses for itself: its limits, its errors, and the type of its values.
 ///
-/// The scanner and the parser are generic and inlinable, so that each reader gets a copy that is optimised if the reader
+/// The scanner and the parser are generic and inlinable, so that each reader gets a copy, optimised if the reader
 /// is. This module therefore needs no optimisation, which would lengthen a student's first build.
 @usableFromInline
 package protocol Dialect {

@@ -34,7 +34,7 @@ public struct ClientOperation<Input: Sendable, Output: Sendable>: Sendable {
 /// An error that prevents a history from being checked.
 public struct MalformedHistory: Error, Equatable, CustomStringConvertible {
     /// The index of the operation in the history.
-    public let place: Int
+    package let place: Int
     /// Identifies the operation and its problem.
     public let description: String
 }

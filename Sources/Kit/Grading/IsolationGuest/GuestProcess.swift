@@ -155,8 +155,6 @@ package final class GuestProcess: Conductor, @unchecked Sendable {
         for _ in 0..<(try values.integer()) { addresses.append((try values.integer(), try values.text())) }
         let storage = Storage(
             raftState: Block(bytes: try values.block()), snapshot: Block(bytes: try values.block()))
-        guard let stepRule = StepRule(rawValue: try values.integer()) else { throw ByteReader.Malformed() }
-        simulator.stepRule = stepRule
         let machine = simulator.boot(number: number, name: name)
         let platform = GuestPlatform(machine: machine, guest: self, storage: storage)
         self.platform = platform

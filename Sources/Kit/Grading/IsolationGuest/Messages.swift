@@ -3,7 +3,7 @@
 /// The guest performs each of these, reports its effects, and ends with `done`.
 package enum HostMessage: UInt8 {
     /// Create the server: time, the machine's number and name, the server's index, the number of peers, each peer's
-    /// number and name, Raft's state and the snapshot on the disk, and the simulator's `stepRule`.
+    /// number and name, and Raft's state and the snapshot on the disk.
     case boot
     /// Run a job until it suspends: time, job.
     case run

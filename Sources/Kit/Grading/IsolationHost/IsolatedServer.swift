@@ -79,7 +79,6 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
             }
             $0.put(read(disk.raftState))
             $0.put(read(disk.snapshot))
-            $0.put(platform.world.simulator.stepRule.rawValue)
         }
     }
 

@@ -1,6 +1,6 @@
 /// A platform whose failure reports can name a method that the solution lacks.
 package protocol MissingMethodObserver {
-    /// Notes that a method's default implementation ran. This must not change the run or its digest, because released
+    /// Notes that a method's default implementation ran. This must not change the run or its digest, because correct
     /// solutions rely on those defaults.
     func defaultDidRun(for signature: String)
 }

@@ -17,7 +17,7 @@ package struct Game {
     /// - Throws: `Misfit` if the start names a lab that cannot be played.
     package init(_ start: PlayStart, in test: Test? = nil) throws(Misfit) {
         var start = start
-        let profile = Profile(start.profile) ?? .standard
+        let profile: Profile = StoredProfile(start.profile)?.profile ?? .standard
         if let name = start.test, let test {
             self.name = name
             series = test.series(Judge(test: name, rubric: test.rubric, profile: profile))

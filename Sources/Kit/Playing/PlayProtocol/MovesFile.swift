@@ -24,7 +24,7 @@ package struct PlayStart: Codable, Equatable, Sendable {
     package init(lab: String, servers: Int? = nil, seed: UInt64, profile: Profile) {
         self.lab = lab
         self.servers = servers
-        self.profile = profile.label
+        self.profile = profile.rawValue
         self.seed = "0x" + String(seed, radix: 16)
     }
 
@@ -87,6 +87,7 @@ package struct MovesFile: Codable, Sendable {
         do {
             self = try JSONDecoder().decode(Self.self, from: data)
             try check()
+            start.test = start.test.map(TestName.current)
         } catch let error as Problem {
             throw problem(error.description)
         } catch DecodingError.keyNotFound(let key, _) {
@@ -103,7 +104,7 @@ package struct MovesFile: Codable, Sendable {
         let rules: [(holds: Bool, sentence: String)] = [
             (start.lab.wholeMatch(of: /(Lab|MIT)[0-9]+[A-Z]?/) != nil, "\"lab\" must be a name such as Lab2."),
             (start.seed.wholeMatch(of: /0x[0-9a-fA-F]{1,16}/) != nil, "\"seed\" must be a text such as \"0x2a\"."),
-            (Profile.all.contains { $0.label == start.profile }, "\"profile\" names no profile of this kit."),
+            (StoredProfile(start.profile) != nil, "\"profile\" names no profile of this kit."),
             (PlayStart.serverCounts.contains(start.servers ?? 1), "\"servers\" must be from 1 to 9."),
             ((start.test == nil) == (start.at == nil), "\"test\" and \"at\" belong together."),
             (start.test != nil || start.choices == nil, "\"choices\" needs a \"test\"."),

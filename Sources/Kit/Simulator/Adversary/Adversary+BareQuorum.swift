@@ -87,15 +87,11 @@ extension Adversary {
 /// while a partly connected server can disrupt elections.
 final class Isolation: ArrivalGate {
     private let servers: [Int]
-    private let failsWaitingCalls: Bool
 
-    init(of servers: [Int], in world: World) {
-        self.servers = servers
-        failsWaitingCalls = world.revision.failsCallsToIsolatedServers
-    }
+    init(of servers: [Int]) { self.servers = servers }
 
     func cutsOff(_ server: Int, from caller: Int) -> Bool {
-        failsWaitingCalls && (servers.contains(server) || servers.contains(caller))
+        servers.contains(server) || servers.contains(caller)
     }
 
     func blocks(_ message: Message) -> Bool { servers.contains(message.sender) || servers.contains(message.receiver) }

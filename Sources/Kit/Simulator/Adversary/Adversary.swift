@@ -63,14 +63,14 @@ package final class Adversary: @unchecked Sendable {
         target = targets[0]
         dice = Dice(world)
         let changesLeaders: Bool =
-            world.revision.attacksChangesOfLeader && model.separatesServers && targets[0].hasLeaders
+            model.separatesServers && targets[0].hasLeaders
         let possible = Move.allCases.filter { move in
             switch move {
             case .serve: false
             case .work, .release, .delay: true
             case .suspend: model.subject != .log
             // A bare log does not need this move: `Swarm.load` already submits commands just as messages arrive.
-            case .coincide: model.subject != .log && world.revision.startsOperationsAsMessagesArrive
+            case .coincide: model.subject != .log
             case .administer: hasAdministration
             case .crash: model.crashes
             case .restrict, .partition, .pause: model.separatesServers
@@ -120,7 +120,7 @@ package final class Adversary: @unchecked Sendable {
         for _ in 0..<swarm.moveCount where hasTime { try await move() }
         if model.hasRivals { try await playRivals() }
         // Skip this if the lab needs a stable leader, because an isolated follower would depose it on returning.
-        if let demand, world.revision.demandsProgressOfBareQuorums, model.separatesServers, dice.chance(0.7) {
+        if let demand, model.separatesServers, dice.chance(0.7) {
             try await healBareQuorums(demanding: demand)
         }
         endFaults(except: [], saying: "all faults end")
@@ -134,7 +134,7 @@ package final class Adversary: @unchecked Sendable {
     func endFaults(except cutOff: [Int], saying text: String) {
         say(text)
         isOver = true
-        let isolation = Isolation(of: cutOff, in: world)
+        let isolation = Isolation(of: cutOff)
         releaseLate(dice.pick(0, 0.5, 1)) { !isolation.blocks($0.message) }
         messages.end()
         world.network.gate = cutOff.isEmpty ? nil : isolation

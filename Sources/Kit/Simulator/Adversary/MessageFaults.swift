@@ -92,7 +92,7 @@ final class MessageFaults: ArrivalGate {
     }
 
     func cutsOff(_ server: Int, from caller: Int) -> Bool {
-        world.revision.failsCallsToIsolatedServers && world.names.isServer(server) && world.names.isServer(caller)
+        world.names.isServer(server) && world.names.isServer(caller)
             && isBlocked(server, caller, true)
     }
 

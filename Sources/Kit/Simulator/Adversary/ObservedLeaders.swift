@@ -28,7 +28,7 @@ package final class ObservedLeaders: LifecycleObserver, StepObserver {
     }
 
     package func serverDidStart(_ server: Int, isRestart: Bool) { inspect(server) }
-    package func serverDidStep(_ server: Int, isIsolated: Bool) { inspect(server) }
+    package func serverDidStep(_ server: Int) { inspect(server) }
     package func serverDidCrash(_ server: Int) { terms[server] = nil }
 
     private func inspect(_ server: Int) {

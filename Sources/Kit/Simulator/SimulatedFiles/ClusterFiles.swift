@@ -139,7 +139,6 @@ final class ClusterFiles: FileSimulation {
         isSearching = true
         // The moments between a write and its sync are too short for the adversary's own crashes.
         world.nemesis.crashAfterSave = [0, 0.01, 0.04][Int(choices.next(below: 3, about: ChoiceTopic("crashes")))]
-        guard world.revision.aimsCustomSearches else { return }
         // Blind crashes at this rate would leave little for the aimed ones to interrupt.
         world.nemesis.crashAfterSave /= 4
         aim = CrashAim(in: world)

@@ -3,8 +3,8 @@ import Foundation
 extension Duration {
     /// The duration in seconds, formatted with at most one decimal place.
     @_optimize(none)
-    public var inSeconds: String { (self / .seconds(1)).formatted(.number.precision(.fractionLength(0...1))) }
+    package var inSeconds: String { (self / .seconds(1)).formatted(.number.precision(.fractionLength(0...1))) }
 
     /// The duration in milliseconds, rounded to an integer.
-    public var inMilliseconds: String { "\(Int((self / .milliseconds(1)).rounded()))" }
+    package var inMilliseconds: String { "\(Int((self / .milliseconds(1)).rounded()))" }
 }

@@ -26,6 +26,4 @@ extension World {
         return Mark(world: self, situation: situation)
     }
 
-    /// Declares a mark only from a revision on. A missed mark causes more runs, which would change an older version.
-    package func mark(_ situation: String, from first: Revision) -> Mark? { revision >= first ? mark(situation) : nil }
 }

@@ -12,7 +12,7 @@ extension NodeActor {
     }
 
     private nonisolated var hostPlatform: SimulatedPlatform? {
-        guard let platform = node.platform as? SimulatedPlatform, platform.world.revision.hostsClerks else {
+        guard let platform = node.platform as? SimulatedPlatform else {
             return nil
         }
         return platform

@@ -26,9 +26,7 @@ extension LifecycleObserver {
 /// Observes every step and message of a group's servers, which are identified by their index in the group.
 package protocol StepObserver: AnyObject {
     /// A server's step has ended. No lab code is running, so its state can be inspected.
-    /// - Parameter isIsolated: whether the step was isolated to an actor. Other steps cannot change an actor's state,
-    ///   and are reported only after a call of `Simulator.lookAfterThisStep`.
-    func serverDidStep(_ server: Int, isIsolated: Bool)
+    func serverDidStep(_ server: Int)
     /// The step in which a server lost power has ended.
     func stepWithoutPowerDidEnd()
     func messageDidLeave(_ server: Int, _ message: LeavingMessage)
@@ -68,10 +66,9 @@ package final class SenderObserver: StepObserver {
     /// Requests a `serverDidStep` call, which the simulator would skip if the sending task is nonisolated.
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
         sender = server
-        world.simulator.lookAfterThisStep()
     }
 
-    package func serverDidStep(_ server: Int, isIsolated: Bool) {
+    package func serverDidStep(_ server: Int) {
         guard sender == server else { return }
         sender = nil
         look(server)

@@ -32,7 +32,7 @@ private final class StateObserver: LifecycleObserver, StepObserver {
     init(_ record: @escaping (_ server: Int) -> Void) { self.record = record }
 
     func serverDidStart(_ server: Int, isRestart: Bool) { record(server) }
-    func serverDidStep(_ server: Int, isIsolated: Bool) { record(server) }
+    func serverDidStep(_ server: Int) { record(server) }
 }
 
 /// Records a state that a server keeps for each of many keys, such as consensus instances, in the step that changes
@@ -75,7 +75,7 @@ package final class KeyedStateRecord<Key: Hashable, State: Equatable>: StepObser
     }
 
     /// Inspecting every key after every step would take quadratic time, so only the recently used ones are inspected.
-    package func serverDidStep(_ server: Int, isIsolated: Bool) {
+    package func serverDidStep(_ server: Int) {
         let count: Int = disks[server].saves == saves[server] ? 8 : 128
         saves[server] = disks[server].saves
         for key in keys[server].suffix(count) { record(key, of: server) }

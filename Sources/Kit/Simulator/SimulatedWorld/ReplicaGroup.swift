@@ -244,14 +244,13 @@ final class ReplicaMachines {
     }
 
     /// Called when a machine's step has ended, possibly with a crash.
-    /// - Parameter isIsolated: whether the step was isolated to an actor. Other steps cannot change an actor's state.
-    func machineDidStep(_ machine: Machine, isIsolated: Bool) {
+    func machineDidStep(_ machine: Machine) {
         guard machine.isRunning else {
             for observer in stepObservers { observer.stepWithoutPowerDidEnd() }
             return
         }
         guard let server = serverIndex(of: machine.number), running[server] === machine else { return }
-        for observer in stepObservers { observer.serverDidStep(server, isIsolated: isIsolated) }
+        for observer in stepObservers { observer.serverDidStep(server) }
         if let outage = nemesis.serverDidStep(on: machine.number) { crash?(server, outage) }
     }
 
@@ -332,8 +331,8 @@ final class MachineDirectory: NetworkObserver {
         group.setRunning?(server, isRunning)
     }
 
-    func machineDidStep(_ machine: Machine, isIsolated: Bool) {
-        self[machine.number]?.machineDidStep(machine, isIsolated: isIsolated)
+    func machineDidStep(_ machine: Machine) {
+        self[machine.number]?.machineDidStep(machine)
     }
 
     func messageDidLeave(_ machine: Int, _ message: LeavingMessage) {

@@ -1,7 +1,6 @@
 /// A number that comes from a solution, and so can be anything.
 ///
-/// Refuse one only where the graders cannot go on with it. An odd number that does no harm passes in the published
-/// profiles.
+/// Refuse one only where the graders cannot go on with it. An odd number that does no harm passes.
 package struct ReportedNumber {
     /// No run counts this far, and a loop over so many numbers would block the graders.
     package static let limit: Int = 1 << 32

@@ -65,7 +65,6 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
 
     /// Waits for the machine's disk, which a clock that the test has slowed down does not affect.
     package func waitForDisk(for duration: Duration, isolation: isolated (any Actor)?) async throws {
-        guard world.revision.syncsInTrueTime else { return try await pause(for: duration, isolation: isolation) }
         // The slight drift of every clock still applies, which keeps the runs of tests that set no rate.
         let isSet: Bool = world.chosenClockRates[machine.number] != nil
         let end: VirtualTime = isSet ? world.now + duration : machine.trueTime(ofLocal: machine.localTime + duration)
@@ -85,7 +84,6 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
 
     package func store(_ storage: Storage) {
         guard machine.isOnRunThread(), machine.isRunning else { return }
-        world.hasSaved = true
         disk.save(storage)
     }
 

@@ -35,7 +35,7 @@ package final class Supervisor: LifecycleObserver, StepObserver {
         if isRestart { restarted.insert(numbers[server]) } else { restarted.remove(numbers[server]) }
     }
 
-    package func serverDidStep(_ server: Int, isIsolated: Bool) {}
+    package func serverDidStep(_ server: Int) {}
 
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) { serverIsAtWork(on: numbers[server]) }
 

@@ -26,7 +26,7 @@ extension World {
         crashPoints = []
         let injector = CrashPointInjector(faults, outage: outage, in: self)
         let rule = messages.drop(MessageMatch { injector.loses($0) })
-        rule.isOfKit = revision.protectsCrashPoints
+        rule.isOfKit = true
         // Deliver the replies of crashed servers, to expose a server that replies before it saves.
         let repliesOutlivedServers = network.conditions.repliesOutliveServers
         network.conditions.repliesOutliveServers = true

@@ -8,8 +8,6 @@ public final class World: @unchecked Sendable {
 
     /// The seed that determines every random choice in the run.
     public let seed: UInt64
-    /// The revision of the graders' behaviour, which the profile's version determines.
-    package let revision: Revision
     /// Which violations of safety end the run.
     package let checks: SafetyChecks
     /// The faults that the seed chose for this run.
@@ -58,15 +56,13 @@ public final class World: @unchecked Sendable {
 
     /// The rare fault that this run should have, if it belongs to a lab's search.
     package private(set) lazy var rareFault: RareFault? =
-        revision.hasRareFaults ? RareFault(seed: seed, choices: simulator.choices) : nil
+        RareFault(seed: seed, choices: simulator.choices)
 
     /// The number of servers that shrinking has removed from the test.
     package var serversLeftOut = 0
 
     /// The parts for which the skeleton has logged "begin here".
     package private(set) var unwritten: Set<String> = []
-    /// Whether any machine has written to its disk.
-    package internal(set) var hasSaved: Bool = false
     /// Whether a replay can compare the servers' steps with the lab's paper.
     package var hasPaperRules: Bool = false
 
@@ -99,10 +95,9 @@ public final class World: @unchecked Sendable {
     package init(
         seed: UInt64, timeLimit: Duration, stepLimit: Int = 1_000_000, isUnreliable: Bool = false,
         hasOwnService: Bool = false, isRecorded: Bool = false,
-        choices: ChoiceBook? = nil, revision: Revision = .newest, checks: SafetyChecks = .all
+        choices: ChoiceBook? = nil, checks: SafetyChecks = .all
     ) {
         self.seed = seed
-        self.revision = revision
         self.checks = checks
         var faults = Faults(seed: seed, choices: choices)
         faults.isUnreliable = isUnreliable
@@ -112,18 +107,16 @@ public final class World: @unchecked Sendable {
         limits.time = .zero + timeLimit
         limits.steps = stepLimit
         simulator = Simulator(seed: seed, limits: limits, choices: choices)
-        simulator.stepRule =
-            revision.suspendsWithinActor ? .everyHop : revision.dependsOnOptimiser ? .changeOfExecutor : .waitOnly
         recorder = isRecorded ? Recorder(of: simulator) : nil
         network = Network(simulator: simulator, conditions: faults.reliable)
         network.conditions.setUnreliable(isUnreliable)
-        if revision.limitsBacklog { network.backlog = Backlog(in: simulator) }
+        network.backlog = Backlog(in: simulator)
         messages = MessageControl(network: network)
         random = ChoiceStream(seed: seed, purpose: "test", in: choices)
         clockRates = ChoiceStream(seed: seed, purpose: "clocks", in: choices)
         nemesis = Nemesis(ChoiceStream(seed: seed, purpose: "nemesis", in: choices))
         tester = simulator.boot(number: MachineNames.tester, name: names[MachineNames.tester])
-        simulator.didStep = { [directory] in directory.machineDidStep($0, isIsolated: $1) }
+        simulator.didStep = { [directory] in directory.machineDidStep($0) }
         network.kitObserver = directory
     }
 
@@ -389,7 +382,7 @@ public final class World: @unchecked Sendable {
             } catch {
                 guard platform.machine.isRunning else { return }
                 let machine: Int = platform.machine.number
-                if self.revision.supervisesErrors, let supervisor = self.supervisors[machine] {
+                if let supervisor = self.supervisors[machine] {
                     return supervisor.runDidThrow(error, on: machine)
                 }
                 self.runDidThrow("\(error)", on: platform)

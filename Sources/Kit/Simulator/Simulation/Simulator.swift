@@ -34,10 +34,8 @@ public final class Simulator: @unchecked Sendable {
     }
     /// Called between steps, so that invariants can be checked while no lab code is running.
     ///
-    /// It is called after each step that may have run on an actor of a running machine, and after a step in which the
-    /// machine crashed. Other steps cannot change an actor's state, so it is called after them only if
-    /// `lookAfterThisStep()` requested that. The second argument says whether the step may have run on an actor.
-    public var didStep: ((Machine, _ isIsolated: Bool) -> Void)?
+    /// It is called after each step of any machine, also the one in which the machine crashed.
+    public var didStep: ((Machine) -> Void)?
     /// Called when the run reaches its limit, while the machines are still running. The callback can find out what is
     /// still pending and stop the run with a more specific failure.
     public var didRunOut: (() -> Void)?
@@ -66,12 +64,8 @@ public final class Simulator: @unchecked Sendable {
     /// The result of the run, or nil while it is in progress.
     public private(set) var ending: Result<Void, any Error>?
     private var stepsAtInstant = 0
-    /// Whether `lookAfterThisStep()` was called during the current step.
-    private var isDidStepRequested = false
     /// Whether jobs that are made ready now are about to hop to their machine's actor executor.
     private var startsOnActor = false
-    /// Determines where a step ends. It is fixed for each profile version, because published runs must not change.
-    package var stepRule: StepRule = .changeOfExecutor
     private var runningJob: RunningJob?
     /// An external scheduler that receives all jobs and events; nil if the simulator schedules them itself.
     var conductor: (any Conductor)?
@@ -339,32 +333,26 @@ public final class Simulator: @unchecked Sendable {
         if stepsAtInstant >= limits.stepsAtOneInstant - 4 * RunningJob.stepsOfLongStep { noteSpinning(next) }
         count(machine)
         causes?.jobWillRun(next.number, on: machine.number)
-        isDidStepRequested = false
         running = Unmanaged.passUnretained(machine)
         run(next.work, on: machine, isIsolated: next.isIsolated)
         running = nil
-        // Under `waitOnly`, any step may have hopped to an actor. Assume so, as the actual hops depend on the
-        // optimiser.
-        let isIsolated = next.isIsolated || stepRule == .waitOnly
-        if isAlive, ending == nil, isIsolated || isDidStepRequested || !machine.isRunning {
-            didStep?(machine, isIsolated)
-        }
+        if isAlive, ending == nil { didStep?(machine) }
         if steps & 255 == 0, ending == nil { didProgress?() }
     }
 
     func run(_ work: Work, on machine: Machine, isIsolated: Bool) {
         switch work {
         case .elsewhere(let number): machine.process?.run(job: number)
-        case .here(let job): run(job, until: stepRule, on: machine, isIsolated: isIsolated)
+        case .here(let job): runStep(of: job, on: machine, isIsolated: isIsolated)
         }
     }
 
     /// An isolated job runs without its task's executor preference, which is not known here. Swift treats that as a
     /// change of executor, and enqueues the task at each hop, even a hop to its current actor.
-    private func run(_ job: UnownedJob, until rule: StepRule, on machine: Machine, isIsolated: Bool) {
+    private func runStep(of job: UnownedJob, on machine: Machine, isIsolated: Bool) {
         let outer = runningJob
         defer { runningJob = outer }
-        runningJob = RunningJob(job, on: machine, isIsolated: isIsolated, rule: rule)
+        runningJob = RunningJob(job, on: machine, isIsolated: isIsolated)
         repeat {
             if runningJob?.isIsolated ?? isIsolated {
                 job.runSynchronously(on: machine.unownedExecutor)
@@ -376,10 +364,6 @@ public final class Simulator: @unchecked Sendable {
         stepsAtInstant += RunningJob.stepsOfLongStep
         if ending != nil { machine.longStepsAfterRun += 1 }
     }
-
-    /// Requests a call to `didStep` after the current step, even if the step is not isolated to an actor. Call it when
-    /// a message leaves the machine.
-    public func lookAfterThisStep() { isDidStepRequested = true }
 
     /// Reports that a synchronous call to another machine has returned, so the watchdog does not treat the thread as
     /// blocked. These calls count as steps of the current instant, so an endless loop of them is still detected.

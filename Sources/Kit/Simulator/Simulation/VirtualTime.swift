@@ -58,7 +58,8 @@ extension VirtualTime: CustomStringConvertible {
 
 extension Duration {
     /// The duration in nanoseconds, between 0 and `UInt64.max`.
-    public var wholeNanoseconds: UInt64 {
+    @usableFromInline
+    package var wholeNanoseconds: UInt64 {
         // Most durations are below 18 seconds and fit into 64 bits. A 128-bit division takes ten times as long.
         if let attoseconds = UInt64(exactly: attoseconds) { return attoseconds / 1_000_000_000 }
         let (seconds, attoseconds) = components

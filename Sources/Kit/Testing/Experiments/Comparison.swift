@@ -1,50 +1,50 @@
 /// A side-by-side comparison of the measurements of two solutions.
-public struct Comparison: Codable, Sendable {
+package struct Comparison: Codable, Sendable {
     /// One metric, or its 99th percentile.
-    public struct Row: Codable, Sendable {
+    package struct Row: Codable, Sendable {
         /// The name of the metric.
-        public let name: String
+        package let name: String
         /// The unit, such as `ms`. It is empty for counts.
-        public let unit: String
+        package let unit: String
         /// The values for the learner's solution and the other solution. A value is nil if it could not be measured.
-        public let learner, other: Double?
+        package let learner, other: Double?
         /// Whether the learner's value is significantly worse.
-        public let isWorse: Bool
+        package let isWorse: Bool
         /// Whether this row is the 99th percentile of the metric above it.
-        public let isTail: Bool
+        package let isTail: Bool
     }
 
     /// A likely cause of worse metrics.
-    public struct Finding: Codable, Sendable {
+    package struct Finding: Codable, Sendable {
         /// The metrics that the cause explains.
-        public let figures: [String]
+        package let figures: [String]
         /// The cause, in one sentence.
-        public let sentence: String
+        package let sentence: String
         /// The relevant section of the paper.
-        public let section: String
+        package let section: String
         /// The file of the reference solution that shows the technique.
-        public let file: String
+        package let file: String
     }
 
     /// A value is significantly worse if it is larger by this factor and also by the metric's `grain`.
-    public static let notable = 1.5
+    package static let notable = 1.5
     /// The quantile that represents the tail of a metric.
     private static let tail = 0.99
 
     /// What was measured.
-    public let subject: String
+    package let subject: String
     /// The rows, in display order.
-    public let rows: [Row]
+    package let rows: [Row]
     /// The likely causes.
-    public let findings: [Finding]
+    package let findings: [Finding]
     /// The reason why the learner's solution could not be measured completely, if any.
-    public let problem: String?
+    package let problem: String?
 
     /// - Parameters:
     ///   - learner: the measurements of the learner's solution.
     ///   - other: the measurements of the solution that it is compared with.
     ///   - problem: the reason why the learner's solution could not be measured completely.
-    public init(of learner: Measured, with other: Measured, problem: String? = nil) {
+    package init(of learner: Measured, with other: Measured, problem: String? = nil) {
         self.problem = problem
         let yardstick = other.yardstick
         subject = yardstick.subject

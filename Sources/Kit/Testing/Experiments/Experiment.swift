@@ -1,49 +1,49 @@
 import Simulation
 
 /// A request to run a test with modified choices. `labs` sends it to the graders.
-public struct Experiment: Codable, Hashable, Sendable {
+package struct Experiment: Codable, Hashable, Sendable {
     /// The run's seed.
-    public var seed: UInt64
+    package var seed: UInt64
     /// The source of the choices that override the seed.
-    public var plan: ChoicePlan
+    package var plan: ChoicePlan
     /// The virtual time, in nanoseconds, at which to stop. If it is nil, the test runs to its end.
-    public var end: UInt64?
+    package var end: UInt64?
     /// The number of steps after which to stop. If it is nil, the test runs to its end.
-    public var steps: Int?
+    package var steps: Int?
     /// Whether to return the run's choices. With a limit on `steps`, only a run that fails returns them.
-    public var wantsScript = false
+    package var wantsScript = false
     /// How many of the last events to return.
-    public var events = 0
+    package var events = 0
     /// Whether to measure the solution instead of running the test.
-    public var isMeasured = false
+    package var isMeasured = false
     /// The part to measure, such as `Lab2A`; nil for the whole lab.
     package var measuredPart: String?
     /// Whether to perform the seed's whole series of runs, as grading does, and return the failing run.
-    public var isSeries: Bool = false
+    package var isSeries: Bool = false
 
     /// - Parameters:
     ///   - seed: the run's seed.
     ///   - plan: the source of the choices that override the seed.
-    public init(seed: UInt64, plan: ChoicePlan = ChoicePlan()) {
+    package init(seed: UInt64, plan: ChoicePlan = ChoicePlan()) {
         self.seed = seed
         self.plan = plan
     }
 }
 
 /// The result of an experiment.
-public struct Outcome: Codable, Sendable {
+package struct Outcome: Codable, Sendable {
     /// The failure of a run.
-    public struct Failure: Codable, Sendable {
+    package struct Failure: Codable, Sendable {
         /// The kind of the failure, such as `twoLeaders`.
-        public let rule: String
+        package let rule: String
         /// The servers, the term and the log index involved, if any.
-        public let place: [Int?]
+        package let place: [Int?]
         /// The failure's message.
-        public let message: String
+        package let message: String
         /// Whether an invariant was violated, as opposed to an expectation of the test.
-        public let isOfRule: Bool
+        package let isOfRule: Bool
         /// Whether the failure concerns only efficiency or convention.
-        public var isSlip: Bool?
+        package var isSlip: Bool?
         /// Whether it is a violation of safety.
         package var isUnsafe: Bool = false
 
@@ -52,7 +52,7 @@ public struct Outcome: Codable, Sendable {
         ///   - place: the servers, the term and the log index involved.
         ///   - message: what was wrong.
         ///   - isOfRule: whether an invariant was violated.
-        public init(rule: String, place: [Int?] = [], message: String, isOfRule: Bool = false) {
+        package init(rule: String, place: [Int?] = [], message: String, isOfRule: Bool = false) {
             self.rule = rule
             self.place = place
             self.message = message
@@ -60,35 +60,35 @@ public struct Outcome: Codable, Sendable {
         }
 
         /// Whether another failure has the same kind, servers, term and index.
-        public func isSame(as other: Failure?) -> Bool { other.map { rule == $0.rule && place == $0.place } ?? false }
+        package func isSame(as other: Failure?) -> Bool { other.map { rule == $0.rule && place == $0.place } ?? false }
     }
 
     /// The failure, or nil if there was none before the run stopped.
-    public var failure: Failure?
+    package var failure: Failure?
     /// How many steps the run took.
-    public var steps: Int
+    package var steps: Int
     /// When the run ended, in nanoseconds of virtual time.
-    public var end: UInt64
+    package var end: UInt64
     /// The run's digest.
-    public var digest: String
+    package var digest: String
     /// The number of displayable events.
-    public var eventCount: Int
+    package var eventCount: Int
     /// The last events as text, if they were requested.
-    public var events: [String]
+    package var events: [String]
     /// Descriptions of the choices made in the second-to-last step.
-    public var lastChoices: [String]
+    package var lastChoices: [String]
     /// The machine whose tasks competed for the last step, if any did.
     package var racingMachine: String?
     /// The run's choices, if they were requested.
-    public var script: ChoiceScript?
+    package var script: ChoiceScript?
     /// The actions that a smaller run could omit, keyed by list name. It is empty unless the script was requested.
-    public var spare: [String: Spare]
+    package var spare: [String: Spare]
     /// The measurements, if they were requested.
-    public var measured: Measured?
+    package var measured: Measured?
     /// The run's own seed, if it was not the first run of its series.
-    public var seed: UInt64?
+    package var seed: UInt64?
     /// The processor time that the experiment took, in seconds. It does not affect the run.
-    public var processorTime: Double?
+    package var processorTime: Double?
 
     /// - Parameters:
     ///   - failure: the failure, if any.
@@ -100,7 +100,7 @@ public struct Outcome: Codable, Sendable {
     ///   - lastChoices: the choices made in the second-to-last step.
     ///   - script: the choices.
     ///   - spare: the actions that a smaller run could omit.
-    public init(
+    package init(
         failure: Failure?, steps: Int = 0, end: UInt64 = 0, digest: String = "", eventCount: Int = 0,
         events: [String] = [], lastChoices: [String] = [], script: ChoiceScript? = nil, spare: [String: Spare] = [:]
     ) {

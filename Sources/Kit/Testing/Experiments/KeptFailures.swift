@@ -5,18 +5,18 @@ import GradePolicy
 ///
 /// A run is kept even after it starts to pass. A rare bug may only have moved to another seed, and a fixed bug can
 /// return.
-public struct KeptFailures: Sendable {
+package struct KeptFailures: Sendable {
     /// Identifies a distinct failure.
-    public struct Name: Hashable, Sendable {
+    package struct Name: Hashable, Sendable {
         /// `Target.Class/method`.
-        public let test: String
+        package let test: String
         /// The kind of the failure, such as `twoLeaders`.
-        public let rule: String
+        package let rule: String
 
         /// - Parameters:
         ///   - test: `Target.Class/method`.
         ///   - rule: the kind of the failure.
-        public init(test: String, rule: String) {
+        package init(test: String, rule: String) {
             self.test = test
             self.rule = rule
         }
@@ -26,28 +26,28 @@ public struct KeptFailures: Sendable {
     }
 
     /// A failure that is known to occur with the current solution.
-    public struct Known: Sendable {
+    package struct Known: Sendable {
         /// The file with the shortest run.
-        public let path: String
+        package let path: String
         /// How many steps that run takes.
-        public let steps: Int
+        package let steps: Int
         /// The run's seed.
-        public let seed: UInt64
+        package let seed: UInt64
         /// The failure's message.
-        public let message: String
+        package let message: String
     }
 
     private let folder: String
     /// The profile and the kit version to store with new runs.
     package var origin: (profile: Profile, kit: KitVersion?) = (.standard, nil)
     /// The failures that occur with the current solution.
-    public private(set) var known: [Name: Known] = [:]
+    package private(set) var known: [Name: Known] = [:]
 
     /// - Parameter folder: the folder for the runs. It is created when the first run is stored.
-    public init(in folder: String) { self.folder = folder }
+    package init(in folder: String) { self.folder = folder }
 
     /// The stored runs, sorted by file name. Files that cannot be read as runs of this version are skipped.
-    public var runs: [(path: String, run: RunFile)] {
+    package var runs: [(path: String, run: RunFile)] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         return names.filter { $0.hasSuffix(".json") }.sorted().compactMap { name in
             (try? RunFile(contentsOf: "\(folder)/\(name)")).map { ("\(folder)/\(name)", $0) }
@@ -55,7 +55,7 @@ public struct KeptFailures: Sendable {
     }
 
     /// Records that a stored run has failed again.
-    public mutating func stillFails(_ run: RunFile, at path: String, _ failure: Outcome.Failure, steps: Int) {
+    package mutating func stillFails(_ run: RunFile, at path: String, _ failure: Outcome.Failure, steps: Int) {
         let name = Name(test: run.test, rule: failure.rule)
         guard steps < known[name]?.steps ?? .max else { return }
         known[name] = Known(path: path, steps: steps, seed: run.seedNumber, message: failure.message)
@@ -63,7 +63,7 @@ public struct KeptFailures: Sendable {
 
     /// Stores a failing seed, unless a shorter run with the same failure is known.
     /// - Throws: any error from the file system.
-    public mutating func keep(_ failure: Outcome.Failure, of test: String, seed: UInt64, steps: Int) throws {
+    package mutating func keep(_ failure: Outcome.Failure, of test: String, seed: UInt64, steps: Int) throws {
         let name = Name(test: test, rule: failure.rule)
         guard steps < known[name]?.steps ?? .max else { return }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)

@@ -6,39 +6,39 @@ import Simulation
 /// The search replays the run up to a step and then continues it many times with new random choices. The fraction of
 /// these reruns that fail in the same way forms a curve over the steps, which reaches 1 when the failure is inevitable.
 /// The reruns get no faults beyond the test's own, because those could make correct code miss a deadline too.
-public struct MomentSearch {
+package struct MomentSearch {
     /// The results of the reruns that diverge at one step.
-    public struct Point: Sendable {
+    package struct Point: Sendable {
         /// The first step whose choices were redrawn.
-        public let step: Int
+        package let step: Int
         /// Whether each of the runs had the same failure.
         fileprivate let fails: [Bool]
 
         /// How many of the runs had the same failure.
-        public var failures: Int { fails.count { $0 } }
+        package var failures: Int { fails.count { $0 } }
         /// The fraction of the reruns that had the same failure.
-        public var share: Double { fails.isEmpty ? 0 : Double(failures) / Double(fails.count) }
+        package var share: Double { fails.isEmpty ? 0 : Double(failures) / Double(fails.count) }
     }
 
     /// A step after which more reruns fail than before.
-    public struct Jump: Sendable {
+    package struct Jump: Sendable {
         /// The reruns that diverge just before the step, and those that diverge just after it.
-        public let before, after: Point
+        package let before, after: Point
 
         /// The step.
-        public var step: Int { before.step }
+        package var step: Int { before.step }
         package var rise: Double { after.share - before.share }
     }
 
     /// The result of the search.
-    public struct Finding: Sendable {
+    package struct Finding: Sendable {
         /// The curve, sampled at regular intervals.
-        public let curve: [Point]
+        package let curve: [Point]
         /// The step that most increased the probability of the failure before it became inevitable, if there is a clear
         /// one.
-        public let climb: Jump?
+        package let climb: Jump?
         /// The step at which the failure became inevitable.
-        public let seal: Jump
+        package let seal: Jump
 
         /// The step that changed the odds most, unless the curve rises only gradually.
         package var decisive: Jump? {
@@ -47,7 +47,7 @@ public struct MomentSearch {
     }
 
     /// Runs experiments and returns their outcomes in order.
-    public typealias Runner = ([Experiment]) throws -> [Outcome]
+    package typealias Runner = ([Experiment]) throws -> [Outcome]
 
     /// The number of intervals of the curve.
     private static let parts: Int = 6
@@ -70,7 +70,7 @@ public struct MomentSearch {
     ///   - seed: the run's seed.
     ///   - original: the outcome of the failing run, including its script if the seed does not make all choices.
     ///   - run: runs experiments.
-    public init(seed: UInt64, original: Outcome, run: @escaping Runner) {
+    package init(seed: UInt64, original: Outcome, run: @escaping Runner) {
         self.seed = seed
         self.original = original
         self.run = run
@@ -93,7 +93,7 @@ public struct MomentSearch {
     }
 
     /// Samples the whole run, and then searches for the steps that matter most.
-    public func find() throws -> Finding {
+    package func find() throws -> Finding {
         let end = original.steps + 1
         let parts = min(Self.parts, (end + 1) / 2)
         let curve =

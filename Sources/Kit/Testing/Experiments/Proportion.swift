@@ -1,16 +1,16 @@
 import Foundation
 
 /// The fraction of a sample of runs in which an event occurred.
-public struct Proportion: Sendable, Equatable {
+package struct Proportion: Sendable, Equatable {
     /// The number of runs in which the event occurred.
-    public var hits: Int
+    package var hits: Int
     /// The total number of runs.
-    public var runs: Int
+    package var runs: Int
 
     /// - Parameters:
     ///   - hits: the number of runs in which the event occurred.
     ///   - runs: the total number of runs.
-    public init(hits: Int = 0, runs: Int = 0) {
+    package init(hits: Int = 0, runs: Int = 0) {
         self.hits = hits
         self.runs = runs
     }
@@ -23,7 +23,7 @@ public struct Proportion: Sendable, Equatable {
     /// This is the Wilson score interval (E. B. Wilson, 1927). The normal approximation has zero width when there are
     /// no hits, which is the case that matters most here. Wilson's interval remains accurate for rare events and small
     /// samples (Brown, Cai and DasGupta, "Interval Estimation for a Binomial Proportion", 2001).
-    public var interval: ClosedRange<Double> {
+    package var interval: ClosedRange<Double> {
         guard runs > 0 else { return 0...1 }
         let count = Double(runs)
         let share = Double(hits) / Double(runs)
@@ -38,7 +38,7 @@ public struct Proportion: Sendable, Equatable {
     }
 
     /// The interval as text, such as `0.05 to 0.44 %`.
-    public var words: String {
+    package var words: String {
         "\(Self.percent(interval.lowerBound)) to \(Self.percent(interval.upperBound)) %"
     }
 

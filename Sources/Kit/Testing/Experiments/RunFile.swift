@@ -7,8 +7,8 @@ import Simulation
 /// ```json
 /// {
 ///   "choices" : { "network loses request 0 1" : "3:1" },
-///   "kit" : { "commit" : "3f2a…", "version" : "1.5.0" },
-///   "profile" : "standard 2",
+///   "kit" : { "commit" : "3f2a…", "version" : "2.0.0" },
+///   "profile" : "standard",
 ///   "rule" : "twoLeaders",
 ///   "seed" : "0x2a",
 ///   "test" : "Lab2ATests.ElectionTests/testReElection",
@@ -16,69 +16,75 @@ import Simulation
 /// }
 /// ```
 /// `choices` is a `ChoiceScript`, and any choice that it omits takes its default. If `choices` is absent, the seed
-/// makes all choices. Version 1 has no `kit` and no `profile`, and its runs are those of the profiles' first version.
-/// Version 3 marks a run without the test's expectations, which an older kit would misread.
-public struct RunFile: Codable, Sendable {
+/// makes all choices. Version 1 has no `kit` and no `profile`. Version 3 marks a run without the test's
+/// expectations.
+package struct RunFile: Codable, Sendable {
     /// An error in reading a run file.
-    public struct Problem: Error, CustomStringConvertible {
+    package struct Problem: Error, CustomStringConvertible {
         /// The problem, in one sentence.
-        public let description: String
+        package let description: String
+    }
+
+    private enum CodingKeys: String, CodingKey {
+        case version, kit, rule, seed, choices
+        case label = "profile"
+        case storedTest = "test"
     }
 
     private let version: Int
-    private var profile: String?
+    private let label: String?
+    private let storedTest: String
     private var kit: KitVersion?
     /// `Target.Class/method`.
-    public let test: String
+    package var test: String { TestName.current(storedTest) }
     /// The kind of failure that the run had when the file was written.
-    public let rule: String
+    package let rule: String
     private let seed: String
     /// The run's choices, or nil if the seed makes all of them.
-    public let choices: ChoiceScript?
+    package let choices: ChoiceScript?
 
     /// The run's seed, which determines the random numbers that lab code draws.
-    public var seedNumber: UInt64 { UInt64(seed.dropFirst(2), radix: 16) ?? 0 }
+    package var seedNumber: UInt64 { UInt64(seed.dropFirst(2), radix: 16) ?? 0 }
 
     /// - Parameters:
     ///   - test: `Target.Class/method`.
     ///   - rule: the kind of the failure.
     ///   - seed: the run's seed.
     ///   - choices: the run's choices, or nil if the seed makes all of them.
-    public init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?) {
+    package init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?) {
         self.init(test: test, rule: rule, seed: seed, choices: choices, profile: .standard, kit: nil)
     }
 
     /// - Parameter profile: the profile with which the run was made.
     package init(test: String, rule: String, seed: UInt64, choices: ChoiceScript?, profile: Profile, kit: KitVersion?) {
         version = choices?.omitsExpectations == true ? 3 : 2
-        self.profile = profile.label
+        label = profile.rawValue
         self.kit = kit
-        self.test = test
+        storedTest = test
         self.rule = rule
         self.choices = choices
         self.seed = "0x" + String(seed, radix: 16)
     }
 
-    /// The profile that reproduces the run. The same choices produce a different run under another version.
-    /// - Parameter chosen: the profile that would apply otherwise.
-    package func profile(insteadOf chosen: Profile) -> Profile {
-        profile.flatMap { Profile($0) } ?? Profile(chosen.name, at: .first)
-    }
+    /// The profile with which the run was made; nil if the file does not say.
+    package var profile: Profile? { label.flatMap { StoredProfile($0) }?.profile }
 
-    /// A note if the run has lost its failure, and a change to the open version may be the reason.
+    /// A note if the run has lost its failure, and a change of the kit may be the reason.
     /// - Parameters:
     ///   - kind: the kind of the failure that it has now; nil if it passes.
     ///   - current: the kit that has repeated it.
     package func remark(ifNow kind: String?, in current: @autoclosure () -> KitVersion) -> String? {
-        guard kind != rule, let own = profile.flatMap({ Profile($0) }), own.isOpen,
-            kit?.commit == nil || kit != current()
-        else { return nil }
+        guard kind != rule, kit?.commit == nil || kit != current() else { return nil }
         return "note: the saved run of \(TestName(test).method) no longer fails with \(rule). Either your code has "
-            + "changed, or the test has, because \(own.label) is still open."
+            + "changed, or the test has: this file may come from another version of the kit."
     }
 
-    /// Says how a replay has departed from the saved run; nil if it has used all of its choices.
+    /// Says how a replay has departed from the saved run; nil if nothing shows that it has.
     package func divergence(unusedChoices unused: Int) -> String? {
+        if label.flatMap({ StoredProfile($0) })?.isRetired ?? true {
+            return "it was saved with an old version of the tests, so it may no longer reach the situation that it was "
+                + "saved for."
+        }
         guard unused > 0, let choices else { return nil }
         return "the replay did not use \(unused) of its \(choices.oddChoices) saved choices, so it may no longer "
             + "reach the situation that it was saved for."
@@ -86,7 +92,7 @@ public struct RunFile: Codable, Sendable {
 
     /// Reads a file.
     /// - Throws: `Problem` if the file is missing or is not a run file.
-    public init(contentsOf path: String) throws {
+    package init(contentsOf path: String) throws {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw Problem(
                 description: "\(path) can't be read: check the path, or save a run with LAB_SHRINK=1 or 'labs shrink'.")
@@ -99,8 +105,7 @@ public struct RunFile: Codable, Sendable {
         } catch {
             throw Problem(description: "\(path) is not a run file: save one with LAB_SHRINK=1 or 'labs shrink'.")
         }
-        let isKnown =
-            version == 1 ? profile == nil : (2...3).contains(version) && Profile.all.contains { $0.label == profile }
+        let isKnown: Bool = version == 1 ? label == nil : (2...3).contains(version) && profile != nil
         guard isKnown, seed.hasPrefix("0x"), UInt64(seed.dropFirst(2), radix: 16) != nil else {
             throw Problem(description: "\(path) was written by another version of the kit: create it again.")
         }
@@ -116,7 +121,7 @@ public struct RunFile: Codable, Sendable {
     }
 
     /// Writes the file.
-    public func write(to path: String) throws {
+    package func write(to path: String) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         try (encoder.encode(self) + Data("\n".utf8)).write(to: URL(fileURLWithPath: path))

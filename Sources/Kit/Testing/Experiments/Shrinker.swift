@@ -10,15 +10,15 @@ package struct OutOfBudget: Error {
 /// The shrinker knows nothing about tests or labs. It changes the run's choices, runs the test again, and keeps each
 /// change that produces the same kind of failure (MacIver and Donaldson, "Test-Case Reduction via Test-Case
 /// Generation", 2020). If the failure does not depend on the test's expectations, it also omits parts of the test.
-public struct Shrinker {
+package struct Shrinker {
     /// A run that has the failure.
-    public struct Run: Sendable {
+    package struct Run: Sendable {
         /// The seed for the random numbers that lab code draws.
-        public let seed: UInt64
+        package let seed: UInt64
         /// Its choices.
-        public let script: ChoiceScript
+        package let script: ChoiceScript
         /// Its outcome.
-        public let outcome: Outcome
+        package let outcome: Outcome
 
         /// What the shrinker minimises. Events weigh most, because people have to read them.
         fileprivate let size: Int
@@ -63,7 +63,7 @@ public struct Shrinker {
     ///   - original: the outcome of the failing run, including its script.
     ///   - steps: the budget of steps for all runs together.
     ///   - run: runs experiments.
-    public init(seed: UInt64, original: Outcome, steps: Int = 1_200_000, run: @escaping MomentSearch.Runner) {
+    package init(seed: UInt64, original: Outcome, steps: Int = 1_200_000, run: @escaping MomentSearch.Runner) {
         best = Run(seed: seed, script: original.script ?? ChoiceScript(), outcome: original)
         lastGain = best
         budget = steps
@@ -72,7 +72,7 @@ public struct Shrinker {
 
     /// Shrinks the run until no change helps or the budget is used up.
     /// - Returns: the smallest run that was found.
-    public mutating func shrink() throws -> Run {
+    package mutating func shrink() throws -> Run {
         do {
             try omitExpectations()
             var idleRounds = 0

@@ -1,22 +1,22 @@
 /// The metrics for one kind of cluster, and the likely causes of poor values. Each lab's grading module defines them.
-public struct Yardstick: Codable, Sendable, Equatable {
+package struct Yardstick: Codable, Sendable, Equatable {
     /// One metric. Lower values are better.
-    public struct Figure: Codable, Sendable, Equatable {
+    package struct Figure: Codable, Sendable, Equatable {
         /// The name of the metric, such as `a command is committed`.
-        public let name: String
+        package let name: String
         /// The unit, such as `ms`. It is empty for counts.
-        public let unit: String
+        package let unit: String
         /// The smallest difference that matters, in that unit.
-        public let grain: Double
+        package let grain: Double
         /// Whether the 99th percentile is also compared.
-        public let hasTail: Bool
+        package let hasTail: Bool
 
         /// - Parameters:
         ///   - name: the name of the metric.
         ///   - unit: the unit, such as `ms`. It is empty for counts.
         ///   - grain: the smallest difference that matters, in that unit.
         ///   - hasTail: whether the 99th percentile is also compared.
-        public init(_ name: String, _ unit: String, grain: Double, hasTail: Bool = false) {
+        package init(_ name: String, _ unit: String, grain: Double, hasTail: Bool = false) {
             self.name = name
             self.unit = unit
             self.grain = grain
@@ -25,17 +25,17 @@ public struct Yardstick: Codable, Sendable, Equatable {
     }
 
     /// A possible cause of poor values.
-    public struct Reason: Codable, Sendable, Equatable {
+    package struct Reason: Codable, Sendable, Equatable {
         /// The metrics that must all be significantly worse for this cause to apply.
-        public let signs: [String]
+        package let signs: [String]
         /// Other metrics that this cause can also make worse.
-        public let effects: [String]
+        package let effects: [String]
         /// The cause, in one sentence.
-        public let sentence: String
+        package let sentence: String
         /// The relevant section of the paper.
-        public let section: String
+        package let section: String
         /// The file of the reference solution that shows the technique.
-        public let file: String
+        package let file: String
 
         /// - Parameters:
         ///   - signs: the metrics that must all be significantly worse.
@@ -43,7 +43,7 @@ public struct Yardstick: Codable, Sendable, Equatable {
         ///   - sentence: the cause, in one sentence.
         ///   - section: the relevant section of the paper.
         ///   - file: the file of the reference solution that shows the technique.
-        public init(_ signs: [String], and effects: [String] = [], _ sentence: String, section: String, file: String) {
+        package init(_ signs: [String], and effects: [String] = [], _ sentence: String, section: String, file: String) {
             self.signs = signs
             self.effects = effects
             self.sentence = sentence
@@ -53,17 +53,17 @@ public struct Yardstick: Codable, Sendable, Equatable {
     }
 
     /// What is measured, such as `Raft, 5 servers`.
-    public let subject: String
+    package let subject: String
     /// The metrics, in display order.
-    public let figures: [Figure]
+    package let figures: [Figure]
     /// The possible causes. The first one that applies is reported.
-    public let reasons: [Reason]
+    package let reasons: [Reason]
 
     /// - Parameters:
     ///   - subject: what is measured.
     ///   - figures: the metrics, in display order.
     ///   - reasons: the possible causes. The first one that applies is reported.
-    public init(subject: String, figures: [Figure], reasons: [Reason]) {
+    package init(subject: String, figures: [Figure], reasons: [Reason]) {
         self.subject = subject
         self.figures = figures
         self.reasons = reasons
@@ -76,23 +76,23 @@ public struct Yardstick: Codable, Sendable, Equatable {
 }
 
 /// The measurements of one solution.
-public struct Measured: Codable, Sendable {
+package struct Measured: Codable, Sendable {
     /// The name of the metric for the process's peak memory, in MB. It is measured outside the cluster.
-    public static let memory = "memory that the process takes"
+    package static let memory = "memory that the process takes"
 
     /// The metrics that were measured.
-    public let yardstick: Yardstick
+    package let yardstick: Yardstick
     /// The samples of each metric, from all runs.
-    public var samples: [String: [Double]]
+    package var samples: [String: [Double]]
 
     /// - Parameters:
     ///   - yardstick: the metrics that were measured.
     ///   - samples: the samples of each metric.
-    public init(by yardstick: Yardstick, samples: [String: [Double]]) {
+    package init(by yardstick: Yardstick, samples: [String: [Double]]) {
         self.yardstick = yardstick
         self.samples = samples
     }
 
     /// Adds the samples from another run of the same solution.
-    public mutating func merge(_ other: Measured) { samples.merge(other.samples, uniquingKeysWith: +) }
+    package mutating func merge(_ other: Measured) { samples.merge(other.samples, uniquingKeysWith: +) }
 }

@@ -5,12 +5,8 @@ package struct Rubric: Codable, Sendable {
     package let requirements: [Requirement]
     /// The tests that MIT's tester has too.
     package let mitTests: [String]
-    /// The tests whose points in the standard profile differ from those in their source.
-    package let standardPoints: [String: Int]
-    /// The tests that only the standard profile has.
-    package let standardOnly: [String]
-    /// The numbers of the advisory requirements, which some published design violates. From the second revision on, a
-    /// violation is only a warning in the standard profile, and in the mit profile unless MIT's tester checks it.
+    /// The numbers of the advisory requirements, which some published design violates. A violation is only a
+    /// warning in the standard profile, and in the mit profile unless MIT's tester checks it.
     package let advice: [String]
     /// What tests must see, by the label of their part, such as `3B`. An entry with a test's name overrides its part's.
     private let work: [String: Work?]
@@ -19,15 +15,13 @@ package struct Rubric: Codable, Sendable {
 
     package init(
         lab: String, buildsOn: [Rubric], requirements: [Requirement], mitTests: [String] = [],
-        standardPoints: [String: Int] = [:], standardOnly: [String] = [], advice: [String] = [],
+        advice: [String] = [],
         work: [String: Work?] = [:]
     ) {
         self.lab = lab
         self.buildsOn = buildsOn
         self.requirements = requirements
         self.mitTests = mitTests
-        self.standardPoints = standardPoints
-        self.standardOnly = standardOnly
         self.advice = advice
         self.work = work
     }
@@ -51,17 +45,11 @@ package struct Rubric: Codable, Sendable {
         position(of: test) != nil && mitTests.contains(where: test.matches)
     }
 
-    /// What a test is worth. A test that the rubric does not list is worth the same in every profile.
+    /// What a test is worth. Every profile has the tests that the rubric does not list.
     /// - Parameter declared: the points in its source.
     /// - Returns: nil if the profile does not have the test.
     package func points(of test: TestName, declared: Int, in profile: Profile) -> Int? {
-        guard profile.has(part: test.coursePart), !test.isExtra(outside: profile) else { return nil }
-        guard position(of: test) != nil else { return declared }
-        return switch profile.name {
-        case .mit: isMITs(test) ? declared : nil
-        case .standard: standardPoints.first { test.matches($0.key) }?.value ?? declared
-        case .strict: standardOnly.contains(where: test.matches) ? nil : declared
-        }
+        profile == .mit && position(of: test) != nil && !isMITs(test) ? nil : declared
     }
 
     /// The requirement to cite when a test has this kind of failure. A requirement that lists the test is preferred to

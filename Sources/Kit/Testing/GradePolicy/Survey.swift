@@ -5,7 +5,7 @@ package struct SurveyLine: Codable, Sendable {
 
     /// `Target.Class/method`.
     package let test: String
-    /// The test's points, keyed by profile label. A name without a version stands for the newest version.
+    /// The test's points, for each profile that has the test.
     package let points: [String: Int]
     package let isMITs: Bool
     /// The requirements that the test checks. Only the line of a lab's first test includes them.
@@ -26,13 +26,9 @@ package struct SurveyLine: Codable, Sendable {
 
     /// The test's points in a course; nil if the course or the profile excludes the test.
     package func points(in course: Course, profile: Profile) -> Int? {
-        course.points(of: TestName(test), usually: points[profile.label])
+        course.points(of: TestName(test), usually: points[profile.rawValue])
     }
 
-    /// Whether this is an extra test of one of the course's parts, and the course has not switched it off.
-    package func isExtra(in course: Course) -> Bool {
-        TestName.isExtra(test) && course.points(of: TestName(test), usually: 0) != nil
-    }
 }
 
 /// A bound that a run enforced. The graders append these to the file that `LAB_AUDIT` names.

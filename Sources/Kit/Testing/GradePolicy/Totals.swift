@@ -66,38 +66,41 @@ package struct Totals: Sendable {
     package let losses: [String]
     /// The part of `consequences` that says what harm the precursors led to.
     package let harm: [String]
-    /// Explains the tests' points: what the precursors led to and, from version 5 on, where each point was lost.
+    /// Explains the tests' points: what the precursors led to, and where each point was lost.
     package let consequences: [String]
     /// Says that the score is provisional, if seeds that have not run could change it.
     package let reservation: String?
 
     /// - Parameters:
     ///   - safetyCap: a percentage. Only the standard profile applies it.
+    ///   - capsAllParts: see `StoredProfile.capsAllParts`.
     ///   - scales: the point total for each part that is scaled. Scaling happens before the cap.
-    package init(_ items: [Item], profile: Profile, safetyCap: Int, scales: [String: Int] = [:]) {
+    package init(
+        _ items: [Item], profile: Profile, safetyCap: Int, capsAllParts: Bool = false, scales: [String: Int] = [:]
+    ) {
         parts = Dictionary(grouping: items, by: \.part).sorted { $0.key < $1.key }.map { Sum($0.key, $0.value) }
         // A part that is worth nothing, such as a warm-up, does not count towards the total.
         let graded = Set(items.filter { $0.worth > 0 }.map(\.part))
         total = Sum("all", items.filter { graded.isEmpty || graded.contains($0.part) })
-        losses = profile.revision.itemisesLosses ? Self.losses(in: items) : []
+        losses = capsAllParts ? [] : Self.losses(in: items)
         harm = Self.harm(in: items)
         consequences = harm + Self.harmless(in: items) + losses
         let unsafeLabs: Set<String> = Set(items.filter(\.isUnsafe).map { Self.lab(of: $0.part) })
         // Another seed can change the points of a test that has lost none, or reveal the violation that caps its lab.
         let undecided: Int = items.count {
             $0.isCutShort
-                && (!$0.hasLostRun || profile.name == .standard && !unsafeLabs.contains(Self.lab(of: $0.part)))
+                && (!$0.hasLostRun || profile == .standard && !unsafeLabs.contains(Self.lab(of: $0.part)))
         }
         reservation =
             undecided == 0
             ? nil : "This score is provisional: \(counted(undecided, "test")) skipped seeds that could change it."
         let mits = items.filter(\.isMITs)
-        mit = profile.name == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
+        mit = profile == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
         for index in parts.indices { if let worth = scales[parts[index].name] { scale(index, to: worth) } }
-        guard profile.name == .standard else { return }
+        guard profile == .standard else { return }
         let unsafeParts: Set<String> = Set(items.filter(\.isUnsafe).map(\.part))
         for lab in unsafeLabs.sorted() {
-            cap(lab, at: safetyCap, firstFrom: profile.revision.itemisesLosses ? unsafeParts : nil)
+            cap(lab, at: safetyCap, firstFrom: capsAllParts ? nil : unsafeParts)
         }
     }
 

@@ -49,5 +49,5 @@ final class InvariantObserver: LifecycleObserver, StepObserver {
     deinit { cluster?.invariants = [] }
 
     func serverDidStart(_ server: Int, isRestart: Bool) { cluster?.checkInvariants(after: numbers[server]) }
-    func serverDidStep(_ server: Int, isIsolated: Bool) { cluster?.checkInvariants(after: numbers[server]) }
+    func serverDidStep(_ server: Int) { cluster?.checkInvariants(after: numbers[server]) }
 }

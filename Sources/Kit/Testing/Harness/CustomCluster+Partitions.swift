@@ -7,7 +7,7 @@ extension CustomCluster {
         guard world.accepts(sides.count > 1, "name at least two sides, or use isolate(_:)."),
             world.reduction == nil || !world.leavesOut("partitions")
         else { return }
-        let earlier: String = world.revision.showsEarlierCuts ? earlierCuts(within: groups) : ""
+        let earlier: String = earlierCuts(within: groups)
         recordLinks("partition " + sides.map { $0.joined(separator: ", ") }.joined(separator: " | ") + earlier)
         let all: [Int] = groups.flatMap(\.self)
         for machine in all {

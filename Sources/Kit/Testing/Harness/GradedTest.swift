@@ -56,11 +56,11 @@ struct GradedTest {
             let series: Series = runs().series
             ExperimentBench.serve { $0.isMeasured ? Meter.run($0, against: cluster) : series.run($0) }
         case .capture(let request): if isShared { RunCapture.send(request, of: runs().series, test: name) }
-        case .worker: if points != nil || TestName.isExtra(name) { runs().work() }
+        case .worker: if points != nil { runs().work() }
         case .grading:
             guard points != nil || runsWithoutPoints() else { return .leftOut(reason: "it is not in \(excluder)") }
             let pinned: [(pin: Pin, runner: SeedRunner)] = (environment.isOneRun ? [] : pins).map {
-                ($0, runs(in: $0.saved?.run.profile(insteadOf: environment.profile) ?? environment.profile))
+                ($0, runs(in: $0.saved?.run.profile ?? environment.profile))
             }
             return grade(runs(), after: pinned)
         }
@@ -84,12 +84,13 @@ struct GradedTest {
         TestName.isOwn(name) ? 0 : environment.course.points(of: TestName(name), usually: pointsInProfile)
     }
 
-    private var excluder: String { pointsInProfile == nil ? "the profile \(environment.profile.label)" : "the course" }
+    private var excluder: String {
+        pointsInProfile == nil ? "the profile \(environment.profile.rawValue)" : "the course"
+    }
 
     /// Whether to run a test that is left out. It runs only if it was picked by name.
     private func runsWithoutPoints() -> Bool {
         Self.prepare()
-        if TestName.isExtra(name) { return !ExtraTests.isDropped(name) }
         if environment.replay != nil || environment.isGradingSubmission || SelectedTests.isPickedByUser(name) {
             return true
         }

@@ -57,7 +57,7 @@ open class LabTestCase: XCTestCase {
                     throw omission
                 }
             }
-            TestListing.answerIfAsked
+            TestListing.checkIfAsked
             StepSelection.apply()
             StepOrder.add(self)
             XCTestOutput.install
@@ -87,16 +87,10 @@ open class LabTestCase: XCTestCase {
 
         private func runOnce() { if testRun == nil { super.run() } }
 
-        /// Drops an extra test that nobody has asked for. XCTest would print and count a skipped one.
-        open override func perform(_ run: XCTestRun) {
-            guard ExtraTests.isDropped(testName) else { return super.perform(run) }
-            // After a crash, this process may have no other test, but must still print the score.
-            if CrashNote.inherited != nil, !LabEnvironment.current.isWorker { GradedTest.prepare() }
-        }
     #endif
 
-    /// Names the safety requirements that a hidden test is about. Call it before the scenario. From version 5 on, a
-    /// violation of them costs the test's points even if no harm follows.
+    /// Names the safety requirements that a hidden test is about. Call it before the scenario. A violation of them
+    /// costs the test's points even if no harm follows.
     /// - Parameter requirements: numbers from the lab's page, such as `2A.2`.
     public func isAbout(_ requirements: String...) { namedRequirements += requirements }
 
@@ -125,7 +119,7 @@ open class LabTestCase: XCTestCase {
             let scenario = Scenario(
                 cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
             // The strict profile's runs are frozen, so it does not retry a run that missed a `Mark`.
-            return Series(retries: LabEnvironment.current.profile.name != .strict) { _ in scenario }
+            return Series(retries: LabEnvironment.current.profile != .strict) { _ in scenario }
         }
     }
 

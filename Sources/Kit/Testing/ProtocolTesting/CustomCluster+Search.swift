@@ -76,8 +76,7 @@ extension CustomCluster {
         let clients: ClientPool<Client> = ClientPool(of: dice.pick(2, 3, 6), for: adversary, make: newClient) {
             ($0.node.platform as? SimulatedPlatform)?.machine.number ?? MachineNames.tester
         }
-        let isBounded: Bool = world.revision.aimsCustomSearches
-        clients.limit = limit ?? (isBounded ? Self.usualClients : .max)
+        clients.limit = limit ?? Self.usualClients
         let unread: UnreadWrites = UnreadWrites()
         let readShare: Double = dice.pick(0.3, 0.5, 0.7)
         try await adversary.run { [world] server, kind in
@@ -88,7 +87,7 @@ extension CustomCluster {
             clients.start(at: server, isUrgent: kind != .any) { client in
                 try await operation.run(on: client)
                 unread.count = reads ? 0 : unread.count + 1
-                if isBounded, unread.count >= Self.mostUnreadWrites, let check, !world.leavesOut("reads") {
+                if unread.count >= Self.mostUnreadWrites, let check, !world.leavesOut("reads") {
                     try await check.run(on: client)
                     unread.count = 0
                 }

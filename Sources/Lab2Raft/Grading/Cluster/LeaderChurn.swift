@@ -103,7 +103,7 @@ package final class LeaderChurn: @unchecked Sendable {
         network.review { _ in .lost }
         excludedLeader = rival
         // With long timeouts, a voter may ignore candidates for seconds, and an old leader steps down as late.
-        return try await elect(candidate, patience: world.revision.waitsForRivals ? .seconds(8) : nil)
+        return try await elect(candidate, patience: .seconds(8))
     }
 
     /// Lets a leader reach all servers except its rival, for a heartbeat and a few round trips.
@@ -111,7 +111,6 @@ package final class LeaderChurn: @unchecked Sendable {
         let followers: [Int] = servers.filter { $0 != leader && $0 != rival }
         let links: Links = Links(hub: leader, receivers: followers, responders: followers)
         try await lead(links, rounds: 18) { _ in }
-        guard world.revision.waitsForRivals else { return }
         // Some leaders retry only with their next heartbeat. The last rounds bring back the followers' replies.
         var remaining: Int = 4
         for _ in 0..<200 {

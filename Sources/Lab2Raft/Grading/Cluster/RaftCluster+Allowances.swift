@@ -2,8 +2,8 @@ import Harness
 import LabKit
 import Simulation
 
-// Allowances for published Raft designs that are slower or send more messages than MIT's tester permits. From the
-// second revision on, such a design violates only an advisory requirement, and the test continues with a looser limit.
+// Allowances for published Raft designs that are slower or send more messages than MIT's tester permits. Such a
+// design violates only an advisory requirement, and the test continues with a looser limit.
 
 extension RaftCluster {
     /// The extra time that a test allows for a slower published design.
@@ -18,7 +18,6 @@ extension RaftCluster {
     /// term, so without PreVote the server that can win must happen to time out first.
     /// - Parameter term: `lastSeenTerm` when the wait began.
     package func excusesSlowElection(among servers: [Int], sinceTerm term: Int) throws -> Bool {
-        guard world.revision.excusesOutdatedCandidates else { return false }
         let states = servers.filter(isConnected).map(rules.lastSeen)
         let terms = (states.map(\.term).max() ?? 0) &- term
         guard terms >= 2, !states.contains(where: { $0.role == .leader }),
@@ -52,9 +51,9 @@ extension RaftCluster {
 
     /// The paper and hashicorp/raft decrement `nextIndex`, which takes a round trip for each entry.
     private func excusesSlowRepair() throws -> Bool {
-        guard world.revision.excusesRepairByOneEntry, let cluster = rules.monitor?.cluster else { return false }
+        guard let cluster = rules.monitor?.cluster else { return false }
         let entries = cluster.longestRepair(
-            among: connectedServers, includesOwnTerm: world.revision.excusesRepairOfOwnEntries)
+            among: connectedServers)
         guard entries > 10 else { return false }
         try world.report(
             LabFailure(
@@ -81,7 +80,7 @@ extension RaftCluster {
         let heartbeats = Int(duration / .milliseconds(100)) + 1
         // A message that arrives twice is answered twice.
         let limit = 4 * (commands + heartbeats) * (size - 1) * (conditions.duplication > 0 ? 2 : 1)
-        guard world.revision.excusesRPCsForEachCommand, count > bound, count <= limit else { return false }
+        guard count > bound, count <= limit else { return false }
         try world.report(
             LabFailure(
                 .tooManyRPCs, nodes: connectedServers,

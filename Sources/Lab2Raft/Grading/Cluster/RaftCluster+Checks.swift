@@ -132,7 +132,7 @@ extension RaftCluster {
     ///   - count: how many intervals to measure.
     ///   - limit: the longest time to watch.
     /// - Returns: the intervals.
-    public func waitsBeforeElections(
+    package func waitsBeforeElections(
         of server: Int, count: Int, within limit: Duration
     ) async throws -> [Duration] {
         var terms: [VirtualTime] = []
@@ -163,7 +163,7 @@ extension RaftCluster {
     }
 
     /// Waits up to one second until `receiver` starts to handle the next request from `sender`.
-    public func waitForRequest(from sender: Int, to receiver: Int) async throws {
+    package func waitForRequest(from sender: Int, to receiver: Int) async throws {
         let last = rules.lastHeard(by: receiver, from: sender)
         try await world.wait(within: .seconds(1), lookingEvery: .milliseconds(1)) {
             rules.lastHeard(by: receiver, from: sender) != last

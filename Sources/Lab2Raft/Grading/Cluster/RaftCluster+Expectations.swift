@@ -29,7 +29,7 @@ extension RaftCluster {
 
     /// Checks that no server has applied an index, unless it holds a no-op or a later leader committed it.
     /// - Parameter reason: why it can't be committed, to end the sentence "it can't be committed, because …".
-    public func expectNothingCommitted(at index: Int, because reason: String) throws {
+    package func expectNothingCommitted(at index: Int, because reason: String) throws {
         let count = committedCount(at: index)
         guard count > 0, rules.monitor?.isCommittedUnasked(index) != true else { return }
         throw LabFailure(
@@ -44,7 +44,7 @@ extension RaftCluster {
     }
 
     /// Checks that a server accepts a command as the leader, at an index in the range.
-    public func expectAccepted(_ command: String, by server: Int, at indexes: ClosedRange<Int>) throws {
+    package func expectAccepted(_ command: String, by server: Int, at indexes: ClosedRange<Int>) throws {
         _ = try acceptedIndex(of: command, by: server, expecting: indexes)
     }
 
@@ -77,7 +77,7 @@ extension RaftCluster {
     ///   - submission: the result of `start`.
     ///   - first: the result for the first command of the series.
     ///   - number: how many commands after the first this one came.
-    public func expectNext(_ submission: Submission, after first: Submission, number: Int, from server: Int) throws {
+    package func expectNext(_ submission: Submission, after first: Submission, number: Int, from server: Int) throws {
         let next: Int = try ReportedNumber(first.index, as: "index", from: "S\(server)'s start()").adding(number)
         guard submission.index != next else { return }
         let failure = LabFailure(
@@ -97,7 +97,7 @@ extension RaftCluster {
     ///   - commands: the commands.
     ///   - log: all applied commands.
     ///   - reason: why each of them must be there, to follow "though".
-    public func expectAll(_ commands: [String], in log: Set<String>, seenBy reason: String) throws {
+    package func expectAll(_ commands: [String], in log: Set<String>, seenBy reason: String) throws {
         guard let lost = commands.first(where: { !log.contains($0) }) else { return }
         throw LabFailure(
             .lostCommand, nodes: connectedServers, section: "5.4",
@@ -114,7 +114,7 @@ extension RaftCluster {
     ///   - bound: the least number that must have been applied.
     ///   - count: how many were submitted.
     ///   - duration: the time over which they were submitted.
-    public func expectProgress(to bound: Int, of count: Int, in duration: Duration) throws {
+    package func expectProgress(to bound: Int, of count: Int, in duration: Duration) throws {
         world.enforces(duration, .tooSlow)
         guard lastApplied < bound else { return }
         try world.report(
@@ -133,7 +133,7 @@ extension RaftCluster {
 
     /// Checks that every server soon applies an index that some server has already applied.
     /// - Throws: `tooSlow` after the limit, and `noAgreement` after another 30 seconds.
-    public func expectAppliedEverywhere(upTo index: Int, within limit: Duration) async throws {
+    package func expectAppliedEverywhere(upTo index: Int, within limit: Duration) async throws {
         func failure(_ kind: LabFailure.Kind, after time: Duration) -> LabFailure {
             LabFailure(
                 kind, nodes: connectedServers, index: index, section: "5.3",
@@ -161,7 +161,7 @@ extension RaftCluster {
     // MARK: - Terms
 
     /// Checks that a server has stepped down, because the leader of a newer term can reach it.
-    public func expectFollower(_ server: Int, of leader: Int) throws {
+    package func expectFollower(_ server: Int, of leader: Int) throws {
         world.enforces(electionTimeout, .staleLeader)
         guard let status = status(of: server), status.isLeader else { return }
         if rules.areChecked, world.now - (rules.lastHeard(by: server, from: leader) ?? .zero) > .milliseconds(500) {
@@ -209,7 +209,7 @@ extension RaftCluster {
     }
 
     /// Checks that all new servers start in term 0, or in that of the entries with which they begin.
-    public func expectFirstBoot() throws {
+    package func expectFirstBoot() throws {
         for server in 0..<size {
             guard let status = status(of: server), status.term != 0, status.term != inspect(server)?.lastTerm else {
                 continue
@@ -223,7 +223,7 @@ extension RaftCluster {
     }
 
     /// Checks that a leader's term is at least 1.
-    public func expectFirstTerm(_ term: Int, of leader: Int) throws {
+    package func expectFirstTerm(_ term: Int, of leader: Int) throws {
         guard term < 1 else { return }
         throw LabFailure(
             .termsDisagree, nodes: [leader], term: term, section: "Figure 2",
@@ -235,7 +235,7 @@ extension RaftCluster {
     /// - Parameters:
     ///   - fault: the harmless fault, if any, to end the sentence "though nothing failed".
     ///   - question: what the student should check.
-    public func expectSameTerm(
+    package func expectSameTerm(
         _ term: Int, as later: Int, though fault: String = "",
         question: String = "Are heartbeats sent often enough, and does each one reset the election timer?"
     ) throws {
@@ -255,7 +255,7 @@ extension RaftCluster {
     }
 
     /// Checks that a leader still leads its term, despite late messages from a candidate of the same term.
-    public func expectStillLeading(_ leader: Int, inTerm term: Int, despite rival: Int) throws {
+    package func expectStillLeading(_ leader: Int, inTerm term: Int, despite rival: Int) throws {
         guard let status = status(of: leader), !status.isLeader || status.term != term else { return }
         try world.report(
             LabFailure(
@@ -272,7 +272,7 @@ extension RaftCluster {
 
     /// Checks that the intervals between a server's elections are not all the same.
     /// - Parameter waits: the intervals.
-    public func expectDifferent(_ waits: [Duration], of server: Int) throws {
+    package func expectDifferent(_ waits: [Duration], of server: Int) throws {
         world.enforces(.seconds(12), .noLeader)
         world.enforces(.milliseconds(5), .unsuitableTimeout)
         guard let shortest = waits.min(), let longest = waits.max() else {
@@ -300,7 +300,7 @@ extension RaftCluster {
 
     /// Checks that a candidate's timeouts are short enough to elect a leader within five seconds after two split votes.
     /// - Parameter waits: the times that it waited before its elections.
-    public func expectShort(_ waits: [Duration], of server: Int) throws {
+    package func expectShort(_ waits: [Duration], of server: Int) throws {
         let limit = Duration.milliseconds(2500)
         world.enforces(limit, .unsuitableTimeout)
         guard let longest = waits.max(), let shortest = waits.min(), longest > limit else { return }
@@ -342,7 +342,7 @@ extension RaftCluster {
     }
 
     /// The failure to throw if the term changed in every attempt of a scenario.
-    public func termKeptChanging(attempts: Int) -> LabFailure {
+    package func termKeptChanging(attempts: Int) -> LabFailure {
         LabFailure(
             .noAgreement, nodes: connectedServers, since: end(ofTerm: newestTerm - 1),
             message: """
@@ -362,7 +362,7 @@ extension RaftCluster {
     ///   - purpose: ends the sentence "the cluster used 99 RPCs to …".
     ///   - before: the traffic before the measured period; nil for the start of the run.
     ///   - question: what the student should check if there are too many.
-    public func expectRPCs(
+    package func expectRPCs(
         _ count: Int, within bounds: ClosedRange<Int>, to purpose: String, since before: Traffic? = nil,
         question: String? = nil
     ) throws {
@@ -399,7 +399,7 @@ extension RaftCluster {
     /// - Parameters:
     ///   - bounds: the fewest and the most that may be sent.
     ///   - purpose: ends the sentence "the cluster used 99 bytes of traffic to …".
-    public func expectBytes(_ count: Int, within bounds: ClosedRange<Int>, to purpose: String) throws {
+    package func expectBytes(_ count: Int, within bounds: ClosedRange<Int>, to purpose: String) throws {
         world.enforces(bounds.upperBound, "bytes", .tooManyBytes)
         if bounds.lowerBound > 0 { world.enforces(bounds.lowerBound, "bytes", .tooFewBytes) }
         if count < bounds.lowerBound {
@@ -429,10 +429,10 @@ extension RaftCluster {
     // MARK: - Helpers
 
     /// Whether some running server is not in this term.
-    public func hasTermOther(than term: Int) -> Bool {
+    package func hasTermOther(than term: Int) -> Bool {
         (0..<size).contains { server in status(of: server).map { $0.term != term } ?? false }
     }
 
     /// A command that consists of `length` random letters and digits.
-    public func randomCommand(length: Int) -> String { world.randomWord(length: length) }
+    package func randomCommand(length: Int) -> String { world.randomWord(length: length) }
 }

@@ -37,15 +37,14 @@ extension RaftCluster {
         guard count > bound, count - excess <= bound else {
             return try expectBytes(count, within: 0...bound, to: purpose)
         }
-        let isChargedElsewhere: Bool = world.revision.attributesBytesToHeartbeats
         try world.report(
             LabFailure(
-                isChargedElsewhere ? .tooManyRPCs : .tooManyBytes, nodes: connectedServers, section: "5.2",
+                .tooManyRPCs, nodes: connectedServers, section: "5.2",
                 message: """
                     the cluster used \(count) bytes of traffic to \(purpose), but only \(bound) are allowed. An idle \
                     leader sent each follower about \(idle.heartbeatRate) requests a second, which explains the excess.
                     """,
                 question: "Does the leader send each follower at most ten heartbeats a second?"
-            ).citing(isChargedElsewhere ? "2A.14" : nil))
+            ).citing("2A.14"))
     }
 }

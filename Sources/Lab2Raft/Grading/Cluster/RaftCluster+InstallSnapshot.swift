@@ -71,7 +71,7 @@ final class StepWatch: StepObserver {
 
     init(didStep: @escaping (_ server: Int) -> Void) { self.didStep = didStep }
 
-    func serverDidStep(_ server: Int, isIsolated: Bool) {
-        if isIsolated { didStep(server) }
+    func serverDidStep(_ server: Int) {
+        didStep(server)
     }
 }

@@ -25,13 +25,13 @@ extension RaftCluster {
     }
 
     /// Whether a server is running and connected.
-    public func isConnected(_ server: Int) -> Bool { isRunning(server) && connected[server] }
+    package func isConnected(_ server: Int) -> Bool { isRunning(server) && connected[server] }
 
     /// The servers that are connected.
-    public var connectedServers: [Int] { (0..<size).filter { isConnected($0) } }
+    package var connectedServers: [Int] { (0..<size).filter { isConnected($0) } }
 
     /// How many servers are connected.
-    public var connectedCount: Int { connectedServers.count }
+    package var connectedCount: Int { connectedServers.count }
 
     /// Partitions the network until `heal()`, regardless of later crashes, restarts and connections. A server on no
     /// side is isolated, and a server on two sides can communicate with both.
@@ -104,7 +104,7 @@ extension RaftCluster {
     public var traffic: Traffic { world.network.traffic }
 
     /// The bytes that crossed the network so far.
-    public var bytesSent: Int { world.network.traffic.bytes }
+    package var bytesSent: Int { world.network.traffic.bytes }
 }
 
 // Nested in `RaftCluster`, this type would be generic, and its metadata would be looked up at every step.

@@ -3,7 +3,7 @@ import Harness
 extension RaftCluster {
     /// Checks that the next leader among these servers sends its first heartbeats to the others at once.
     /// - Throws: `tooSlow`.
-    public func expectHeartbeatsAtOnce(among servers: [Int]) async throws {
+    package func expectHeartbeatsAtOnce(among servers: [Int]) async throws {
         let election = world.mark("a new leader is elected and its first heartbeats are due")
         let poll = Duration.milliseconds(1)
         guard let leader = try await waitForLeader(among: servers, within: .seconds(5), lookingEvery: poll),
@@ -40,10 +40,10 @@ extension RaftCluster {
     /// commands at the same instant. The check ends if the leader steps down.
     /// - Parameter fault: the fault that affects one follower's replies, to follow "meanwhile"; nil if there is none.
     /// - Throws: `tooSlow`.
-    public func expectCommits(
+    package func expectCommits(
         ofRounds count: Int, by leader: Int, within limit: Duration, while fault: String? = nil
     ) async throws {
-        let isTimed: Mark? = world.mark("one leader accepts all rounds of timed commands", from: .sixth)
+        let isTimed: Mark = world.mark("one leader accepts all rounds of timed commands")
         world.enforces(limit, .tooSlow)
         let start = world.now
         var promptRounds: Int = 0
@@ -51,7 +51,7 @@ extension RaftCluster {
             let (began, calls): (VirtualTime, Int) = (world.now, callsMade(by: leader))
             let submissions = (0...round % 3).map { submit("round \(round), number \($0)", to: leader) }
             guard let last = submissions.last ?? nil, last.isLeader else { return }
-            isTimed?.reach(if: round == count - 1)
+            isTimed.reach(if: round == count - 1)
             while inspect(leader)?.commitIndex ?? 0 < last.index {
                 guard world.now - start <= limit else {
                     return try reportNotSentAtOnce(
@@ -66,12 +66,12 @@ extension RaftCluster {
     /// Checks that a leader commits a burst of commands without stalling. It may send them in batches of any size. The
     /// check ends if the leader steps down.
     /// - Throws: `tooSlow`.
-    public func expectNoRests(inBurstOf count: Int, to leader: Int) async throws {
-        let burst: Mark? = world.mark("a leader accepts a burst of commands", from: .sixth)
+    package func expectNoRests(inBurstOf count: Int, to leader: Int) async throws {
+        let burst: Mark = world.mark("a leader accepts a burst of commands")
         guard let last = (0..<count).map({ submit("burst, \($0)", to: leader) }).last ?? nil, last.isLeader else {
             return
         }
-        burst?.reach()
+        burst.reach()
         // The limit accepts a leader that polls every 50 ms, but not one that waits 100 ms for its next heartbeat.
         let rest = Duration.milliseconds(80)
         world.enforces(rest, .tooSlow)

@@ -23,7 +23,7 @@ extension RaftCluster {
             return Setup(servers: isTiny ? random.pick(1, 2) : random.pick(3, 3, 3, 4, 5, 5, 5, 5, 7), stage: stage)
         } attack: { cluster in
             var model = FaultModel(.log, crashes: stage == .persistence)
-            model.hasRivals = cluster.world.revision.searchesWithRivals && !hasSnapshots
+            model.hasRivals = !hasSnapshots
             let adversary = Adversary(against: [cluster.target], within: model, in: cluster.world)
             if hasSnapshots { cluster.snapshotInterval = adversary.dice.pick(1, 2, 3, 5, 10) }
             let submit = cluster.randomCommands(adversary.dice)
@@ -105,7 +105,7 @@ extension RaftCluster {
         let hasSlowServices = dice.chance(0.4)
         var oddLengths = dice.chance(0.12) ? dice.sample(4, of: [0, 0, 0, 20_000, 40_000, 70_000]) : []
         var flood = dice.chance(0.04) ? dice.pick(80, 150, 1200) : 0
-        if flood > 150, world.revision.floodsWithShortCommands { oddLengths = [] }
+        if flood > 150 { oddLengths = [] }
         var number = 0
         return { [unowned self] server in
             if hasSlowServices, dice.chance(0.3) {

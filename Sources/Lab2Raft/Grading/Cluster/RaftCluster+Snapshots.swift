@@ -2,7 +2,7 @@ import Harness
 import LabKit
 
 /// The fault that makes a server fall behind, so that it needs a snapshot.
-public enum SnapshotVictims: Sendable {
+package enum SnapshotVictims: Sendable {
     /// No server falls behind.
     case none
     /// The server is disconnected.
@@ -20,7 +20,7 @@ extension RaftCluster {
     /// - Parameters:
     ///   - victims: how that server fails.
     ///   - rounds: how many rounds (MIT: 30).
-    public func runWithSnapshots(victims: SnapshotVictims, rounds: Int = 30) async throws {
+    package func runWithSnapshots(victims: SnapshotVictims, rounds: Int = 30) async throws {
         snapshotInterval = 10
         try await agree(on: "the first", servers: size, retry: true)
         var leader = try await checkOneLeader()
@@ -81,7 +81,7 @@ extension RaftCluster {
     ///   - bound: the limit in bytes.
     ///   - question: what the student should check first if it is exceeded.
     /// - Throws: `stateTooLarge`.
-    public func expectLogs(atMost bound: Int, question: String = "") throws {
+    package func expectLogs(atMost bound: Int, question: String = "") throws {
         for server in 0..<size {
             let count = raftStateSize(of: server)
             guard count > bound else { continue }
@@ -155,7 +155,8 @@ extension RaftCluster {
 
     /// Checks that a server applies everything up to an index in time, without any new command.
     /// - Parameter event: ends the sentence "within 4 s after".
-    public func expectApplied(upTo index: Int, on server: Int, within limit: Duration, after event: String) async throws
+    package func expectApplied(upTo index: Int, on server: Int, within limit: Duration, after event: String)
+        async throws
     {
         guard try await !world.wait(within: limit, until: { lastApplied(on: server) >= index }) else { return }
         throw notApplied(.noAgreement, upTo: index, on: server, within: limit, after: event)
@@ -196,7 +197,7 @@ private final class SnapshotWatch: StepObserver {
         self.didSave = didSave
     }
 
-    func serverDidStep(_ server: Int, isIsolated: Bool) {
+    func serverDidStep(_ server: Int) {
         if let bytes = disks[server].takeNewSnapshot() { didSave(server, bytes) }
     }
 }

@@ -61,7 +61,7 @@ extension RaftCluster {
             splitVotes(among: servers, since: start) > 0
         else { return nil }
         let isSlow: Bool = delay > world.faults.latency.upperBound
-        guard isSlow || world.revision.adaptsToDesigns && mayTimeoutsBeRandom(among: servers, since: start) else {
+        guard isSlow || mayTimeoutsBeRandom(among: servers, since: start) else {
             return nil
         }
         let cause: String = isSlow ? "on a slow network" : "by what may be bad luck"

@@ -3,13 +3,12 @@ import LabKit
 
 extension RaftCluster {
     /// Leaves the only server that can win several terms behind its voters, and checks that it is elected. It needs
-    /// five servers, and no crash. Versions 1 to 6 omit it.
+    /// five servers, and no crash.
     ///
     /// With PreVote, only a won election begins a term, and its winner may append a no-op. So three leaders are elected
     /// in turn, and each is cut off before its first request arrives.
     /// - Throws: `noLeader`.
     package func expectElectionFromSeveralTermsBehind() async throws {
-        guard world.revision.leavesServerTermsBehind else { return }
         let isBehind: Mark = world.mark("the longest log is several terms behind")
         try await agree(on: "before the terms diverge", servers: size, retry: true)
         var leader: Int = try await checkOneLeader()

@@ -37,7 +37,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     package typealias Maker = (Node, [Peer], _ me: Int, @escaping Apply) -> Server
 
     /// The time that MIT's tests allow for one election. Scenarios use it as the unit of their pauses.
-    public let electionTimeout = Duration.seconds(1)
+    package let electionTimeout = Duration.seconds(1)
 
     /// The simulated run, with its network, clock and randomness.
     public let world: World
@@ -152,7 +152,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     public func setClockRate(_ rate: Double, of server: Int) { group.setClockRate(rate, of: server) }
 
     /// The servers that are running.
-    public var runningServers: [Int] { group.runningServers }
+    package var runningServers: [Int] { group.runningServers }
 
     /// Whether a server is running.
     public func isRunning(_ server: Int) -> Bool { has(server) && group.isRunning(server) }
@@ -183,7 +183,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     }
 
     /// The number of entries between two snapshots of the service (Lab 3B); nil if it takes none.
-    public var snapshotInterval: Int? {
+    package var snapshotInterval: Int? {
         didSet {
             applied.hasSnapshots = snapshotInterval != nil
             if oldValue == nil, snapshotInterval != nil { checkSnapshots() }
@@ -198,7 +198,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     }
 
     /// Sets how long a server's service takes for each entry; nil lets the seed decide.
-    public func setServicePause(_ pause: Duration?, of server: Int) {
+    package func setServicePause(_ pause: Duration?, of server: Int) {
         servicePauses[server] = pause
     }
 
@@ -314,7 +314,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     public var lastApplied: Int { applied.lastIndex }
 
     /// How many entries are known to be committed, according to the servers' reports.
-    public var commitCount: Int { rules.commitCount }
+    package var commitCount: Int { rules.commitCount }
 
     /// Lets virtual time pass.
     public func sleep(for duration: Duration) async throws {
@@ -325,7 +325,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     public func random(below bound: Int) -> Int { world.random(below: bound) }
 
     /// True with the given probability, from 0 (never) to 1 (always), drawn from the test's own random sequence.
-    public func chance(_ probability: Double) -> Bool {
+    package func chance(_ probability: Double) -> Bool {
         world.random.chance(probability)
     }
 }

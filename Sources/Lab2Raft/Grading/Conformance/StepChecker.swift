@@ -199,7 +199,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
         if state.term != old.term { server.term = TermObserver(of: id, in: state, group: group) }
     }
 
-    func serverDidStep(_ id: Int, isIsolated: Bool) {
+    func serverDidStep(_ id: Int) {
         guard earlyEnd == nil, let server = servers[id] else { return }
         if server.timers.isPaused {
             server.timers = TimerObserver(of: id, in: group)

@@ -21,7 +21,7 @@ public struct ClientLoad: Sendable {
     ///
     /// MIT's clients never rest. But bugs are exposed by overlapping operations, not by the number of operations, and
     /// every operation costs real time to simulate.
-    public var burst = (busy: Duration.milliseconds(200), resting: Duration.milliseconds(800))
+    package var burst = (busy: Duration.milliseconds(200), resting: Duration.milliseconds(800))
 
     /// - Parameters:
     ///   - clients: the number of clients.

@@ -16,7 +16,7 @@ extension KVCluster {
     /// Uses unusual strings as keys and values in puts and appends, and checks the values before and after all servers
     /// restart.
     /// - Throws: `wrongValue`.
-    public func expectAnyText() async throws {
+    package func expectAnyText() async throws {
         let client = makeClient()
         var values: [String] = []
         for (place, key) in texts.enumerated() {

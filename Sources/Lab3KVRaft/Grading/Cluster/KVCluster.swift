@@ -72,7 +72,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
 
     /// Biases the scheduler so that a server's newest ready task usually runs before its older ones.
     package func letTasksOvertake() {
-        if world.revision.letsTasksOvertake { world.simulator.favourNewestJobs() }
+        world.simulator.favourNewestJobs()
     }
 
     // MARK: - Clients
@@ -97,7 +97,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
     }
 
     /// Sets the latency of a client's requests to every server; nil restores the usual latency.
-    public func setTravelTime(_ time: Duration?, of client: KVClient<Clerk>) {
+    package func setTravelTime(_ time: Duration?, of client: KVClient<Clerk>) {
         let number = client.machineNumber
         for server in 0..<size { world.network.setLatency(time.map { .constant($0) }, from: number, to: server) }
     }

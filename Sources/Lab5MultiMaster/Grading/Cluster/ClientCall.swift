@@ -14,7 +14,7 @@ public final class ClientCall: @unchecked Sendable {
     /// The time at which the call returned, or nil if it has not.
     public private(set) var end: VirtualTime?
     /// The time at which this replica first applied the write, or nil if it has not.
-    public internal(set) var applied: VirtualTime?
+    package internal(set) var applied: VirtualTime?
     /// The value that a read returned.
     public private(set) var value: String?
 
@@ -25,7 +25,7 @@ public final class ClientCall: @unchecked Sendable {
     }
 
     /// Whether the call has returned.
-    public var isOver: Bool { end != nil }
+    package var isOver: Bool { end != nil }
 
     func end(_ value: String?, at time: VirtualTime) {
         self.value = value

@@ -38,7 +38,7 @@ extension MultiMasterCluster {
     /// Cuts off a replica, and cancels a write and a read there. No other replica knows of the write's slot, so the
     /// replica must finish it when it reconnects. Otherwise no read there can return.
     /// - Throws: `tooSlow` or `notSettled`.
-    public func giveUp(at replica: Int) async throws {
+    package func giveUp(at replica: Int) async throws {
         guard let running = replicas.running[replica] else { return }
         setLinks(of: replica, areUp: false)
         let write = Write(id: RequestID(client: 99, sequence: 1), key: "given up", value: ".", isAppend: true)

@@ -42,7 +42,7 @@ extension MultiMasterCluster: MessageWatcher {
     private func checkVote(
         of replica: Int, _ action: String, _ request: AcceptSlot, _ rules: MasterRules
     ) throws(LabFailure) {
-        guard world.revision.checksOriginOfVotes, let state = inspect(replica, request.slot) else { return }
+        guard let state = inspect(replica, request.slot) else { return }
         try rules.checkOrigin(
             of: state, of: replica, at: request.slot,
             seen: "when it \(action) AcceptSlot for ballot \(request.ballot.words)")
@@ -125,14 +125,13 @@ extension MultiMasterCluster: StepObserver, LifecycleObserver {
     func replica(_ replica: Int, didApply slot: Slot, _ write: Write?) {
         unseen[replica].append((slot, write))
         world.recorder?.didApply("\(slot) (\(write?.oneLine ?? "no write"))", on: replica)
-        world.simulator.lookAfterThisStep()
         if let write {
             stores[replica].apply(write)
             if let call = calls[write.id], call.replica == replica { call.applied = call.applied ?? world.now }
         }
     }
 
-    package func serverDidStep(_ server: Int, isIsolated: Bool) { checkApplied(by: server) }
+    package func serverDidStep(_ server: Int) { checkApplied(by: server) }
 
     private func checkApplied(by server: Int) {
         guard !unseen[server].isEmpty else { return }

@@ -63,7 +63,7 @@ extension MultiMasterCluster {
             guard calls.count < 8 else { return }
             let machine = replicas.running[replica]?.platform.machine
             if kind == .any ? dice.chance(reads) : kind == .read {
-                if world.revision.cancelsReads, dice.chance(0.3) {
+                if dice.chance(0.3) {
                     return read(by: replica, cancelledAfter: dice.milliseconds(in: 1...40))
                 }
                 calls.append((read(by: replica), machine))

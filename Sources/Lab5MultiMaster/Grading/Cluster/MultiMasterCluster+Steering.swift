@@ -9,7 +9,7 @@ extension MultiMasterCluster {
     /// - Parameter partners: the partner of each replica. A replica that is not listed may ask both others.
     /// - Returns: the message rules. End them to let the requests through again.
     @discardableResult
-    public func pair(_ partners: [Int: Int]) async throws -> [MessageRule] {
+    package func pair(_ partners: [Int: Int]) async throws -> [MessageRule] {
         let rules = partners.sorted { $0.key < $1.key }.map { replica, partner in
             messages.drop(.requests(AcceptSlot.self, from: [replica], to: [3 - replica - partner]))
         }
@@ -37,10 +37,10 @@ extension MultiMasterCluster {
     }
 
     /// The number of attempts on all slots. Each attempt has its own ballot.
-    public var attemptCount: Int { rules.attemptCount }
+    package var attemptCount: Int { rules.attemptCount }
 
     /// The slot of a write in its replica's own column, once an `AcceptSlot` has been sent for it.
-    public func ownSlot(of call: ClientCall) -> Slot? { slots(of: call).first { $0.column == call.replica } }
+    package func ownSlot(of call: ClientCall) -> Slot? { slots(of: call).first { $0.column == call.replica } }
 
     /// Sends `AcceptSlot` to a replica on behalf of one that is down.
     /// - Parameters:

@@ -22,14 +22,14 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
     /// The one-way delay of a message, unless the scenario changes it.
     public var latency: Duration { .milliseconds(5) }
     /// The time from a request to its reply: exactly 10 ms.
-    public var roundTrip: Duration { latency * 2 }
+    package var roundTrip: Duration { latency * 2 }
     /// The number of replicas. With more than three, two would not be a majority.
     public let size = 3
 
     /// The simulated network, clock and randomness of the run.
     public let world: World
     /// The replicas and their disks.
-    public private(set) var replicas: ReplicaGroup<Master>!
+    package private(set) var replicas: ReplicaGroup<Master>!
     var stores: [MasterStore]
     var rules = MasterRules()
     /// The slots that each replica has applied since it was last inspected.
@@ -108,7 +108,7 @@ public final class MultiMasterCluster<Master: MasterPeer>: @unchecked Sendable {
     }
 
     /// Returns a key's value in a replica's store, without performing a read.
-    public func stored(by replica: Int, at key: String = "x") -> String { stores[replica][key] }
+    package func stored(by replica: Int, at key: String = "x") -> String { stores[replica][key] }
 
     /// The slots for which a write has been proposed, sorted by column. Empty until an `AcceptSlot` is sent for it.
     public func slots(of call: ClientCall) -> [Slot] { call.write.map { rules.slots(of: $0) } ?? [] }

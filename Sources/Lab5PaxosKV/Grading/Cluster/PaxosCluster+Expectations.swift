@@ -107,7 +107,7 @@ extension PaxosCluster {
     ///   - granted: whether each acceptor granted it.
     ///   - expected: whether each acceptor should have granted it.
     /// - Throws: `wrongReply`. If a grant breaks a promise, an invariant has already reported `brokenPromise`.
-    public func expectGrants(_ granted: [Bool], _ expected: [Bool], of instance: Instance) throws {
+    package func expectGrants(_ granted: [Bool], _ expected: [Bool], of instance: Instance) throws {
         guard granted != expected else { return }
         // After a needless refusal, the later replies may be correct for the state that it left.
         if let refusal = needlessRefusals[instance] {

@@ -62,7 +62,6 @@ extension PaxosCluster: MessageWatcher {
     ) throws(LabFailure) {
         // Record the state first, so that the run's record shows a vote that fails these checks.
         stateRecord?.look(at: acceptor, instance)
-        guard world.revision.checksOriginOfVotes else { return }
         for case let vote? in [reported, inspect(acceptor, instance)?.vote] {
             try rules.checkOrigin(
                 of: vote, by: acceptor, at: instance, seen: "when it answered \(request) for ballot \(ballot.oneLine)"

@@ -25,7 +25,7 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
     /// The one-way delay of a message, unless the scenario changes it.
     public var latency: Duration { .milliseconds(5) }
     /// The time from a request to its reply: exactly 10 ms.
-    public var roundTrip: Duration { latency * 2 }
+    package var roundTrip: Duration { latency * 2 }
 
     /// The simulated network, clock and randomness of the run.
     public let world: World
@@ -119,10 +119,10 @@ public final class PaxosCluster<Server: PaxosPeer, Clerk: PaxosClerk>: @unchecke
     }
 
     /// Returns the number of bytes on a server's disk.
-    public func diskSize(of server: Int) -> Int { servers.disks[server].size(of: \.raftState) }
+    package func diskSize(of server: Int) -> Int { servers.disks[server].size(of: \.raftState) }
 
     /// Returns the number of distinct writes that are chosen in the versions of a key.
-    public func countWrites(of key: String) -> Int { Set(possiblyChosen(of: key).map(\.value.id)).count }
+    package func countWrites(of key: String) -> Int { Set(possiblyChosen(of: key).map(\.value.id)).count }
 
     // MARK: - Proposals
 

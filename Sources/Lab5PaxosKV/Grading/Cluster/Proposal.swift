@@ -10,7 +10,7 @@ public final class Proposal: @unchecked Sendable {
     /// The server that was called.
     public let server: Int
     /// Whether the call has returned.
-    public private(set) var isOver = false
+    package private(set) var isOver = false
     /// The value that the call returned.
     public private(set) var value: PaxosValue?
     /// The time at which the call returned.

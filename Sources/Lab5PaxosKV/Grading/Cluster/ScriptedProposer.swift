@@ -20,7 +20,7 @@ public final class ScriptedProposer: @unchecked Sendable {
     /// - Returns: their replies.
     /// - Throws: `wrongReply` if an acceptor does not reply.
     @discardableResult
-    public func prepare(_ ballot: Ballot, _ instance: Instance, at acceptors: [Int]) async throws -> [Promise] {
+    package func prepare(_ ballot: Ballot, _ instance: Instance, at acceptors: [Int]) async throws -> [Promise] {
         try await ask(Prepare(instance: instance, ballot: ballot), at: acceptors)
     }
 

@@ -6,7 +6,7 @@ import LabKit
 extension ReadCluster {
     /// Checks the messages, round trips and log entries that a get takes in each mode.
     /// - Throws: `tooManyRPCs`, `tooSlow` or `readInLog`.
-    public func expectCosts(of modes: [ReadMode]) async throws {
+    package func expectCosts(of modes: [ReadMode]) async throws {
         try await makeClient().put("x", "1")
         for mode in modes {
             let cost = try await measure(mode)
@@ -46,7 +46,7 @@ extension ReadCluster {
 
     /// Checks that gets which arrive during one round of confirmation share the next round.
     /// - Throws: `tooManyRPCs`, or `tooSlow` if the next round starts late or a get waits for later gets.
-    public func shareAQuestion(among count: Int, within roundTrips: Int) async throws {
+    package func shareAQuestion(among count: Int, within roundTrips: Int) async throws {
         let leader = try await settle(makeClient(), "1")
         let readers = (0..<count).map { _ in makeClient(.readIndex, nearest: leader) }
         try await each(readers) { try await $0.expect("1", at: "x") }
@@ -113,8 +113,8 @@ extension ReadCluster {
         let readers = (0..<count).map { _ in makeClient(mode, nearest: nearest) }
         // After this get, each clerk knows which server to ask.
         try await each(readers) { try await $0.get("x") }
-        let counter = world.revision.allowsRequestsAsReplies ? ReplyCounter() : nil
-        if let counter { messages.add(counter) }
+        let counter = ReplyCounter()
+        messages.add(counter)
         var costs: [ReadCost] = []
         for _ in 0..<5 {
             try await waitForQuiet()
@@ -122,13 +122,13 @@ extension ReadCluster {
             let saves = saves
             let start = world.now
             let entries = servers.inspect(leader)?.lastIndex ?? 0
-            let repliesBefore = counter?.count ?? 0
+            let repliesBefore = counter.count
             try await each(readers) { try await $0.get("x") }
             let end = world.now
             // Give the slowest server time to save an entry.
             try await sleep(for: latency)
             let requests = world.network.traffic.calls - calls
-            let replies = counter.map { min($0.count - repliesBefore, requests) } ?? requests
+            let replies = min(counter.count - repliesBefore, requests)
             costs.append(
                 ReadCost(
                     messages: Double(requests + replies) / Double(count),
@@ -141,7 +141,7 @@ extension ReadCluster {
     private var saves: Int { servers.group.disks.reduce(0) { $0 + $1.saves } }
 
     /// Waits until a round of heartbeats has been answered, so that no server sends anything for a while.
-    public func waitForQuiet() async throws {
+    package func waitForQuiet() async throws {
         let calls = world.network.traffic.calls
         try await wait(within: .seconds(1)) { world.network.traffic.calls > calls }
         try await sleep(for: latency * 3)

@@ -119,5 +119,5 @@ extension ReadCluster {
     }
 
     /// Returns all servers except one.
-    public func others(than server: Int) -> [Int] { (0..<size).filter { $0 != server } }
+    package func others(than server: Int) -> [Int] { (0..<size).filter { $0 != server } }
 }

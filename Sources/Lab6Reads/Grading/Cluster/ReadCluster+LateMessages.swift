@@ -5,7 +5,7 @@ import LabKit
 
 extension ReadCluster {
     /// Reads at a follower that has executed nothing yet, just after the first entry is committed.
-    public func readAtAFollowerThatHasNothing() async throws {
+    package func readAtAFollowerThatHasNothing() async throws {
         let leader = try await servers.checkOneLeader()
         let follower = (leader + 1) % size
         let late = messages.hold(.requests(from: [leader], to: [follower]))
@@ -20,7 +20,7 @@ extension ReadCluster {
     ///
     /// Two gets begin after the last write, and must see it. The follower must not reuse the read index of either of
     /// two earlier gets: one that is already waiting, and one whose index arrives late.
-    public func readAtAFollowerThatLags(by modes: [ReadMode]) async throws {
+    package func readAtAFollowerThatLags(by modes: [ReadMode]) async throws {
         let writer = makeClient()
         for mode in modes {
             let leader = try await settle(writer, "before")
@@ -54,7 +54,7 @@ extension ReadCluster {
 
     /// Completes a write while the leader is confirming one get, and then sends another get to a lagging follower. The
     /// second get must not reuse the first one's read index, which precedes the write.
-    public func readWhileTheLeaderAsks() async throws {
+    package func readWhileTheLeaderAsks() async throws {
         let overlap = world.mark("a write completes while replies to the leader are held")
         let writer = makeClient()
         let leader = try await settle(writer, "before")
@@ -91,7 +91,7 @@ extension ReadCluster {
     /// One get has been waiting since before the cut, and its confirmation must not count for later gets. A third get
     /// arrives after the late replies, which must not count for it either.
     /// - Parameter isAlone: whether the leader is cut off alone. Otherwise one follower stays and sends fresh replies.
-    public func readAmongOldAnswers(by modes: [ReadMode], isAlone: Bool = true) async throws {
+    package func readAmongOldAnswers(by modes: [ReadMode], isAlone: Bool = true) async throws {
         let lateReplies = world.mark("old replies reach a deposed leader while a get is in progress")
         let writer = makeClient()
         for mode in modes {
@@ -126,7 +126,6 @@ extension ReadCluster {
     /// Deposes a leader between two of its heartbeats, so its latest requests have all been answered when a get
     /// arrives. One follower stays with it, so a single old reply would complete a majority.
     package func readBetweenHeartbeats() async throws {
-        guard world.revision.adaptsToDesigns else { return }
         let writer: ReadClient<Clerk> = makeClient()
         // The leader's very last request must go to a server that leaves, in whichever order it sends them.
         for place in [0, size - 2] {
@@ -152,7 +151,7 @@ extension ReadCluster {
     }
 
     /// Drops the requests or the replies that confirm one get. After that, the network works and the get must return.
-    public func loseQuestions(by modes: [ReadMode]) async throws {
+    package func loseQuestions(by modes: [ReadMode]) async throws {
         let leader = try await settle(makeClient(), "1")
         for mode in modes {
             let reader = makeClient(mode, nearest: mode.isAtFollower ? (leader + 1) % size : leader)
@@ -184,7 +183,7 @@ extension ReadCluster {
 
     /// Crashes two of five servers, and then the other two followers instead. A majority remains, so gets must be as
     /// fast as usual.
-    public func readWithoutTwoServers(by modes: [ReadMode]) async throws {
+    package func readWithoutTwoServers(by modes: [ReadMode]) async throws {
         for round in 0..<2 {
             let leader = try await settle(makeClient(), "1")
             let others = others(than: leader)
@@ -211,7 +210,7 @@ extension ReadCluster {
     /// Commits one write while the leader is confirming a get, so the leader has executed past the read index when the
     /// confirmation arrives. Followers learn of the commit from the next heartbeat.
     /// - Throws: `tooSlow` if more than two of ten gets take over eight round trips.
-    public func readAmongWrites(by mode: ReadMode) async throws {
+    package func readAmongWrites(by mode: ReadMode) async throws {
         let writer = makeClient()
         let reader = makeClient(mode, nearest: try await settle(writer, "1"))
         try await reader.expect("1", at: "x")

@@ -10,7 +10,7 @@ extension ReadCluster {
     /// elected at once, so the leader must not have resumed its lease.
     ///
     /// Each attempt lets one more of the leader's requests through, until the delayed ones start an election.
-    func completeAnAbandonedTransfer() async throws {
+    package func completeAnAbandonedTransfer() async throws {
         let lateElection: Mark = world.mark("a transfer's messages start the successor's election seconds late")
         for prompt in 0..<3 {
             let leader: Int = try await settle(makeClient(), "before")

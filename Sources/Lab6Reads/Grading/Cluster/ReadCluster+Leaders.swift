@@ -5,7 +5,7 @@ import LabKit
 
 extension ReadCluster {
     /// Runs one client per mode. Each writes in turn, and all read the result.
-    public func readInTurn(by modes: [ReadMode]) async throws {
+    package func readInTurn(by modes: [ReadMode]) async throws {
         let clients = modes.map { makeClient($0) }
         for client in clients { try await client.expect("", at: "nobody wrote this") }
         for round in 0..<3 {
@@ -18,7 +18,7 @@ extension ReadCluster {
     }
 
     /// Crashes the leader. New clerks must find the next one.
-    public func readWithoutTheLeader(by modes: [ReadMode]) async throws {
+    package func readWithoutTheLeader(by modes: [ReadMode]) async throws {
         let leader = try await settle(makeClient(), "1")
         servers.crash(leader)
         try await readInTurn(by: modes)
@@ -32,7 +32,7 @@ extension ReadCluster {
     /// - Parameters:
     ///   - modes: the modes of the gets.
     ///   - strangers: servers that are down until the cut, so the leader has had no reply from them in its term.
-    public func readAtADeposedLeader(by modes: [ReadMode], strangers: [Int] = []) async throws {
+    package func readAtADeposedLeader(by modes: [ReadMode], strangers: [Int] = []) async throws {
         let writer = makeClient()
         for server in strangers { servers.crash(server) }
         let leader = try await settle(writer, "1")
@@ -79,7 +79,7 @@ extension ReadCluster {
     }
 
     /// Cuts off the leader and one follower for good. Clients reach every server, and must find one that can answer.
-    public func readPastADeposedLeader(by modes: [ReadMode]) async throws {
+    package func readPastADeposedLeader(by modes: [ReadMode]) async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "1")
         let follower = (leader + 1) % size
@@ -99,7 +99,7 @@ extension ReadCluster {
 
     /// Crashes a leader just after it has committed a write and replied to the client. Its successor has the entry, and
     /// must learn that it is committed before it answers a get.
-    public func readAtANewLeader(by modes: [ReadMode]) async throws {
+    package func readAtANewLeader(by modes: [ReadMode]) async throws {
         let writer = makeClient()
         for mode in modes {
             let leader = try await settle(writer, "before")
@@ -133,7 +133,7 @@ extension ReadCluster {
     ///
     /// The servers that lack the write elect the other follower, and at first reject its entries. Those rejections
     /// confirm its leadership, but not what is committed.
-    public func readAtALeaderThatIsRefused(by mode: ReadMode) async throws {
+    package func readAtALeaderThatIsRefused(by mode: ReadMode) async throws {
         let election = world.mark("a new leader is elected by servers that lack the last write")
         let writer = makeClient()
         let leader = try await settle(writer, "before")

@@ -5,7 +5,7 @@ import LabKit
 
 extension ReadCluster {
     /// Cuts off a leader that has just been confirmed, with the largest allowed clock errors in both directions.
-    public func outliveALease() async throws {
+    package func outliveALease() async throws {
         let writer = makeClient()
         let slow = 1 - clockError
         let fast = 1 + clockError
@@ -22,7 +22,7 @@ extension ReadCluster {
     /// Checks that a leader does not build a lease from replies that are far apart in time. One of four followers
     /// replies and then helps to elect a new leader. When a second one replies, the first one's promise has long
     /// expired.
-    public func answerInTurn() async throws {
+    package func answerInTurn() async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "before")
         let reader = try await makeLeaseReader(leader, "before")
@@ -59,7 +59,7 @@ extension ReadCluster {
     /// Makes clocks much worse than `clockError`. Gets by lease may then be stale, but gets by ReadIndex must not be.
     /// - Returns: the number of stale gets by lease.
     @discardableResult
-    public func driftTooFar() async throws -> Int {
+    package func driftTooFar() async throws -> Int {
         let writer = makeClient()
         let leader = try await settle(writer, "1")
         let careful = makeClient(.readIndex, nearest: leader)
@@ -100,7 +100,7 @@ extension ReadCluster {
     /// - Parameters:
     ///   - leader: the server that it asks first.
     ///   - value: the expected value of 'x'.
-    public func makeLeaseReader(_ leader: Int, _ value: String) async throws -> ReadClient<Clerk> {
+    package func makeLeaseReader(_ leader: Int, _ value: String) async throws -> ReadClient<Clerk> {
         let reader = makeClient(.lease, nearest: leader)
         try await reader.expect(value, at: "x")
         return reader

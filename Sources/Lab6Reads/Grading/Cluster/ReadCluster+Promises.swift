@@ -10,7 +10,7 @@ extension ReadCluster {
     ///
     /// The scenario measures the lease by cutting off a leader. Then it repeatedly restarts all servers in isolation.
     /// - Throws: `leasePromiseBroken`.
-    public func expectPatienceAfterStarts() async throws {
+    package func expectPatienceAfterStarts() async throws {
         let leader = try await settle(makeClient(), "1")
         let reader = try await makeLeaseReader(leader, "1")
         try await waitForQuiet()
@@ -56,7 +56,7 @@ extension ReadCluster {
 
     /// Starts a transfer to one server, and then completes a transfer to another. The first server receives its message
     /// only after the election, and must ignore it.
-    public func handOverTwice(from leader: Int) async throws {
+    package func handOverTwice(from leader: Int) async throws {
         let secondTransfer = world.mark("a second transfer completes while the first is delayed")
         guard let (hasty, successor, deliver) = try await overtakeATransfer(from: leader) else { return }
         deliver()
@@ -77,7 +77,7 @@ extension ReadCluster {
     ///   reply before it lets its successor start.
     package func deliverATransferDuringALease(asCopies: Bool = false) async throws {
         let delivery: Mark? =
-            asCopies ? world.mark("copies of an old transfer arrive during a lease", from: .sixth) : nil
+            asCopies ? world.mark("copies of an old transfer arrive during a lease") : nil
         let first = try await settle(makeClient(), "1")
         let transfer: LateTransfer? =
             asCopies ? try await completeTwoTransfers(from: first) : try await overtakeATransfer(from: first)
@@ -101,21 +101,20 @@ extension ReadCluster {
     /// - Returns: nil if the second transfer did not complete.
     private func overtakeATransfer(from leader: Int) async throws -> LateTransfer? {
         let (hasty, successor) = (others(than: leader)[0], others(than: leader)[1])
-        let adapts: Bool = world.revision.adaptsToDesigns
         try await waitForQuiet()
-        if adapts { servers.setClockRate(0.01, of: hasty) }
+        servers.setClockRate(0.01, of: hasty)
         let late = messages.hold(.requests(from: [leader], to: [hasty]))
         transferLeadership(from: leader, to: hasty)
         try await sleep(for: .milliseconds(120))
         // A leader may ignore the call until it has abandoned the first transfer.
         var isHandedOver: Bool = false
-        for _ in 0..<(adapts ? 8 : 1) where !isHandedOver {
+        for _ in 0..<8 where !isHandedOver {
             transferLeadership(from: leader, to: successor)
-            isHandedOver = try await wait(within: .milliseconds(adapts ? 500 : 200)) {
+            isHandedOver = try await wait(within: .milliseconds(500)) {
                 self.servers.status(of: successor)?.isLeader == true
             }
         }
-        if adapts { servers.setClockRate(1, of: hasty) }
+        servers.setClockRate(1, of: hasty)
         try await sleep(for: latency * 4)
         if isHandedOver { return (hasty, successor, late.end) }
         late.end()

@@ -14,7 +14,7 @@ extension ReadCluster {
     ///   - mode: the mode of the gets at that leader.
     ///   - rival: the server that starts the election; by default the first running follower.
     ///   - prelude: runs before the rival's requests arrive, and receives the rival.
-    public func defyARival(
+    package func defyARival(
         of leader: Int, by mode: ReadMode = .lease, standing rival: Int? = nil,
         after prelude: (Int) async throws -> Void = { _ in }
     ) async throws {
@@ -36,7 +36,7 @@ extension ReadCluster {
     }
 
     /// Delivers a rival's vote requests at the last moment of a cut-off leader's lease, with the worst allowed clocks.
-    public func defyALateRival() async throws {
+    package func defyALateRival() async throws {
         let rivalry = world.mark("a rival asks for votes just before the leader's lease ends")
         // An election, a write and a get must fit into a few milliseconds.
         setLatency(.milliseconds(1))
@@ -49,11 +49,10 @@ extension ReadCluster {
             messages.drop(.requests(from: [leader], to: [others[0]]))
             let candidacy = messages.hold(.requests(from: [others[0]], to: Set(0..<size)))
             // The rival's clock almost stops as it sends its first request, so that no call of its own times out.
-            let adapts: Bool = world.revision.adaptsToDesigns && lease != nil
             let first: FirstRequest = FirstRequest(of: others[0]) { [weak self] in
                 self?.servers.setClockRate(0.01, of: others[0])
             }
-            if adapts { messages.add(first) }
+            if lease != nil { messages.add(first) }
             try await waitForCandidacy(of: others[0], after: leader)
             try await waitForHeartbeats(of: leader)
             messages.drop(.requests(from: [leader], to: Set(others)))
@@ -62,7 +61,7 @@ extension ReadCluster {
                 if first.action == nil { servers.setClockRate(0.01, of: others[0]) }
                 try await sleep(for: max(.zero, lease - latency * 10))
                 first.action = nil
-                if adapts { servers.setClockRate(1 + clockError, of: others[0]) }
+                servers.setClockRate(1 + clockError, of: others[0])
                 rivalry.reach(if: candidacy.heldCount > 0)
                 candidacy.end()
                 try await cutOff(leader, reader, "after")
@@ -76,7 +75,7 @@ extension ReadCluster {
 
     /// Restarts a voter twice after it has confirmed the leader, while the third server asks for its vote.
     /// - Parameter wasAbsent: whether the voter was down during the leader's election, and so did not vote for it.
-    public func restartAVoter(thatWasAbsent wasAbsent: Bool) async throws {
+    package func restartAVoter(thatWasAbsent wasAbsent: Bool) async throws {
         let writer = makeClient()
         if wasAbsent {
             let leader = try await settle(writer, "0")
@@ -103,7 +102,7 @@ extension ReadCluster {
 
     /// Lets a voter that has missed several elections receive and answer a single request from the leader, from which
     /// it learns the term. Then the third server asks for its vote.
-    public func askAVoterThatHasHeardOnce() async throws {
+    package func askAVoterThatHasHeardOnce() async throws {
         let writer = makeClient()
         var leader = try await settle(writer, "1")
         let voter = (leader + 1) % size
@@ -133,7 +132,7 @@ extension ReadCluster {
 
     /// Lets a voter that lacks an entry reject a new leader's request, and then has the third server ask for its vote.
     /// The leader may count a rejection towards its lease, so the voter must still withhold that vote.
-    public func askAVoterThatRefuses() async throws {
+    package func askAVoterThatRefuses() async throws {
         let election = world.mark("a new leader takes over while a voter lacks an entry")
         let leader = try await settle(makeClient(), "1")
         let (successor, voter) = (others(than: leader)[0], others(than: leader)[1])
@@ -157,7 +156,7 @@ extension ReadCluster {
 
     /// Lets a former leader learn of a newer term from a late reply, just after it has confirmed its successor. It can
     /// no longer follow the successor, but it has still promised not to vote for the third server.
-    public func askAVoterWhoseTermGrows() async throws {
+    package func askAVoterWhoseTermGrows() async throws {
         let election = world.mark("a transfer completes without the third server's vote")
         let voter = try await settle(makeClient(), "1")
         let (leader, rival) = (others(than: voter)[0], others(than: voter)[1])
@@ -178,9 +177,9 @@ extension ReadCluster {
     /// Lets a deposed leader that receives nothing keep sending heartbeats. These stale heartbeats must not stop the
     /// others from electing a new leader when the current one crashes.
     /// - Throws: `noLeader`.
-    public func electBesideADeposedLeader() async throws {
-        let staleHeartbeats: Mark? = world.mark(
-            "a deposed leader still sends heartbeats when its successor crashes", from: .sixth)
+    package func electBesideADeposedLeader() async throws {
+        let staleHeartbeats: Mark = world.mark(
+            "a deposed leader still sends heartbeats when its successor crashes")
         let writer = makeClient()
         let deposed = try await settle(writer, "1")
         let others = others(than: deposed)
@@ -193,7 +192,7 @@ extension ReadCluster {
         guard let leader = try await servers.waitForLeader(among: others, within: .seconds(5)) else { return }
         for other in others { servers.setLink(from: deposed, to: other, isUp: true) }
         servers.crash(leader)
-        staleHeartbeats?.reach(if: servers.status(of: deposed)?.isLeader == true)
+        staleHeartbeats.reach(if: servers.status(of: deposed)?.isLeader == true)
         let voters = others.filter { $0 != leader }
         world.enforces(.seconds(10), .noLeader)
         guard try await servers.waitForLeader(among: voters, within: .seconds(10)) != nil else {
@@ -214,7 +213,7 @@ extension ReadCluster {
     /// Checks that a leader stays in office while one follower misses its heartbeats. The rival's requests to the
     /// leader are dropped, because a leader may step down for a newer term.
     /// - Throws: `unstableTerm`.
-    public func expectNoEffect(ofRival rival: Int, on leader: Int) async throws {
+    package func expectNoEffect(ofRival rival: Int, on leader: Int) async throws {
         let deaf = messages.drop(.requests(from: [leader], to: [rival]))
         let mute = messages.drop(.requests(from: [rival], to: [leader]))
         try await expectToLeadOn(
@@ -253,7 +252,7 @@ extension ReadCluster {
     ///   - reader: a client that has already read at that server.
     ///   - value: the value to write.
     /// - Throws: `staleRead`.
-    public func cutOff(_ leader: Int, _ reader: ReadClient<Clerk>, _ value: String) async throws {
+    package func cutOff(_ leader: Int, _ reader: ReadClient<Clerk>, _ value: String) async throws {
         let others = others(than: leader)
         let term = servers.inspect(leader)?.term ?? 0
         servers.partition([[leader], others])
@@ -302,21 +301,19 @@ extension ReadCluster {
     }
 
     /// Waits until a server has started a newer term than the leader's or, with PreVote, has asked other followers.
-    public func waitForCandidacy(of rival: Int, after leader: Int) async throws {
+    package func waitForCandidacy(of rival: Int, after leader: Int) async throws {
         let term = servers.inspect(leader)?.term ?? 0
-        let candidacy: Mark? = world.mark("a server that receives no heartbeats asks for votes", from: .sixth)
-        let adapts: Bool = world.revision.adaptsToDesigns
-        let requests: MessageRule? =
-            adapts ? messages.count(.requests(from: [rival], to: Set(others(than: leader)))) : nil
-        let hasAsked: Bool = try await wait(within: adapts ? .seconds(5) : .milliseconds(1500)) {
-            servers.inspect(rival)?.term ?? 0 > term || requests?.count ?? 0 > 0
+        let candidacy: Mark = world.mark("a server that receives no heartbeats asks for votes")
+        let requests: MessageRule = messages.count(.requests(from: [rival], to: Set(others(than: leader))))
+        let hasAsked: Bool = try await wait(within: .seconds(5)) {
+            servers.inspect(rival)?.term ?? 0 > term || requests.count > 0
         }
-        requests?.end()
-        candidacy?.reach(if: hasAsked)
+        requests.end()
+        candidacy.reach(if: hasAsked)
     }
 
     /// How long to wait for a leader's next heartbeat.
-    var heartbeatLimit: Duration { world.revision.adaptsToDesigns ? .seconds(1) : .milliseconds(200) }
+    var heartbeatLimit: Duration { .seconds(1) }
 
     /// Waits until a leader has sent heartbeats to all followers and received their replies.
     func waitForHeartbeats(of leader: Int) async throws {

@@ -8,7 +8,7 @@ extension ReadCluster {
     ///
     /// The re-elected leader must learn the commit index afresh. Gets from its earlier term still wait for indexes
     /// beyond the end of its truncated log, and must not block new requests.
-    public func readAtALeaderThatReturns(by mode: ReadMode) async throws {
+    package func readAtALeaderThatReturns(by mode: ReadMode) async throws {
         let reelection = world.mark("a deposed leader is elected again")
         let writer = makeClient()
         let leader = try await settle(writer, "1")
@@ -28,7 +28,7 @@ extension ReadCluster {
         // Drop the other servers' requests, so that only the old leader can be elected.
         let unheard = messages.drop(.requests(from: Set(others), to: Set(0..<size)))
         var isElected = try await wait(within: .seconds(10)) { servers.status(of: leader)?.isLeader == true }
-        if !isElected, world.revision.adaptsToDesigns { isElected = try await servers.forceElection(of: leader) }
+        if !isElected { isElected = try await servers.forceElection(of: leader) }
         reelection.reach(if: isElected)
         unheard.end()
         try await expect(makeClient(mode, nearest: leader).begin("x"), "4")
@@ -67,7 +67,7 @@ extension ReadCluster {
     /// While they wait, the server starts to follow its successor and receives the first new write, but not the second.
     /// It is then in the same term as all others, but was never the leader of that term. The entry that it appended to
     /// learn the commit index has been overwritten.
-    public func readWhileALeaderBeginsToFollow() async throws {
+    package func readWhileALeaderBeginsToFollow() async throws {
         let staleLeader = world.mark("gets are sent to a new leader that is already deposed")
         let writer = makeClient()
         let first = try await settle(writer, "1")
@@ -86,11 +86,11 @@ extension ReadCluster {
     /// however slow its clock is. Then it is deposed, and gets arrive as in `readWhileALeaderBeginsToFollow`.
     /// - Parameter isAnswered: whether one follower answers, and another's reply from the earlier term arrives late.
     /// - Throws: `staleRead`.
-    public func readAtALeaderThatIsBackAtOnce(isAnswered: Bool) async throws {
+    package func readAtALeaderThatIsBackAtOnce(isAnswered: Bool) async throws {
         // In a shrunk run with fewer servers, one reply would be a majority, and give the leader a lease.
         guard world.serversLeftOut == 0 else { return }
         let roundTrip = world.mark("leadership is transferred away and straight back")
-        let unconfirmed: Mark? = world.mark("a get reaches a leader that no majority has answered", from: .sixth)
+        let unconfirmed: Mark = world.mark("a get reaches a leader that no majority has answered")
         defer { messages.endAll() }
         let writer = makeClient()
         let leader = try await settle(writer, "1")
@@ -110,8 +110,8 @@ extension ReadCluster {
         let silent = Set(others.dropFirst(isAnswered ? 1 : 0))
         messages.drop(.replies(from: silent, to: [leader]))
         // A follower may answer with a request of its own.
-        if world.revision.allowsRequestsAsReplies { messages.drop(.requests(from: silent, to: [leader])) }
-        if isAnswered, world.revision.adaptsToDesigns { try await waitForAnswers(1, of: between, to: leader) }
+        messages.drop(.requests(from: silent, to: [leader]))
+        if isAnswered { try await waitForAnswers(1, of: between, to: leader) }
         // Make a wrongly held lease last until another leader is elected.
         servers.setClockRate(0.02, of: leader)
         try await sleep(for: latency * 2.2)
@@ -120,7 +120,7 @@ extension ReadCluster {
         if let state = servers.inspect(leader), state.lastTerm == state.term, state.commitIndex == state.lastIndex {
             return servers.setClockRate(1, of: leader)
         }
-        unconfirmed?.reach()
+        unconfirmed.reach()
         if isAnswered { old.end() }
         let reading = try await beginGets(by: [.lease], atDeposed: leader, writer)[0]
         servers.setClockRate(1, of: leader)

@@ -11,7 +11,7 @@ extension ReadCluster {
     ///   - limit: the time limit.
     ///   - hasHappened: the condition to wait for; by default, that the successor is the leader.
     /// - Throws: `tooSlow` if it takes longer, and `notHandedOver` if it has not happened 5 s after the limit.
-    public func handOver(
+    package func handOver(
         from leader: Int, to successor: Int, within limit: Duration = .milliseconds(500),
         until hasHappened: (() -> Bool)? = nil
     ) async throws {
@@ -55,7 +55,7 @@ extension ReadCluster {
     }
 
     /// Transfers leadership while eight clients keep writing.
-    public func handOverWhileClientsWrite(from leader: Int) async throws {
+    package func handOverWhileClientsWrite(from leader: Int) async throws {
         let writers = (0..<8).map { _ in makeClient() }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (number, writer) in writers.enumerated() {
@@ -69,7 +69,7 @@ extension ReadCluster {
 
     /// Transfers leadership while a third server is unreachable. That server is not needed, and a call to it may take
     /// seconds to fail.
-    public func handOverPastASilentServer(from leader: Int) async throws {
+    package func handOverPastASilentServer(from leader: Int) async throws {
         let (successor, silent) = (others(than: leader)[0], others(than: leader)[1])
         let silence = [
             messages.drop(.requests(from: [silent], to: Set(0..<size))),
@@ -81,7 +81,7 @@ extension ReadCluster {
 
     /// Delivers a rival's vote requests just after a transfer has released the voters from their lease promises. The
     /// leader receives no replies, and is then cut off.
-    public func standDuringATransfer(from leader: Int) async throws {
+    package func standDuringATransfer(from leader: Int) async throws {
         try await defyARival(of: leader) { rival in
             let successor = self.others(than: leader).first { $0 != rival }!
             self.messages.hold(.replies(from: Set(self.others(than: leader)), to: [leader]))
@@ -91,7 +91,7 @@ extension ReadCluster {
     }
 
     /// Transfers leadership, and delays the old leader's messages to two voters until there is a new leader.
-    public func handOverWithLateReleases(from leader: Int) async throws {
+    package func handOverWithLateReleases(from leader: Int) async throws {
         let lateMessages = world.mark("a transfer's messages reach two voters after the election")
         let others = others(than: leader)
         let late = messages.hold(.requests(from: [leader], to: Set(others.suffix(2))))
@@ -108,7 +108,7 @@ extension ReadCluster {
 
     /// Transfers leadership during a write. Only the successor lacks the entry, and cannot win without it, although the
     /// leader does not yet know that the entry is committed.
-    public func handOverDuringAWrite() async throws {
+    package func handOverDuringAWrite() async throws {
         let writer = makeClient()
         let leader = try await settle(writer, "begin")
         let successor = others(than: leader)[0]
@@ -130,7 +130,7 @@ extension ReadCluster {
 
     /// Holds a transfer's messages to the successor, which is elected anyway. The successor starts its own transfer to
     /// a crashed server, and then receives the old messages. They must not affect the lease of the new term.
-    public func hearLateOfATransfer() async throws {
+    package func hearLateOfATransfer() async throws {
         let lateMessages = world.mark("messages of an earlier transfer reach a leader during its own transfer")
         let leader = try await settle(makeClient(), "1")
         let (successor, dead) = (others(than: leader)[0], others(than: leader)[1])
@@ -138,7 +138,7 @@ extension ReadCluster {
         transferLeadership(from: leader, to: successor)
         var isElected = try await wait(within: .seconds(2)) { self.servers.status(of: successor)?.isLeader == true }
         // The successor wins unaided only if the leader sends each voter a message that releases its promise.
-        if !isElected, world.revision.forcesChangeOfLeader { isElected = try await electWithoutATransfer(successor) }
+        if !isElected { isElected = try await electWithoutATransfer(successor) }
         guard isElected else { return late.end() }
         servers.crash(dead)
         transferLeadership(from: successor, to: dead)
@@ -148,33 +148,6 @@ extension ReadCluster {
         try await sleep(for: latency * 4)
         try await defyARival(of: successor)
         servers.start(dead)
-    }
-
-    /// Delays a transfer's messages to the successor until the leader has abandoned the transfer, and then cuts off
-    /// the leader. The successor can still be elected at once, so the leader must not have resumed its lease.
-    package func deliverAnAbandonedTransfer() async throws {
-        guard world.revision.deliversAbandonedTransfers else { return }
-        if world.revision.adaptsToDesigns { return try await completeAnAbandonedTransfer() }
-        let lateMessages = world.mark("a transfer's messages reach the successor seconds late, in the same term")
-        let leader = try await settle(makeClient(), "before")
-        let reader = try await makeLeaseReader(leader, "before")
-        let successor = others(than: leader)[0]
-        let term = servers.inspect(leader)?.term
-        try await waitForQuiet()
-        let rule = messages.hold(.requests(from: [leader], to: [successor]))
-        transferLeadership(from: leader, to: successor)
-        // Hold requests only briefly. Without later heartbeats, the successor would start an election.
-        try await sleep(for: .milliseconds(150))
-        let late = rule.takeHeld()
-        rule.end()
-        try await sleep(for: .seconds(3))
-        let isSameTerm = servers.inspect(leader)?.term == term
-        if isSameTerm { try await waitForHeartbeats(of: leader) }
-        for message in late { message.release() }
-        guard isSameTerm else { return }
-        lateMessages.reach(if: !late.isEmpty)
-        try await sleep(for: latency / 5)
-        try await cutOff(leader, reader, "after")
     }
 
     /// Keeps all other servers from reaching each other, so that only this one can be elected.
@@ -191,7 +164,7 @@ extension ReadCluster {
 
     /// Transfers leadership away and straight back. Then the first successor starts another election, which is not part
     /// of a transfer.
-    public func defyAFormerSuccessor() async throws {
+    package func defyAFormerSuccessor() async throws {
         let leader = try await settle(makeClient(), "1")
         let former = others(than: leader)[0]
         try await handOver(from: leader, to: former)
@@ -203,7 +176,7 @@ extension ReadCluster {
     /// Deposes a leader during a transfer to a server that lacks an entry. When that leader is elected again, it must
     /// accept writes.
     /// - Throws: `notRecovered`.
-    public func leadAgainAfterABrokenTransfer() async throws {
+    package func leadAgainAfterABrokenTransfer() async throws {
         let interruption = world.mark("a leader is deposed during a transfer")
         let writer = makeClient()
         let leader = try await settle(writer, "begin")
@@ -220,7 +193,7 @@ extension ReadCluster {
         candidacy.end()
         let hasSteppedDown = { self.servers.status(of: leader)?.isLeader == false }
         var isDeposed = try await wait(within: .milliseconds(500), until: hasSteppedDown)
-        if !isDeposed, world.revision.forcesChangeOfLeader {
+        if !isDeposed {
             // This leader ignores the rival. Silence it, and keep it in a transfer until the others have replaced it.
             messages.drop(.requests(from: [leader], to: Set(0..<size)))
             for _ in 0..<50 where !isDeposed {

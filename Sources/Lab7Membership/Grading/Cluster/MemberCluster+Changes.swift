@@ -64,7 +64,7 @@ extension MemberCluster {
 
     /// Checks that the leader refuses a membership that is not coherent with its last one.
     /// - Throws: `wrongProposalAnswer` or `wrongRefusalReason`.
-    public func expectIncoherent(_ membership: Membership, at leader: Int) throws {
+    package func expectIncoherent(_ membership: Membership, at leader: Int) throws {
         try expect(
             .notCoherent, to: membership, at: leader,
             for: "a quorum of the proposed voters and a quorum of the current voters can be disjoint")
@@ -180,7 +180,7 @@ extension MemberCluster {
 
     /// Checks that the leader appends no further membership after it has reached its goal.
     /// - Throws: `goalNotReached`.
-    public func expectNoChange(for duration: Duration = .milliseconds(500)) async throws {
+    package func expectNoChange(for duration: Duration = .milliseconds(500)) async throws {
         let leader = try await leader()
         guard let before = membership(of: leader) else { return }
         try await sleep(for: duration)

@@ -50,12 +50,12 @@ extension MemberCluster {
     /// Checks that a leader that cannot confirm its leadership returns no read index.
     /// - Parameter reason: why it cannot. It follows "because" in the report.
     /// - Throws: `wrongReadIndex`.
-    public func expectNoRead(
+    package func expectNoRead(
         at leader: Int, for duration: Duration = .milliseconds(500), because reason: String
     ) async throws {
-        let isAsked: Mark? = world.mark(
-            "a get reaches a leader that has no quorum and has not stepped down", from: .sixth)
-        isAsked?.reach(if: leaders.contains(leader))
+        let isAsked: Mark = world.mark(
+            "a get reaches a leader that has no quorum and has not stepped down")
+        isAsked.reach(if: leaders.contains(leader))
         let answer = askForRead(at: leader)
         try await sleep(for: duration)
         guard let index = answer.index else { return }
@@ -72,7 +72,7 @@ extension MemberCluster {
     }
 
     /// Starts a read on a server and ignores the result.
-    public func beginReading(at server: Int) { _ = askForRead(at: server) }
+    package func beginReading(at server: Int) { _ = askForRead(at: server) }
 
     /// Starts a read in a separate task, because a server that crashes never returns.
     private func askForRead(at server: Int) -> ReadAnswer {

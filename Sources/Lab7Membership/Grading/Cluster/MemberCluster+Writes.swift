@@ -6,7 +6,7 @@ import Simulation
 
 extension MemberCluster {
     /// The servers that claim to be leader, ordered from the newest term to the oldest.
-    public var leaders: [Int] {
+    package var leaders: [Int] {
         let terms = (0..<size).compactMap { server in
             servers.status(of: server).flatMap { $0.isLeader ? (server: server, term: $0.term) : nil }
         }
@@ -57,7 +57,7 @@ extension MemberCluster {
     /// vote for themselves. The server then does not need the vote of the previous leader, which may refuse it.
     /// - Returns: the rule that drops the other voters' requests. The caller must end it.
     /// - Throws: `noLeader`.
-    public func elect(_ server: Int) async throws -> MessageRule {
+    package func elect(_ server: Int) async throws -> MessageRule {
         let voters = membership(of: server)?.membership.voters.servers ?? []
         let others = voters.filter { $0 != server }
         let unheard = messages.drop(.requests(from: Set(others), to: Set(0..<size)))
@@ -102,7 +102,7 @@ extension MemberCluster {
 
     /// Crashes the given servers, settles the cluster, and commits so many entries that those servers lag too far to
     /// become voters.
-    public func settleWithout(_ absent: [Int]) async throws -> Int {
+    package func settleWithout(_ absent: [Int]) async throws -> Int {
         for server in absent { servers.crash(server) }
         let leader = try await settle()
         try await write(many: 150)
@@ -219,7 +219,7 @@ extension MemberCluster {
 
     /// Checks that a server soon applies every entry that any other server has applied.
     /// - Parameter event: the words that follow "3 s after" in the report.
-    public func expectAllApplied(on server: Int, after event: String) async throws {
+    package func expectAllApplied(on server: Int, after event: String) async throws {
         let index: Int = servers.lastApplied
         let term: Int = servers.lastSeenTerm
         do {
@@ -246,7 +246,7 @@ extension MemberCluster {
     /// briefly to transfer its leadership.
     /// - Parameter reason: why a solution might refuse them. It follows "even though" in the report.
     /// - Throws: `refusedWhileLeaving`.
-    public func expectTaken(by leader: Int, though reason: String) async throws {
+    package func expectTaken(by leader: Int, though reason: String) async throws {
         world.enforces(.seconds(2), .refusedWhileLeaving)
         let isTaken = try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(20)) {
             servers.status(of: leader)?.isLeader != true || submit(to: leader)?.1.isLeader != false
@@ -270,10 +270,10 @@ extension MemberCluster {
     public func expectNoWrite(
         at leader: Int, for duration: Duration = .milliseconds(300), because reason: String
     ) async throws {
-        let isAccepted: Mark? = world.mark("a leader without a quorum accepts a command", from: .sixth)
+        let isAccepted: Mark = world.mark("a leader without a quorum accepts a command")
         servers.group.check([leader])
         guard let (command, place) = submit(to: leader), place.isLeader else { return }
-        isAccepted?.reach()
+        isAccepted.reach()
         try await sleep(for: duration)
         guard servers.command(at: place.index) == command else { return }
         // `reason` no longer applies if the leader has moved past the proposed membership, so report that instead.

@@ -88,7 +88,7 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
 
     // MARK: - Steps and restarts
 
-    package func serverDidStep(_ server: Int, isIsolated: Bool) { if isIsolated { look(at: server) } }
+    package func serverDidStep(_ server: Int) { look(at: server) }
     package func serverDidStart(_ server: Int, isRestart: Bool) { look(at: server) }
     package func serverDidCrash(_ server: Int) {
         lastObserved[server] = nil
@@ -367,7 +367,7 @@ package final class MembershipRules: Electorate, StepObserver, LifecycleObserver
                 Does propose refuse the change if some set of servers is a quorum of the old voters while the \
                 remaining servers are a quorum of the new ones? Both sets could elect a leader.
                 """
-            ).citing(isHierarchical && world.revision.judgesEveryPrecursor ? "7B.4" : nil)
+            ).citing(isHierarchical ? "7B.4" : nil)
         }
         if let early { throw early }
     }

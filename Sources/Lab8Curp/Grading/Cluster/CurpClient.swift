@@ -85,5 +85,5 @@ public final class Attempt: @unchecked Sendable {
     }
 
     /// Whether it has finished.
-    public var isOver: Bool { end != nil }
+    package var isOver: Bool { end != nil }
 }

@@ -11,7 +11,7 @@ extension CurpCluster {
     /// always prevent that, because a solution may acknowledge entries with messages of its own.
     /// - Parameter reason: why it cannot have finished. It follows "but" in the report.
     /// - Throws: `unexpectedAnswer`.
-    public func expectOpen(_ attempt: Attempt, because reason: String) throws {
+    package func expectOpen(_ attempt: Attempt, because reason: String) throws {
         guard attempt.isOver, !rules.wasServedByLog(attempt.client) else { return }
         throw LabFailure(
             .unexpectedAnswer, nodes: [attempt.client], section: "3.2.1",
@@ -83,7 +83,7 @@ extension CurpCluster {
     ///   - isAccepted: whether the server accepted it.
     ///   - reason: why it had to refuse. It follows "although" in the report.
     /// - Throws: `wronglyAccepted`.
-    public func expectNotAccepted(
+    package func expectNotAccepted(
         _ isAccepted: Bool, by server: Int, _ command: CurpCommand, though reason: String, question: String
     ) throws {
         guard isAccepted else { return }
@@ -97,7 +97,7 @@ extension CurpCluster {
     /// Sends a scripted command to the leader and all other members, and checks that they all accept it.
     /// - Parameter missing: a server to leave out.
     /// - Throws: `wronglyRefused`.
-    public func complete(
+    package func complete(
         _ command: CurpCommand, by script: ScriptedClient, in active: LeaderView, without missing: Int? = nil
     ) async throws {
         world.enforces(ScriptedClient.patience, .wronglyRefused)
@@ -163,7 +163,7 @@ extension CurpCluster {
 
     /// Checks that a leader does not add a member that was requested in one of its earlier terms.
     /// - Throws: `goalNotReached`.
-    public func expectNoMember(_ stranger: Int, by leader: Int) async throws {
+    package func expectNoMember(_ stranger: Int, by leader: Int) async throws {
         let isMember = try await world.wait(within: .seconds(1)) {
             membership(of: leader)?.contains(stranger) == true
         }
@@ -182,7 +182,7 @@ extension CurpCluster {
     /// Checks that a new leader has executed a completed command by the time it opens its view. Receiving the command
     /// later through `ReportOrphan` is not enough, because clients may have read the key by then.
     /// - Throws: `wrongValue`, or `notRecovered` if no view is opened.
-    public func expectRecovered(_ value: String, at key: String, after last: View) async throws {
+    package func expectRecovered(_ value: String, at key: String, after last: View) async throws {
         var leader: Int?
         world.enforces(.seconds(5), .notRecovered)
         let isOpen = try await world.wait(within: .seconds(5), lookingEvery: .milliseconds(1)) {
@@ -235,7 +235,7 @@ extension CurpCluster {
     /// Resends a command every millisecond while it is committed and executed, and checks that its result never
     /// changes.
     /// - Throws: `resultChanged`.
-    public func repeatWhileItIsExecuted(by script: ScriptedClient, in active: LeaderView) async throws {
+    package func repeatWhileItIsExecuted(by script: ScriptedClient, in active: LeaderView) async throws {
         let swap = script.command(.compareAndSwap(old: "", new: "1"), at: "again")
         let log = holdLog(of: active.leader)
         var attempts: [Task<Propose.Reply?, Never>] = []
@@ -265,7 +265,7 @@ extension CurpCluster {
     /// Checks that compare-and-swap fails unless the value is exactly the expected one. It tries smaller and larger
     /// strings, a prefix and an extension.
     /// - Throws: `wrongValue`.
-    public func expectMismatchedSwapsToFail() async throws {
+    package func expectMismatchedSwapsToFail() async throws {
         let swapper: Clerk = makeClerk()
         try await swapper.isHosted
             ? swapper.hosted { try await Swaps.expectMismatchesToFail(by: swapper) }
@@ -277,7 +277,7 @@ extension CurpCluster {
     ///   - event: what filled the log. It follows "after" in the report.
     ///   - limit: its `maxRaftState`, in bytes.
     /// - Throws: `stateTooLarge` if it has no snapshot.
-    public func expectSnapshot(on server: Int, after event: String, limit: Int) throws {
+    package func expectSnapshot(on server: Int, after event: String, limit: Int) throws {
         guard servers.inspect(server)?.snapshotIndex == 0 else { return }
         try world.report(
             LabFailure(
@@ -315,7 +315,7 @@ extension CurpCluster {
     ///   - event: what filled the logs. It follows "after" in the report.
     ///   - limit: their `maxRaftState`, in bytes.
     /// - Throws: `stateTooLarge`.
-    public func expectShortLogs(after event: String, limit: Int) async throws {
+    package func expectShortLogs(after event: String, limit: Int) async throws {
         world.enforces(.seconds(1), .stateTooLarge)
         world.enforces(8, "times", .stateTooLarge)
         func tooLarge() -> Int? { servers.runningServers.first { servers.raftStateSize(of: $0) > 8 * limit } }
@@ -336,7 +336,7 @@ extension CurpCluster {
 
     /// Checks that a witness discards a command of the previous view once it has executed the new view's marker entry.
     /// - Throws: `memoryGrows`.
-    public func expectOffTheRecord(_ command: CurpCommand, at witness: Int) throws {
+    package func expectOffTheRecord(_ command: CurpCommand, at witness: Int) throws {
         guard let state = inspect(witness), state.commands.contains(where: { $0.id == command.id }) else { return }
         try world.report(
             LabFailure(
@@ -352,7 +352,7 @@ extension CurpCluster {
     /// Checks that a witness has recorded a command that it just accepted and that no leader knows.
     /// - Parameter later: an executed command of the same client with a higher sequence number.
     /// - Throws: `lostRecord`.
-    public func expectOnRecord(_ command: CurpCommand, at witness: Int, after later: CurpCommand) throws {
+    package func expectOnRecord(_ command: CurpCommand, at witness: Int, after later: CurpCommand) throws {
         guard let state = inspect(witness), !state.commands.contains(where: { $0.id == command.id }) else { return }
         throw LabFailure(
             .lostRecord, nodes: [witness], section: "3.2.2",
@@ -369,7 +369,7 @@ extension CurpCluster {
 
     /// Checks that a compare-and-swap failed, because the key had a value before the command could first be committed.
     /// - Throws: `resultChanged`.
-    public func expectNoSwap(_ hasSwapped: Bool, at key: String) throws {
+    package func expectNoSwap(_ hasSwapped: Bool, at key: String) throws {
         guard hasSwapped else { return }
         let failure: LabFailure = LabFailure(
             .resultChanged, section: "3.2.1",
@@ -387,7 +387,7 @@ extension CurpCluster {
 
     /// Writes and deletes a key, and checks that no server keeps it.
     /// - Throws: `memoryGrows`.
-    public func expectNoTrace(ofWhatIsDeletedBy client: CurpClient<Clerk>) async throws {
+    package func expectNoTrace(ofWhatIsDeletedBy client: CurpClient<Clerk>) async throws {
         for value in ["1", ""] { try await client.put("deleted", value) }
         try await client.put("after it", "1")
         try await expectEverywhere("1", at: "after it")
@@ -404,7 +404,7 @@ extension CurpCluster {
 
     /// Checks that some server has executed the write that a get returned. Otherwise the write could still be lost.
     /// - Throws: `wrongValue`.
-    public func expectExecuted(_ value: String, at key: String) throws {
+    package func expectExecuted(_ value: String, at key: String) throws {
         guard !value.isEmpty, !servers.runningServers.contains(where: { values(of: $0)?[key] == value }) else { return }
         throw LabFailure(
             .wrongValue, section: "3.2",

@@ -40,7 +40,7 @@ extension CurpCluster {
     }
 
     /// The given leader and its current view.
-    public func leaderView(of leader: Int) -> LeaderView {
+    package func leaderView(of leader: Int) -> LeaderView {
         LeaderView(leader: leader, view: inspect(leader)?.view ?? .none)
     }
 
@@ -54,7 +54,7 @@ extension CurpCluster {
     }
 
     /// The candidate that is leader in the newest term, or nil if none is a leader.
-    public func newestLeader(among candidates: [Int]) -> Int? {
+    package func newestLeader(among candidates: [Int]) -> Int? {
         let leaders = candidates.compactMap { server in
             servers.status(of: server).flatMap { $0.isLeader ? (server: server, term: $0.term) : nil }
         }
@@ -65,7 +65,7 @@ extension CurpCluster {
     /// - Parameter reports: the rules that hold the replies to `Collect`.
     /// - Returns: the new leader.
     /// - Throws: `notRecovered` if that takes over 5 s, or 15 s if a candidate's clock is slow.
-    public func waitForQuestions(among candidates: [Int], _ reports: [MessageRule]) async throws -> Int {
+    package func waitForQuestions(among candidates: [Int], _ reports: [MessageRule]) async throws -> Int {
         world.enforces(.seconds(5), .notRecovered)
         // A voter whose clock the test has slowed keeps its promise to the old leader for longer.
         let isSlowed: Bool = candidates.contains { world.machine($0)?.clockRate ?? 1 < 0.9 }
@@ -89,7 +89,7 @@ extension CurpCluster {
     /// Makes a new leader open a view. One server receives the marker but does not learn that it is committed, so it
     /// stays in the previous view.
     /// - Returns: the leader and its view, that server, and the rules that block its entries and its vote requests.
-    public func openViewUnseenByOne() async throws -> (reign: LeaderView, late: Int, silence: [MessageRule]) {
+    package func openViewUnseenByOne() async throws -> (reign: LeaderView, late: Int, silence: [MessageRule]) {
         let first = try await settle(makeClient())
         let reports = messages.hold(.replies(to: Collect.self))
         servers.restart(first.leader)
@@ -126,7 +126,7 @@ extension CurpCluster {
     }
 
     /// All servers except the given one.
-    public func others(than server: Int) -> [Int] { (0..<size).filter { $0 != server } }
+    package func others(than server: Int) -> [Int] { (0..<size).filter { $0 != server } }
 
     /// The last membership in a server's log, or nil if the server is not running.
     public func membership(of server: Int) -> Membership? {

@@ -4,7 +4,7 @@ import LabKit
 import Simulation
 
 /// The situations in which the latency of an operation is measured.
-public enum CurpCase: String, CaseIterable, Sendable {
+package enum CurpCase: String, CaseIterable, Sendable {
     /// The write has no conflict.
     case write = "a write"
     /// The leader has another client's pending write to the same key.
@@ -23,7 +23,7 @@ public enum CurpCase: String, CaseIterable, Sendable {
     /// The minimum number of round trips, if all messages take equally long and the leader sends each entry
     /// immediately.
     /// - Parameter servers: the number of servers.
-    public func roundTrips(servers: Int) -> Double {
+    package func roundTrips(servers: Int) -> Double {
         switch self {
         case .write, .read, .readWithoutAFollower: 1
         case .writeInConflict, .readAfterWrite: 2
@@ -34,7 +34,7 @@ public enum CurpCase: String, CaseIterable, Sendable {
 
 extension CurpCluster {
     /// Measures each case once, in round trips. The last ones crash a follower.
-    public func measureRoundTrips() async throws -> [CurpCase: Double] {
+    package func measureRoundTrips() async throws -> [CurpCase: Double] {
         let client = makeClient()
         let other = makeClient()
         let script = makeScript()

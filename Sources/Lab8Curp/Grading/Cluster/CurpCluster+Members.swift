@@ -6,7 +6,7 @@ import LabKit
 extension CurpCluster {
     /// Starts a membership change and keeps the new servers as learners. The client learns the view of that moment.
     /// - Returns: the rule that holds the learners' replies. They can become voters once it ends.
-    public func holdLearners(
+    package func holdLearners(
         onTheWayTo goal: [Int], in active: LeaderView, _ client: CurpClient<Clerk>
     ) async throws -> MessageRule {
         // A server that lags by over 100 entries cannot become a voter (Lab 7). While the learners' replies are held,
@@ -22,15 +22,14 @@ extension CurpCluster {
     }
 
     /// Holds the requests of some servers to the leader, because a server may answer with a request of its own.
-    /// - Returns: nil in the first revision.
-    package func holdRequests(of learners: Set<Int>, to leader: Int) -> MessageRule? {
-        world.revision.allowsRequestsAsReplies ? messages.hold(.requests(from: learners, to: [leader])) : nil
+    package func holdRequests(of learners: Set<Int>, to leader: Int) -> MessageRule {
+        messages.hold(.requests(from: learners, to: [leader]))
     }
 
     /// Checks that during a membership change a command does not complete until the leader can commit it.
     /// - Parameter interlude: runs before the followers' replies are released.
     /// - Throws: `unexpectedAnswer`.
-    public func expectNoFastPath(
+    package func expectNoFastPath(
         for client: CurpClient<Clerk>, at leader: Int, then interlude: () -> Void = {}
     ) async throws {
         let answers = messages.hold(.replies(from: Set(others(than: leader)), to: [leader]))
@@ -68,7 +67,7 @@ extension CurpCluster {
 
     /// Checks that, after a membership change, all members refuse commands for the previous view.
     /// - Throws: `wronglyAccepted`.
-    public func expectOnlyNewMembers(_ script: ScriptedClient, in active: LeaderView, after last: View) async throws {
+    package func expectOnlyNewMembers(_ script: ScriptedClient, in active: LeaderView, after last: View) async throws {
         func expectRefusal(_ isAccepted: Bool, by server: Int, _ command: CurpCommand) throws {
             try expectNotAccepted(
                 isAccepted, by: server, command, though: "its client named the view of the old members",
@@ -89,7 +88,7 @@ extension CurpCluster {
     /// A leader removes itself while a later command is still pending. It steps down without seeing a newer term, and
     /// must still reply to the waiting requests.
     /// - Throws: `unanswered`.
-    public func waitInALeaderThatLeaves(members: [Int]) async throws {
+    package func waitInALeaderThatLeaves(members: [Int]) async throws {
         let departure = world.mark("a leader removes itself and steps down while a command waits in it")
         defer { messages.endAll() }
         guard let leader = newestLeader(among: members) else { return }

@@ -7,7 +7,7 @@ import Simulation
 extension CurpCluster {
     /// Checks that a command without conflicts takes one round trip, one log entry and no unnecessary requests. Then
     /// checks that fifty commands on different keys can be on record together.
-    public func completeInOneRoundTrip() async throws {
+    package func completeInOneRoundTrip() async throws {
         let client = makeClient()
         let active = try await settle(client)
         for number in 1...5 {
@@ -58,7 +58,7 @@ extension CurpCluster {
 
     /// Delivers the records one at a time while nothing can be committed. The command must complete exactly when a
     /// superquorum has it, and never without the leader's reply.
-    public func needSuperquorum() async throws {
+    package func needSuperquorum() async throws {
         let client = makeClient()
         let active = try await settle(client)
         let witnesses = others(than: active.leader).shuffled(using: &world.random)
@@ -90,7 +90,7 @@ extension CurpCluster {
 
     /// Crashes a follower and checks the latency of writes and gets.
     /// - Parameter roundTrips: the number of round trips allowed for a write.
-    public func goOnWithoutAFollower(roundTrips: Int) async throws {
+    package func goOnWithoutAFollower(roundTrips: Int) async throws {
         let client = makeClient()
         let active = try await settle(client)
         servers.crash(others(than: active.leader)[servers.random(below: size - 1)])
@@ -130,7 +130,7 @@ extension CurpCluster {
 
     /// Completes a command that is only in the leader's log, crashes the leader, and checks that the command survives.
     /// With more than three servers, one witness crashes too.
-    public func loseTheLeader() async throws {
+    package func loseTheLeader() async throws {
         let client = makeClient()
         let other = makeClient()
         _ = try await settle(client)
@@ -171,7 +171,7 @@ extension CurpCluster {
             rule.end()
         }
         var isElected = try await servers.waitForLeader(among: [late], within: .seconds(5)) != nil
-        if !isElected, world.revision.adaptsToDesigns { isElected = try await servers.forceElection(of: late) }
+        if !isElected { isElected = try await servers.forceElection(of: late) }
         silence.lose()
         silence.end()
         try await expectRecovered("1 ", at: "k", after: active.view)
@@ -229,7 +229,7 @@ extension CurpCluster {
 
     /// Starts a compare-and-swap that expects no value, from a clerk that cannot reach the given servers.
     /// - Returns: the task that returns whether it swapped, and the rule that drops the clerk's requests.
-    public func beginSwap(
+    package func beginSwap(
         at key: String, withoutReaching others: [Int]
     ) -> (hasSwapped: Task<Bool, any Error>, road: MessageRule) {
         let (clerk, machine) = makeClerkAndMachine()
@@ -243,7 +243,7 @@ extension CurpCluster {
     ///   - count: the number of clients.
     ///   - attempts: the number of attempts per client.
     /// - Throws: `wrongValue` if the total is wrong, or a client misses its own increment.
-    public func countTogether(clients count: Int, attempts: Int) async throws {
+    package func countTogether(clients count: Int, attempts: Int) async throws {
         try await Swaps.count(with: (0..<count).map { _ in makeClerk() }, attempts: attempts)
     }
 
@@ -270,7 +270,7 @@ extension CurpCluster {
 
     /// Runs random clients during crashes and partitions, and keeps asking the leader for a random membership of two to
     /// four servers.
-    public func useWhileMembersChange(clients count: Int, for duration: Duration) async throws {
+    package func useWhileMembersChange(clients count: Int, for duration: Duration) async throws {
         let end = world.now + duration
         async let use: Void = useAtRandom(clients: count, for: duration, isChaotic: true)
         while world.now < end {

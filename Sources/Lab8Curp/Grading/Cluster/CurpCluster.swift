@@ -99,7 +99,7 @@ public final class CurpCluster<Server: CurpPeer, Clerk: CurpClerk>: @unchecked S
     }
 
     /// Creates a clerk whose operations are not part of the history.
-    public func makeClerk() -> Clerk { makeClerkAndMachine().clerk }
+    package func makeClerk() -> Clerk { makeClerkAndMachine().clerk }
 
     /// Like `makeClerk()`, but also returns the ID of the clerk's machine.
     func makeClerkAndMachine() -> (clerk: Clerk, machine: Int) {

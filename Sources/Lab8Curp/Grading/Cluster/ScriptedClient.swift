@@ -67,12 +67,12 @@ public final class ScriptedClient: @unchecked Sendable {
     }
 
     /// Sends `ReportOrphan` to the leader, as a witness would.
-    public func report(_ orphan: CurpCommand, to leader: Int) async {
+    package func report(_ orphan: CurpCommand, to leader: Int) async {
         _ = await servers[leader].call(ReportOrphan(command: orphan), timeout: Self.patience)
     }
 
     /// Sends `Collect` for an earlier term, to imitate a delayed or duplicated request.
-    public func repeatQuestions(ofTerm term: Int, to witnesses: [Int]) async {
+    package func repeatQuestions(ofTerm term: Int, to witnesses: [Int]) async {
         for witness in witnesses {
             _ = await servers[witness].call(Collect(leadership: term), timeout: Self.patience)
         }

@@ -127,7 +127,7 @@ final class CurpRules {
 }
 
 extension CurpRules: StepObserver, LifecycleObserver {
-    func serverDidStep(_ server: Int, isIsolated: Bool) { if isIsolated { look(at: server) } }
+    func serverDidStep(_ server: Int) { look(at: server) }
     func serverWillLosePower(_ server: Int) { powerless.insert(server) }
     func serverDidStart(_ server: Int, isRestart: Bool) {
         // In its last, unobserved step, the server may have executed a command and removed it from its saved record.

@@ -7,9 +7,9 @@ import Foundation
 /// let requests = CoreWorkload.a(.zipfian)
 /// let request = requests.next(using: &world.random)        // (key: "user8517097267634966620", isRead: true)
 /// ```
-public struct CoreWorkload: Sendable {
+package struct CoreWorkload: Sendable {
     /// How requests are distributed over the records.
-    public enum Distribution: String, Sendable, CaseIterable {
+    package enum Distribution: String, Sendable, CaseIterable {
         /// All records are equally likely.
         case uniform
         /// The n-th most popular record has a probability proportional to 1 / n^0.99. Popular records are scattered
@@ -18,21 +18,21 @@ public struct CoreWorkload: Sendable {
     }
 
     /// One request.
-    public struct Request: Sendable, Equatable {
+    package struct Request: Sendable, Equatable {
         /// The key.
-        public let key: String
+        package let key: String
         /// Whether the request is a read. If not, it is a write.
-        public let isRead: Bool
+        package let isRead: Bool
     }
 
     /// The workload's letter.
-    public let name: String
+    package let name: String
     /// The fraction of requests that are reads. Each other request writes one record.
-    public let readShare: Double
+    package let readShare: Double
     /// How requests are distributed over the records.
-    public let distribution: Distribution
+    package let distribution: Distribution
     /// The number of records.
-    public let records: Int
+    package let records: Int
 
     private init(_ name: String, readShare: Double, _ distribution: Distribution, records: Int) {
         self.name = name
@@ -42,22 +42,22 @@ public struct CoreWorkload: Sendable {
     }
 
     /// Half of the requests are writes.
-    public static func a(_ distribution: Distribution, records: Int = 1000) -> CoreWorkload {
+    package static func a(_ distribution: Distribution, records: Int = 1000) -> CoreWorkload {
         CoreWorkload("A", readShare: 0.5, distribution, records: records)
     }
 
     /// One request in twenty is a write.
-    public static func b(_ distribution: Distribution, records: Int = 1000) -> CoreWorkload {
+    package static func b(_ distribution: Distribution, records: Int = 1000) -> CoreWorkload {
         CoreWorkload("B", readShare: 0.95, distribution, records: records)
     }
 
     /// There are no writes.
-    public static func c(_ distribution: Distribution, records: Int = 1000) -> CoreWorkload {
+    package static func c(_ distribution: Distribution, records: Int = 1000) -> CoreWorkload {
         CoreWorkload("C", readShare: 1, distribution, records: records)
     }
 
     /// The next request.
-    public func next(using random: inout some RandomNumberGenerator) -> Request {
+    package func next(using random: inout some RandomNumberGenerator) -> Request {
         let isRead = Double.random(in: 0..<1, using: &random) < readShare
         let record =
             switch distribution {
@@ -68,7 +68,7 @@ public struct CoreWorkload: Sendable {
     }
 
     /// The key of a record, as YCSB names it by default (hashed insert order).
-    public static func key(of record: Int) -> String { "user\(scatter(record))" }
+    package static func key(of record: Int) -> String { "user\(scatter(record))" }
 }
 
 /// Draws the n-th number with a probability proportional to 1 / n^θ, without a table (J. Gray et al., *Quickly

@@ -15,7 +15,7 @@ extension TransactionCluster {
         ])
     }
 
-    /// Two transactions put the same keys without reading them, in opposite orders. From version 7 on, a transaction
+    /// Two transactions put the same keys without reading them, in opposite orders. A transaction
     /// that has read one key is then overtaken before it puts others.
     package func provokeDirtyWrites() async throws {
         for (round, commit) in [TransactionStep.commit, .startCommit, .startCommit].enumerated() {
@@ -46,7 +46,7 @@ extension TransactionCluster {
             throw addingServers(
                 to: history.showingOperations(of: clients.suffix(3).dropLast().map(\.transaction), in: failure))
         }
-        if world.revision.directsOvertaking { try await overtakeBlindWriter() }
+        try await overtakeBlindWriter()
     }
 
     /// Two transactions append to one list: first one commits after the other, and then both at once.
@@ -74,7 +74,6 @@ extension TransactionCluster {
             (2, .append("y")), (1, .read("x")), (2, .append("x")), (2, .commit), (1, .read("y")), (1, .read("x")),
             (1, .commit),
         ])
-        guard world.revision.directsOvertaking else { return }
         // Between its reads, the reader writes a key that the other has read or written. That must not move its
         // snapshot. One more read gives a write in the background time to arrive.
         for (rivals, own) in [
@@ -102,7 +101,7 @@ extension TransactionCluster {
             let rule = world.messages.delay(.requests(from: [writer.machineNumber], to: [slow]), by: .milliseconds(40))
             try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(2)) { isCommitting.isSet }
             for _ in 0..<10 {
-                mark("a reader begins during a commit")?.reach(if: writer.isCommitting)
+                world.mark("a reader begins during a commit").reach(if: writer.isCommitting)
                 let order = shuffled(keys)
                 spawn { client in try await client.attempt { for key in order { try await client.read(key) } } }
                 try await world.sleep(for: .milliseconds(10))

@@ -5,7 +5,6 @@ import Harness
 extension TransactionCluster {
     /// Such transactions die after each of the first requests of their commits, and others must finish or undo them.
     package func overtakeDyingWriters() async throws {
-        guard world.revision.directsOvertaking else { return }
         for requests in 1...4 { try await overtakeBlindWriter(dyingAfter: requests) }
         markDeathDuringCommit()
     }

@@ -29,12 +29,12 @@ extension TransactionCluster {
             if conflicts { mayCommit.isSet = true } else { start(writer, work) }
         }
         try await world.sleep(for: .milliseconds(500))
-        if conflicts { mark("a conflict aborts a transaction")?.reach(if: history.aborts > 0) }
+        if conflicts { world.mark("a conflict aborts a transaction").reach(if: history.aborts > 0) }
         if faults.contains(.clientCrash) { markDeathDuringCommit() }
         guard !writer.isRunning else { return try await finish() }
         let order = shuffled(Self.keys + ["y-read"])
         let read = order.prefix(1 + world.random(below: order.count))
-        if world.revision.hasLongOutages, faults == [.clientCrash], writer.isCommitting, world.random.chance(0.6) {
+        if faults == [.clientCrash], writer.isCommitting, world.random.chance(0.6) {
             try await readDuringSilence(shuffled(keys)[0])
         }
         try await expectUnblocked { client in
@@ -45,8 +45,8 @@ extension TransactionCluster {
         }
     }
 
-    /// Pauses a client in mid-transaction until a second client has used some of the same keys. In revisions with long
-    /// outages, additional runs block one of the client's links instead.
+    /// Pauses a client in mid-transaction until a second client has used some of the same keys. Additional runs
+    /// block one of the client's links instead.
     /// - Parameter repeatsRequests: whether the other only reads, and two servers then get all requests of the paused
     ///   client again.
     package func commitWithPause(repeatsRequests: Bool) async throws {
@@ -54,10 +54,9 @@ extension TransactionCluster {
         let writer = makeClient()
         let sent = RequestLog(of: writer.machineNumber)
         world.messages.add(sent)
-        let isLong: Bool = world.revision.hasLongOutages
-        let faults: [PointFault] = isLong && !repeatsRequests ? [.clientPause, .loss] : [.clientPause]
+        let faults: [PointFault] = repeatsRequests ? [.clientPause] : [.clientPause, .loss]
         let lost = Shared<Message?>(nil)
-        try await atEveryCrashPoint(faults, of: writer, outage: .seconds(isLong ? 200 : 60)) {
+        try await atEveryCrashPoint(faults, of: writer, outage: .seconds(200)) {
             if let point = world.crashPoint, point.action == .lose {
                 let watcher = CrashPointWatcher(point) { [self] message in
                     lost.value = message
@@ -70,10 +69,10 @@ extension TransactionCluster {
             }
         }
         if faults.contains(.loss) {
-            mark("a link falls silent during a commit")?.reach(if: lost.value != nil && writer.isCommitting)
+            world.mark("a link falls silent during a commit").reach(if: lost.value != nil && writer.isCommitting)
         }
         if let message = lost.value { return try await outlastSilence(after: message, of: writer) }
-        mark("a client is paused during its commit")?.reach(if: writer.isCommitting)
+        world.mark("a client is paused during its commit").reach(if: writer.isCommitting)
         // The other client commits or rolls back the paused transaction on some keys, and the remaining keys must
         // agree.
         let order = shuffled(Self.keys).prefix([1, 1, 2, 3][world.random(below: 4)])
@@ -86,13 +85,13 @@ extension TransactionCluster {
             }
         }
         if repeatsRequests {
-            if isLong { try await abortAfterOutage() }
+            try await abortAfterOutage()
             let spared = machine(of: order[0])
             for request in sent.requests where request.receiver != spared {
                 request.repeatRequest()
                 try await world.sleep(for: .milliseconds(1))
             }
-        } else if isLong, let last = sent.requests.last, world.random.chance(0.3) {
+        } else if let last = sent.requests.last, world.random.chance(0.3) {
             try await overwriteDuringOutage(keyOn: last.receiver)
         }
         world.resume(writer.machineNumber)
@@ -154,7 +153,7 @@ extension TransactionCluster {
     }
 
     func markDeathDuringCommit() {
-        mark("a client dies during its commit")?.reach(if: clients.contains { !$0.isRunning && $0.isCommitting })
+        world.mark("a client dies during its commit").reach(if: clients.contains { !$0.isRunning && $0.isCommitting })
     }
 
     /// Gives the keys a first version, and waits for the messages that a clerk may send after its commit.

@@ -62,7 +62,7 @@ extension TransactionCluster {
             }
             if !hasReturned { isInOrder = false }
         }
-        mark("the steps of a script run in their given order")?.reach(if: isInOrder)
+        world.mark("the steps of a script run in their given order").reach(if: isInOrder)
         try await finish()
         return results.value
     }

@@ -23,7 +23,7 @@ extension LabTestCase {
 extension TransactionCluster {
     fileprivate func attack(hasFailures: Bool) async throws {
         // Only the adversary injects rare faults.
-        let mayUseScript: Bool = world.revision.putsArbitraryValues && world.rareFault == nil
+        let mayUseScript: Bool = world.rareFault == nil
         if mayUseScript, world.random.chance(0.3) {
             return try await useArbitraryValues(rounds: 8, hasFailures: hasFailures)
         }

@@ -11,10 +11,9 @@ extension TransactionCluster {
     /// Runs random transactions on lists over a lossy network, and then some with arbitrary values.
     package func runRandomTransactions() async throws {
         try await runOnLossyNetwork(.lists)
-        guard world.revision.putsArbitraryValues else { return }
         endFaults()
         try await useArbitraryValues(rounds: 8, hasFailures: false)
-        if world.revision.racesRequests { try await raceWithReturningValues() }
+        try await raceWithReturningValues()
     }
 
     /// - Parameter hasFailures: whether servers restart, and a few clients die during their commits.

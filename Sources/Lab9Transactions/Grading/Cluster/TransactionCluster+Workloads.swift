@@ -58,7 +58,7 @@ extension TransactionCluster {
     /// Runs random transactions on lists while machines fail, and then some that race with a server's restart.
     package func runRandomTransactionsWithFailures() async throws {
         try await runWithFailures(.lists)
-        if world.revision.racesRequests { try await raceWithRestarts() }
+        try await raceWithRestarts()
     }
 
     private func makeNetworkLossy() {

@@ -87,9 +87,6 @@ public final class TransactionCluster: @unchecked Sendable {
         return failure
     }
 
-    /// Declares a coverage mark: a situation that the scenario should reach. Returns nil in revisions without marks.
-    func mark(_ situation: String) -> Mark? { world.mark(situation, from: .fourth) }
-
     /// The machine of a key's server.
     func machine(of key: String) -> Int { servers.numbers[KeyPlacement.server(of: key, among: servers.size)] }
 

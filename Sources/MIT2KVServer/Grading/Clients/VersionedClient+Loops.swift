@@ -91,7 +91,6 @@ extension VersionedClient {
         let pairs = numberedKeys(count).map { (key: $0, value: world.randomWord(length: valueSize)) }
         for (key, value) in pairs {
             while try await putKnownVersion(key, value, version: 0) == .maybe, try await get(key) == nil {
-                // The put is retried only in older revisions of the graders, which skip this check.
                 try clients.expectNoAbandonedPut()
             }
         }

@@ -20,7 +20,7 @@ extension RecordedClients where Object == VersionedRegisterModel {
     /// - Throws: `needlessMaybe`, or the failure of a history that is not linearizable.
     package func expectNoAbandonedPut() throws {
         let operations = history.operations
-        guard world.revision.checksReasonForMaybe, operations.contains(where: { $0.output == .maybe }) else { return }
+        guard operations.contains(where: { $0.output == .maybe }) else { return }
         // Each version was current at least from `since` to `until`.
         var since: [KeyVersion: Int] = [:]
         var until: [KeyVersion: Int] = [:]

@@ -70,16 +70,16 @@ extension RSMCluster: Cluster {
 
     /// The adversary submits increments, mostly to leaders and former leaders.
     package static func searchTarget(hasSnapshots: Bool) -> SearchTarget {
-        SearchTarget(RSMCluster.self) { random, revision in
-            let servers: Int = random.pick(3, 3, 3, revision.searchesTestedSizes ? 5 : 4, 5)
+        SearchTarget(RSMCluster.self) { random in
+            let servers: Int = random.pick(3, 3, 3, 5, 5)
             return Setup(servers: servers, maxRaftState: hasSnapshots ? random.pick(100, 200, 400) : nil)
         } attack: { cluster in
             let world = cluster.world
-            if world.revision.reelectsWhileCallsWait, !hasSnapshots, world.random.chance(0.3) {
+            if !hasSnapshots, world.random.chance(0.3) {
                 try await cluster.reelectWhileCallsWait()
             }
             var model: FaultModel = FaultModel(.service)
-            model.asksCandidates = world.revision.attacksChangesOfLeader
+            model.asksCandidates = true
             let adversary = Adversary(against: [cluster.servers.target], within: model, in: world)
             let demand = ProgressRequirement(
                 .unanswered, citing: Rubric.quorumsAnswer, lack: "no call returned a response to a new increment",

@@ -126,9 +126,9 @@ extension StoreCluster: Cluster {
 
     /// The adversary leads clients to deposed leaders, and loses or delays their messages.
     package static func searchTarget(hasSnapshots: Bool) -> SearchTarget {
-        SearchTarget(StoreCluster.self) { random, revision in
+        SearchTarget(StoreCluster.self) { random in
             let limit = hasSnapshots ? random.pick(200, 400, 1000) : nil
-            let servers: Int = random.pick(3, 3, 3, revision.searchesTestedSizes ? 5 : 4, 5)
+            let servers: Int = random.pick(3, 3, 3, 5, 5)
             return Setup(servers: servers, maxRaftState: limit, isTimed: true)
         } attack: { cluster in
             var model = FaultModel(.service)

@@ -7,15 +7,15 @@ extension Command {
         details: """
             Grades one submission or a whole class. Without LAB, it grades all labs of the course. Submitted code runs \
             in a sandbox, and a separate process computes the score. Grading a class runs only what may have changed, \
-            lists the grades that did, and writes OUT/scores.csv and a report for each student in OUT/reports. See \
-            Sources/Docs/grading.md.
+            lists the grades that did, and writes OUT/scores.csv and a report for each student in OUT/reports. It \
+            stops if the kit's graders have changed since the class was graded. See Sources/Docs/grading.md.
             """,
         options: [
             Option("--solution DIR", "Grade this submission: a folder, or a zip or tar archive."),
             Option("--class DIR", "Grade each submission in this folder."),
             Option("--to OUT", "Write the class's grades into this folder."),
             Option("--dry-run", "Only read and match the submissions. Builds nothing, and writes only --matching."),
-            Option("--regrade", "Run the tests again, even if nothing has changed."),
+            Option("--regrade", "Run all tests again. Needed if the graders have changed since the class was graded."),
             roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
             Option("--replay-commands", "Show students how to replay each failed public test. This reveals seeds."),
             Option("--out FILE", "Write one submission's report here, again after each test."),
@@ -35,7 +35,7 @@ extension Command {
                 Give partial points. If p of n runs pass, a test worth w earns w * (2p - n) / n, rounded down and at \
                 least 0. The default is then 200 seeds.
                 """),
-            Option("--strict", "Exit with status 1 if a point is lost or an extra test fails."),
+            Option("--strict", "Exit with status 1 if a point is lost or a test of 0 points fails."),
             Option("--exit-zero", "Exit with status 0 even if the submission is refused or does not build."),
             Option("--shard K/N", "Grade the Kth of N shards of the class. Give every machine the same seeds file."),
             Option("--jobs N", "Run this many processes (default: one for each core)."),
@@ -51,7 +51,7 @@ extension Command {
             home, allowUntestedCompiler,
         ],
         statuses: """
-            0 graded, 1 a point was lost or an extra test failed (with --strict), 2 wrong usage or a broken \
+            0 graded, 1 a point was lost or a test of 0 points failed (with --strict), 2 wrong usage or a broken \
             machine, 3 the submission does not build, 5 it was refused.
             """)
 

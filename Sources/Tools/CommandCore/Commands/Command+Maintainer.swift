@@ -70,14 +70,13 @@ extension Command {
         forms: ["[LAB] --graders BUNDLE"],
         details: """
             Checks that every test, kind of failure and bound of a lab belongs to a requirement and the other way \
-            round, that the lab's page shows them, and that no published profile has changed.
+            round, and that the lab's page shows them.
             """,
         options: [
             .graders,
             Option("--write", "Bring the pages' tables up to date. They follow the course file."),
             Option("--links", "Only list and check the requirements' links to the reference."),
             Option("--audit FILE", "Take the bounds from a run with LAB_AUDIT=FILE, instead of running the tests."),
-            Option("--publish PROFILE", "Record the tests and points of a version that is still open."),
         ])
 
     private static let determinism: Command = Command(

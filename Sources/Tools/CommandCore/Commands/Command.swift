@@ -51,7 +51,7 @@ package struct Command: Sendable {
             "--kit DIR",
             "Use the kit in this folder. The default is the kit around the current folder, or else the one that labs "
                 + "was installed or built with."),
-        Option("--profile mit|standard|strict", "Score by this profile, as LAB_PROFILE does. A version can follow."),
+        Option("--profile mit|standard|strict", "Score by this profile, as LAB_PROFILE does."),
         Option("--help", "Describe the command."),
     ]
 

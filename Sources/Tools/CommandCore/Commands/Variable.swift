@@ -34,11 +34,7 @@ struct Variable {
             "LAB_PROGRAM=COMMAND", "Tests the Raft that this shell command starts, instead of code in Swift."),
         Variable(
             "LAB_PROFILE=mit",
-            """
-            Scores by this profile: mit, standard or strict, alone or with a version, such as 'standard 1'. The \
-            default is the course's profile, or else the newest standard. \
-            Grading defaults to the newest published one.
-            """),
+            "Scores by this profile: mit, standard or strict. The default is the course's profile, or else standard."),
         Variable(
             "LAB_SAFETY_CAP=60",
             """

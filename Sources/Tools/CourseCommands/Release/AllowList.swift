@@ -32,9 +32,10 @@ struct AllowList {
         ]
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
-        "building", "checkoffs", "commands", "comparing", "concepts", "debugging", "determinism", "files", "histories",
+        "CHANGELOG", "building", "checkoffs", "commands", "comparing", "concepts", "debugging", "determinism", "files",
+        "histories",
         "installing",
-        "older-versions", "own-tests", "package", "playing", "puzzles", "scoring", "service-reports", "serving",
+        "own-tests", "package", "playing", "puzzles", "scoring", "service-reports", "serving",
     ]
     /// The additional files of an installed kit, which instructors need for grading.
     private static let forGrading: [String] =

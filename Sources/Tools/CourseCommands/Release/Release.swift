@@ -42,11 +42,6 @@ func release(_ arguments: inout Arguments) throws {
         let pages = StudentPages(source: source, release: release, course: course)
         try puzzles.write(to: release)
         try pages.write(teaching: scope.parts, puzzles: puzzles.numbers)
-        if course == Course() {
-            print(
-                "note: without a course file, students run \(course.effectiveProfile.label), but grading uses "
-                    + "\(course.gradingProfile.label). labs init writes a file that gives both the same tests.")
-        }
         try pages.removeMissingCommands()
         try pages.stampManifest()
         guard try isProven(release, pages: pages) else {
@@ -59,7 +54,7 @@ func release(_ arguments: inout Arguments) throws {
         print("\(folder) is ready, with the commit \(try release.git.run("log", "-1", "--format=%h %s"))")
         // Print the notes last, so that the build's output cannot push them off the screen.
         for line in puzzles.notes { print(line) }
-        if let warning = course.impliedVersionWarning { print("note: \(warning)") }
+        if let text = course.upgradeNote { print("note: \(text)") }
     } catch is Interruption.Notice {
         throw CommandError("interrupted, so \(folder) is not committed. Do not hand it out.", status: 130)
     }

@@ -10,7 +10,7 @@ struct CheckoffFolder {
 
     private var path: String { options.out }
     private var settings: String {
-        ([options.profile.label, "\(KitVersion.current)"] + options.allowed.sorted().map { "--allow \($0)" }).joined(
+        ([options.profile.rawValue, "\(KitVersion.current)"] + options.allowed.sorted().map { "--allow \($0)" }).joined(
             separator: ", ")
     }
 

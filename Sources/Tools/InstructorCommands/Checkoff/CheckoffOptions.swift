@@ -17,7 +17,7 @@ struct CheckoffOptions: BuildOptions {
     let requiresSandbox: Bool
     let allowsUntestedCompiler: Bool
     let allowed: Set<String>
-    let profile: Profile = .chosenForGrading
+    let profile: Profile = .chosen
     /// The labs whose code may be changed. A lab that this one builds on is not among them.
     let changed: [CourseLab]
 

@@ -41,7 +41,8 @@ struct ExerciseMaker {
         let exam: Exam = builder.exam(of: options.profile, in: .current).limited(to: options.labs)
         tests = exam.tests.filter { !$0.isHidden }.map(\.name)
         guard !tests.isEmpty else {
-            throw Problem("\(options.lab) has no public tests in \(options.profile.label): choose another --profile.")
+            throw Problem(
+                "\(options.lab) has no public tests in \(options.profile.rawValue): choose another --profile.")
         }
         choice = MistakeChoice(labs: options.changed, mutator: absolute(options.home) + "/mutator", builder: builder)
         try MutatorProgram.build(at: choice.mutator)

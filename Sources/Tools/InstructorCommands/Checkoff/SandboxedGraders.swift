@@ -44,7 +44,7 @@ struct SandboxedGraders {
     }
 
     private func converse(about tests: [String], _ order: Order, isOver: () -> Bool, take: (Data) -> Bool) throws {
-        let variables: [String: String] = ["LAB_PROFILE": profile.label, "LAB_RERUNS": "0"]
+        let variables: [String: String] = ["LAB_PROFILE": profile.rawValue, "LAB_RERUNS": "0"]
         var conversation: Conversation = try Conversation(
             sandbox.words(running: program, lane: 0, arguments: [tests.joined(separator: ",")]),
             environment: sandbox.environment(of: program).merging(Examiner.orderVariables) { $1 }

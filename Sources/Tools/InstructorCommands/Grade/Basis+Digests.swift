@@ -5,18 +5,37 @@ import Grading
 
 extension GradeRecord.Basis {
     /// Computes the digests that a whole class shares, and leaves `submission` empty.
-    init(_ options: GradeOptions, builder: SubmissionBuilder, compiler: String) throws {
+    /// - Parameter parts: the parts whose tests run.
+    init(_ options: GradeOptions, parts: Set<String>, builder: SubmissionBuilder, compiler: String) throws {
         // This copy has neither the course file nor the solutions.
         let kit: String = builder.package
+        let unused: Set<String> = builder.unusedTests
+        // A lab's public tests lie directly in the folder of their part.
+        let hidden: [Data] = Self.code(in: kit, ["Tests"]) { name in
+            (name.hasPrefix("Hidden/") || name.split(separator: "/").count > 3)
+                && !unused.contains("\(kit)/Tests/\(name)")
+        }
+        let hiddenText: String = String(decoding: hidden.joined(), as: UTF8.self)
+        let catalogue = TestCatalogue(kit: kit)
+        let all: [CourseLab] = try CourseLab.all()
+        let named: [CourseLab] = all.filter { lab in
+            parts.contains { catalogue.folders[$0] == lab.name } || hiddenText.contains("import \(lab.name)")
+        }
+        let labs: [CourseLab] = CourseLab.closure(of: named, in: all).sorted { $0.name < $1.name }
+        let tests: [String] =
+            catalogue.parts.filter(parts.contains).map(catalogue.graders) + labs.map { "Tests/\($0.name)/MIT" }
+        let graders = Graders(
+            folders: Graders.folders(of: labs, plays: hiddenText.contains("import LabPlay")) + tests, in: kit)
+        let others: [String] =
+            ["Sources/Kit/Grading/Grading"] + labs.map { "Labs/\($0.name)" }
+            + (options.isolatedLab.map(Self.isolationFolders) ?? [])
+        let manifest: Data = try Data(contentsOf: URL(fileURLWithPath: "\(kit)/Package.swift"))
         let rules =
-            [options.profile.label, options.scoring.rawValue] + (options.isolatedLab == nil ? [] : ["isolated"])
-        let code =
-            try Self.code(in: kit, ["Sources", "Labs"]) + [
-                Data(contentsOf: URL(fileURLWithPath: "\(kit)/Package.swift"))
-            ]
+            [options.profile.rawValue, options.scoring.rawValue] + (options.isolatedLab == nil ? [] : ["isolated"])
         self.init(
-            submission: "", tests: Self.digest(try Self.code(in: kit, ["Tests"], besides: builder.unusedTests)),
-            kit: Self.digest(code + [Data(compiler.utf8)]),
+            submission: "", tests: Self.digest(hidden), graders: graders,
+            kit: Self.digest(
+                try [JSONSheet.encode(graders), manifest, Data(compiler.utf8)] + Self.code(in: kit, others)),
             seeds: Self.digest(options.seeds.map { Data("\($0)".utf8) }),
             limits: "\(options.buildSeconds) seconds, \(options.minutes) minutes",
             rules: (rules + options.allowed.sorted().map { "allow \($0)" }).joined(separator: ", "))
@@ -26,13 +45,20 @@ extension GradeRecord.Basis {
         ((try? intake.get()) == nil ? GradeRecord.unread : "") + digest(intake.contents)
     }
 
+    private static func isolationFolders(of lab: String) -> [String] {
+        ["CGuest", "IsolationGuest", "IsolationHost"].map { "Sources/Kit/Grading/\($0)" }
+            + ["Guest", "Isolation", "StandIn"].map { "Sources/\(lab)/\($0)" }
+    }
+
     /// The names and contents of the source files in some folders. Documentation and editor backups are skipped,
     /// because they cannot affect results.
-    static func code(in kit: String, _ folders: [String], besides unused: Set<String> = []) throws -> [Data] {
-        try folders.flatMap { folder in
-            try Fingerprint.paths(in: "\(kit)/\(folder)").flatMap { name -> [Data] in
-                guard [".swift", ".c", ".h", ".json"].contains(where: name.hasSuffix),
-                    !unused.contains("\(kit)/\(folder)/\(name)"),
+    /// - Parameter isWanted: takes a path relative to its folder.
+    static func code(in kit: String, _ folders: [String], where isWanted: (String) -> Bool = { _ in true })
+        -> [Data]
+    {
+        folders.flatMap { folder in
+            ((try? Fingerprint.paths(in: "\(kit)/\(folder)")) ?? []).flatMap { name -> [Data] in
+                guard [".swift", ".c", ".h", ".json"].contains(where: name.hasSuffix), isWanted(name),
                     let data = FileManager.default.contents(atPath: "\(kit)/\(folder)/\(name)")
                 else { return [] }
                 return [Data(name.utf8), data]
@@ -44,5 +70,15 @@ extension GradeRecord.Basis {
         var fingerprint = Fingerprint()
         for piece in pieces { fingerprint.add(piece) }
         return fingerprint.description
+    }
+}
+
+extension Graders {
+    /// The folders that judge these labs, apart from their tests.
+    /// - Parameter plays: whether saved moves are replayed.
+    static func folders(of labs: [CourseLab], plays: Bool) -> [String] {
+        let kit: [String] = ["Interface", "Simulator", "Testing", "Analysis"] + (plays ? ["Playing"] : [])
+        let own: [String] = ["Contract", "Rules", "Grading", "Solution"] + (plays ? ["Play"] : [])
+        return kit.map { "Sources/Kit/\($0)" } + labs.flatMap { lab in own.map { "Sources/\(lab.name)/\($0)" } }
     }
 }

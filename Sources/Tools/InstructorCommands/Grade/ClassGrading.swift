@@ -22,6 +22,9 @@ struct ClassGrading {
         let parts = Set(grading.exam.tests.map(\.part))
         let assignment = folder.resolve(
             options.requested, command: options.named, tests: grading.exam.tests, column: options.forClass.column)
+        // Only the built graders know for certain which assignment this is.
+        let haveGradersChanged: Bool = try folder.checkGraders(
+            of: assignment, in: Kit.root, shard: (shard.number, shard.count), regrades: options.regrades)
         try folder.store(shard, of: assignment, isFinished: false)
         try folder.retire(allBut: Set(list.entries.map(\.name.capped)), of: assignment)
         try grading.checkReference(after: folder.latestSheet(of: assignment)?.referenceCheck)
@@ -37,7 +40,8 @@ struct ClassGrading {
             let blank = grading.blankSheet(entry.name, of: intake)
             let (sheet, wasRun) = try folder.update(
                 blank, by: entry.author, of: assignment, on: basis, usual: usual, format: options.format,
-                isForced: options.regrades
+                // After an interruption, the submissions that the new graders have judged need not run again.
+                isForced: options.regrades && !haveGradersChanged
             ) {
                 if let twin = twins[intake.contents] { return twin }
                 let left = Set(entries[number...].map { $0.1.contents }).subtracting(twins.keys)

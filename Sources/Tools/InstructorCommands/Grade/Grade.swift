@@ -13,13 +13,11 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
         func checked(_ intake: Submission.Intake) -> Submission.Intake {
             options.isOfPuzzles ? PuzzleGrading.checked(intake) : intake
         }
+        if let text = Course.current.upgradeNote { note("note: \(text)") }
         for name in Course.current.absentTests.map(\.name) {
             note("note: \(Course.fileName) names the hidden test \(name), which is not here. Is a --hidden missing?")
         }
         for sentence in options.unusedHiddenTests { note("note: \(sentence)") }
-        if let warning = Course.current.impliedVersionWarning, options.profile == Course.current.effectiveProfile {
-            note("note: \(warning)")
-        }
         if options.showsReplay { warnIfNotYetDue(options.assignment) }
         switch options.subject {
         case .solution(let solution):
@@ -90,7 +88,7 @@ private func prepare(_ options: GradeOptions, _ labs: [CourseLab]) throws -> any
     guard !grading.exam.tests.isEmpty else {
         let labs = options.labs.joined(separator: ", ")
         throw CommandError(
-            "the profile \(options.profile.label) has no tests of \(labs)"
+            "the profile \(options.profile.rawValue) has no tests of \(labs)"
                 + (Course.current == Course()
                     ? ": choose another with --profile." : " in this course. Check \(Course.fileName)."),
             status: 2)

@@ -30,7 +30,7 @@ struct GradeOptions: BuildOptions {
     let isDryRun: Bool
     /// Whether the status is 0 whenever there is a score sheet, as autograders expect.
     let exitsWithZero: Bool
-    /// Whether all tests run again, even for submissions whose records are up to date.
+    /// Whether the tests run again, even if the graders have changed, or if nothing has.
     let regrades: Bool
     /// Whether sheets show the command that replays each failed public test.
     let showsReplay: Bool
@@ -79,12 +79,19 @@ struct GradeOptions: BuildOptions {
         }
         let namedHidden = given.values["--hidden"] ?? []
         for lab in named where lab != Course.puzzlePart { try Kit.check(lab: lab, hidden: namedHidden) }
-        if case .all(_, let out?, _) = subject {
+        let first = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !namedHidden.isEmpty)
+        if case .all(_, let out?, let shard) = subject {
+            // Taking the lock creates its file, and a command that stops for changed graders must write nothing.
+            if !FolderLock.hasFile(in: out) {
+                let folder = try GradesFolder(out)
+                let own: Assignment = folder.resolve(
+                    try Assignment(grading: first), command: named, column: forClass.column)
+                try folder.checkGraders(of: own, in: Kit.root, shard: shard, regrades: regrades)
+            }
             let writesMatching: Bool = forClass.matching != nil && FileManager.default.fileExists(atPath: out)
             if !isDryRun || writesMatching { try FolderLock.acquire(out) { note($0) } }
         }
         grades = if case .all(_, let out?, _) = subject { try GradesFolder(out) } else { GradesFolder() }
-        let first = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !namedHidden.isEmpty)
         let meant: Assignment = grades.resolve(try Assignment(grading: first), command: named, column: forClass.column)
         try given.complete(from: grades, for: meant)
         hidden = given.values["--hidden"] ?? []
@@ -93,7 +100,8 @@ struct GradeOptions: BuildOptions {
         var words = given.arguments
         scoring = words.flag("--points-by-rate") ? .byRate : .allOrNothing
         let seedCount = try words.number("--seeds", in: 1...10_000)
-        let namedCap = try words.number("--safety-cap", in: 0...100) ?? Course.current.safetyCap
+        safetyCap =
+            try words.number("--safety-cap", in: 0...100) ?? Course.current.safetyCap ?? Profile.defaultSafetyCap
         let seedsFile = try words.option("--seeds-file")
         showsReplay = words.flag("--replay-commands")
         format = try words.choice("--format") ?? .text
@@ -121,26 +129,17 @@ struct GradeOptions: BuildOptions {
         requested = try Assignment(grading: labs)
         // A stored --hidden can widen a command that names no lab.
         assignment = labs == first ? meant : grades.resolve(requested, command: named, column: forClass.column)
-        // Reuse the last sheet's settings, so that a changed default or a forgotten option does not change grades.
-        let own = grades.latestSheet(of: assignment)
-        let chosen = grades.profile(of: assignment, in: .current, override: Profile.chosen(default:))
-        profile = chosen.profile
-        for part in requested.parts where !profile.has(part: part) {
-            let old = profile.label
-            let new = Profile(profile.name, at: .published).label
-            throw CommandError("the profile \(old) has no tests of \(part). Pass --profile '\(new)'.", status: 2)
+        if case .all(_, _, let shard) = subject {
+            try grades.checkGraders(of: assignment, in: Kit.root, shard: shard, regrades: regrades)
         }
+        let chosen = grades.profile(of: assignment, in: .current, named: .named)
+        profile = chosen.profile
         if let text = chosen.note { note("note: \(text)") }
-        if let text = profile.noteIfOpen { note(text) }
-        let defaultCap: Int = profile.defaultSafetyCap
-        let storedCap: Int? =
-            own?.profile.defaultSafetyCap == defaultCap ? grades.implicitSafetyCap(of: assignment) : nil
-        safetyCap = namedCap ?? storedCap ?? defaultCap
         // This comes last, because it may write a file. Scoring by pass rate needs many seeds.
         let choice = SeedChoice(
             count: seedCount, file: seedsFile, usual: scoring == .byRate ? 200 : Course.current.seeds,
-            earlier: own?.seeds, isDryRun: isDryRun)
-        seeds = labs == [Course.puzzlePart] ? [] : try choice.seeds(for: subject)
+            earlier: grades.latestSheet(of: assignment)?.seeds, isDryRun: isDryRun)
+        seeds = labs == [Course.puzzlePart] ? [] : try choice.seeds(for: subject, in: grades)
     }
 
     var isOfPuzzles: Bool { labs == [Course.puzzlePart] }

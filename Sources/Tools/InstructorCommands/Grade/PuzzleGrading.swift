@@ -77,11 +77,13 @@ struct PuzzleGrading: SheetMaker {
         try PuzzleProgress(reading: submission.files.values.first ?? Data())
     }
 
-    func basis() -> GradeRecord.Basis {
+    func basis() throws -> GradeRecord.Basis {
         let programs: String = Set(versions.map(\.program.fingerprint)).sorted().joined(separator: " ")
         let clusters = versions.map(\.puzzle).map { "\($0.number) \($0.part) \($0.servers)" }.joined(separator: ", ")
+        let labs: [CourseLab] = try Puzzle.labs(of: versions.map(\.puzzle))
+        let graders = Graders(folders: Graders.folders(of: labs, plays: true), in: Kit.root)
         return GradeRecord.Basis(
-            submission: "", tests: clusters, kit: programs, seeds: "", limits: "", rules: "")
+            submission: "", tests: clusters, graders: graders, kit: programs, seeds: "", limits: "", rules: "")
     }
 
     func speedUp(for left: Int) {}

@@ -1,3 +1,4 @@
+import Bookkeeping
 import Foundation
 import GradePolicy
 import Grading
@@ -14,7 +15,7 @@ struct SeedChoice {
     let isDryRun: Bool
 
     /// Reads the seeds file if it exists. Otherwise draws new seeds, and saves them if there is a path.
-    func seeds(for subject: GradeOptions.Subject) throws -> [UInt64] {
+    func seeds(for subject: GradeOptions.Subject, in folder: GradesFolder) throws -> [UInt64] {
         var path = file
         // Store a class's seeds in a file, so that resumed grading and all shards use the same ones.
         if case .all(_, let out?, let shard) = subject, !isDryRun {
@@ -30,14 +31,15 @@ struct SeedChoice {
             if let path, !isDryRun { try SeedList.write(seeds, to: path) }
             return seeds
         }
-        let stored = try SeedList.read(path)
+        let data: Data? = folder.contents(of: path)
+        let stored = try SeedList.read(path, data: data)
         if let count, count > stored.count {
             guard file == nil else {
                 note("note: \(path) has only \(counted(stored.count, "seed")), not \(count). Add more lines to it.")
                 return stored
             }
             note("note: \(path) had \(counted(stored.count, "seed")), and now gets \(count - stored.count) more.")
-            return try SeedList.extend(path, to: count)
+            return try SeedList.extend(path, data: data, to: count)
         }
         guard file == nil, count == nil else { return Array(stored.prefix(count ?? .max)) }
         // Use only as many seeds as last time: another assignment may have appended more to the shared file.

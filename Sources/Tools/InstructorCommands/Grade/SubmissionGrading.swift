@@ -30,11 +30,9 @@ final class SubmissionGrading: SheetMaker {
     /// Changes to the fast build, if the submissions so far show that it will save time.
     /// - Parameter left: how many submissions may still be graded.
     func speedUp(for left: Int) throws {
-        // Without hosted clerks the builds can differ, and a grade would depend on the order of the submissions.
-        guard isFast == nil, builder.allowsFast, !seconds.isEmpty, options.profile.revision.hostsClerks,
+        guard isFast == nil, builder.allowsFast, !seconds.isEmpty,
             FastBuild.pays(
-                forRunsOf: seconds.reduce(0, +) / Double(seconds.count), solutions: left, hasKit: builder.hasFastKit,
-                in: options.profile)
+                forRunsOf: seconds.reduce(0, +) / Double(seconds.count), solutions: left, hasKit: builder.hasFastKit)
         else { return }
         note("note: this job is long, so it uses an optimised build. The ordinary build confirms each failure.")
         let progress = ProgressNote()
@@ -67,7 +65,8 @@ final class SubmissionGrading: SheetMaker {
     var usualExam: Exam { builder.exam(of: options.profile) }
 
     func basis() throws -> GradeRecord.Basis {
-        try GradeRecord.Basis(options, builder: builder, compiler: Compiler.installed().name)
+        try GradeRecord.Basis(
+            options, parts: Set(exam.tests.map(\.part)), builder: builder, compiler: Compiler.installed().name)
     }
 
     private var scales: [String: Int] {

@@ -1,7 +1,7 @@
 import Foundation
 import GradePolicy
 
-/// `labs requirements`: checks the labs' requirements against their tests, their pages and the published profiles.
+/// `labs requirements`: checks the labs' requirements against their tests and their pages.
 func requirements(_ arguments: inout Arguments) throws {
     guard let bundle = try arguments.option("--graders") else {
         throw CommandError("--graders BUNDLE is missing. Run labs help requirements.", status: 2)
@@ -9,14 +9,9 @@ func requirements(_ arguments: inout Arguments) throws {
     let auditFile = try arguments.option("--audit")
     let isWriting = arguments.flag("--write")
     let listsLinks = arguments.flag("--links")
-    let published = try arguments.profile("--publish").flatMap { Profile($0) }
     let lab = arguments.next()
     try arguments.finish()
-    if let lab {
-        try Kit.check(lab: lab)
-        guard published == nil else { throw CommandError("--publish needs all labs: leave \(lab) out.", status: 2) }
-    }
-    if let published { try PublishedProfile.checkIsUnpublished(published) }
+    if let lab { try Kit.check(lab: lab) }
     // The checks need every test, so the course's settings apply only to the pages.
     setenv(Course.variable, "none", 1)
     let grader = Grader(bundle: bundle, lab: lab.map(CourseLab.number))
@@ -29,8 +24,7 @@ func requirements(_ arguments: inout Arguments) throws {
     }
     if listsLinks { return try fail(with: rubrics.flatMap { try checkLinks(of: $0, isListing: true) }) }
     let audit = try auditFile.map(bounds(in:)) ?? bounds(of: grader)
-    if let published { try PublishedProfile(published, survey).write() }
-    var problems = lab == nil ? Profile.all.flatMap { PublishedProfile($0, survey).problems } : []
+    var problems: [String] = []
     let declared = TestCatalogue(kit: Kit.root).tests()
     for rubric in rubrics {
         let tests = survey.filter { $0.lab == rubric.lab }

@@ -27,7 +27,7 @@ struct RubricCheck {
     var problems: [String] { form + names + kinds + bounds + share }
 
     private func points(of tests: [SurveyLine]) -> Int {
-        tests.reduce(0) { $0 + $1.points[Profile.standard.label, default: 0] }
+        tests.reduce(0) { $0 + $1.points[Profile.standard.rawValue, default: 0] }
     }
 
     private var form: [String] {
@@ -35,13 +35,16 @@ struct RubricCheck {
         return rubric.requirements.flatMap { requirement -> [String] in
             counts[requirement.part, default: 0] += 1
             let number = requirement.number
+            let paying: [String] = requirement.tests.filter { name in
+                points(of: tests.filter { TestName($0.test).matches(name) }) > 0
+            }
             let expected = "\(requirement.part).\(counts[requirement.part, default: 0])"
             return [
                 number == expected ? nil : "\(number) should have the number \(expected).",
                 requirement.sentence.hasSuffix(".") && !requirement.sentence.contains(". ")
                     ? nil : "\(number) is not one sentence.",
-                !requirement.severity.isSlip || (1...2).contains(requirement.tests.count)
-                    ? nil : "\(number) is about a slip, so it must have one or two tests.",
+                !requirement.severity.isSlip || !requirement.tests.isEmpty && paying.count <= 2
+                    ? nil : "\(number) is about a slip, so it must have a test, and at most two with points.",
                 requirement.isGeneral || !(requirement.tests + requirement.alsoIn).isEmpty
                     ? nil : "no test checks \(number).",
             ].compactMap(\.self)
@@ -50,14 +53,13 @@ struct RubricCheck {
 
     private var names: [String] {
         let named =
-            rubric.requirements.flatMap { $0.tests + $0.alsoIn } + rubric.mitTests + rubric.standardPoints.keys
-            + rubric.standardOnly
+            rubric.requirements.flatMap { $0.tests + $0.alsoIn } + rubric.mitTests
         let wrong = Set(named).sorted().compactMap { name -> String? in
             let count = tests.count { TestName($0.test).matches(name) }
             return count == 1 ? nil : "the name \(name) fits \(counted(count, "test")), not one."
         }
         return wrong
-            + tests.filter { rubric.position(of: TestName($0.test)) == nil && !TestName.isExtra($0.test) }.map {
+            + tests.filter { rubric.position(of: TestName($0.test)) == nil }.map {
                 "\($0.test) checks no requirement."
             }
     }
@@ -126,6 +128,6 @@ struct RubricCheck {
 
     private var share: [String] {
         slipPoints * 100 <= points * Self.slipShare
-            ? [] : ["slips can cost more than \(Self.slipShare) % of the points: lower some with standardPoints."]
+            ? [] : ["slips can cost more than \(Self.slipShare) % of the points: lower the points of their tests."]
     }
 }

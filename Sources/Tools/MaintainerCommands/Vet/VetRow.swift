@@ -104,7 +104,7 @@ struct VetRow {
     private func evidence(of run: ResultLine, on solution: String) -> [String] {
         var setup: CommandSetup = .ofLabs
         setup.apply(["LAB_SOLUTION": solution, "LAB_ONLY": String(test.prefix { $0 != "." })])
-        setup.apply([Course.variable: "none", "LAB_PROFILE": Profile.chosen.label])
+        setup.apply([Course.variable: "none", "LAB_PROFILE": Profile.chosen.rawValue])
         setup.options = ["--manifest-cache none"]
         let replay: SuggestedCommand = SuggestedCommand(
             variables: ["LAB_SEED=0x\(String(run.seed, radix: 16))"], filter: test, in: setup)

@@ -79,8 +79,8 @@ struct Vetting {
         report.unscored.formUnion(survey.unscoredTests(among: listed, sources: Kit.swiftSources(in: folder.path)))
         if listed.isEmpty { report.unscored.insert("\(folder.name) has no XCTest method. Begin its name with 'test'.") }
         return survey.filter { line in
-            guard line.points[Profile.chosen.label] != nil else {
-                report.unscored.insert("\(line.test) is not in \(Profile.chosen.label). Pass another --profile.")
+            guard line.points[Profile.chosen.rawValue] != nil else {
+                report.unscored.insert("\(line.test) is not in \(Profile.chosen.rawValue). Pass another --profile.")
                 return false
             }
             let owner: String = folder.labs.first(where: TestName(line.test).coursePart.hasPrefix) ?? folder.labs[0]

@@ -23,10 +23,7 @@ final class VariantRun {
         variant = job.variant
         tree = job.tree
         self.planted = planted
-        var grader: Grader = Grader(bundle: planted.program.path, lab: variant.selection)
-        // Unfinished work is judged by its score, so only the profile's tests run.
-        grader.includesExtraTests = variant.limit == nil
-        self.grader = grader
+        grader = Grader(bundle: planted.program.path, lab: variant.selection)
     }
 
     convenience init(_ job: Planter.Job, in planted: Planter.Planted, isQuick: Bool) throws {
@@ -108,7 +105,7 @@ final class VariantRun {
 
     var environment: [String: String] {
         let patience = ProcessInfo.processInfo.environment["LAB_WATCHDOG"] ?? "\(patience)"
-        return planted.environment.merging([TestName.extraVariable: "1"]) { $1 }
+        return planted.environment
             .merging(["LAB_FAILURES": "1", "LAB_WATCHDOG": patience, "SWIFT_BACKTRACE": "enable=no"]) { $1 }
             .merging(isQuick || variant.limit != nil ? ["LAB_RERUNS": "0"] : [:]) { $1 }
     }

@@ -13,8 +13,8 @@ func zoo(_ arguments: inout Arguments) throws {
     let isAfresh = arguments.flag("--afresh")
     let isQuick = arguments.flag("--quick")
     let seeksHarm: Bool = arguments.flag("--harm")
-    guard !seeksHarm || Profile.chosen.name == .standard && Profile.chosen.revision.continuesAfterPrecursors else {
-        throw CommandError("--harm does not work in \(Profile.chosen.label). Set LAB_PROFILE=standard.", status: 2)
+    guard !seeksHarm || Profile.chosen == .standard else {
+        throw CommandError("--harm does not work in \(Profile.chosen.rawValue). Set LAB_PROFILE=standard.", status: 2)
     }
     let isShrinking = arguments.flag("--shrink")
     let isRelease = arguments.flag("--release")

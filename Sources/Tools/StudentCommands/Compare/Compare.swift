@@ -25,7 +25,8 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     let grader: Grader = Grader(bundle: try buildOwn(options, note), lab: options.name)
     var search: ViolationSearch = ViolationSearch(grader, note)
     Interruption.watch()
-    note.print(["\(options.name), \(counted(options.seeds, "seed")) for each test (profile \(Profile.chosen.label))"])
+    note.print(["\(options.name), \(counted(options.seeds, "seed")) for each test (profile \(Profile.chosen.rawValue))"]
+    )
     try search.run(seeds: options.seeds)
     var violations: [ViolatedRequirement] = search.violations
     note.print(CompareReport.overview(of: violations))

@@ -17,7 +17,7 @@ struct KeptResults {
     init(of bundle: String, _ options: CompareOptions) {
         let environment: [String: String] = ProcessInfo.processInfo.environment
         var inputs: Fingerprint = Fingerprint()
-        inputs.add(Data("\(options.name) \(options.seeds) \(Profile.chosen.label)".utf8))
+        inputs.add(Data("\(options.name) \(options.seeds) \(Profile.chosen.rawValue)".utf8))
         let named: String = environment[Course.variable] ?? ""
         inputs.add(FileManager.default.contents(atPath: named.isEmpty ? Kit.path(Course.fileName) : named) ?? Data())
         for (name, value) in environment.sorted(by: <) where name.hasPrefix("LAB_") && !Self.irrelevant.contains(name) {

@@ -30,7 +30,7 @@ struct Score: Encodable {
     let caps: [String]
     /// Says that the score is provisional; nil if it is final.
     let reservation: String?
-    let profile: String = Profile.chosen.label
+    let profile: String = Profile.chosen.rawValue
 
     init(_ results: [ResultLine], seeds: Int) {
         let byTest = Dictionary(grouping: results, by: \.test)

@@ -18,7 +18,7 @@ final class ExperimentPool: Sendable {
         bundle: String, test: String, processes: Int = ProcessInfo.processInfo.activeProcessorCount,
         profile: Profile = .chosen, environment: [String: String] = [:], fast: FastGraders? = nil
     ) {
-        let environment = environment.merging(["LAB_PROFILE": profile.label]) { $1 }
+        let environment = environment.merging(["LAB_PROFILE": profile.rawValue]) { $1 }
         // Writing to a process that has just died must return an error instead of ending this process.
         signal(SIGPIPE, SIG_IGN)
         func makeWorkers(_ bundle: String) -> [Worker] {

@@ -56,7 +56,7 @@ package final class FailedRun {
         let bundle = try graders ?? TestBundle.build(for: file?.test ?? words[0], note)
         try self.init(
             of: TestBundle.find(file?.test ?? words[0], in: bundle), file?.experiment ?? Experiment(seed: seed ?? 1),
-            named: file.map { _ in words[0] }, profile: file?.profile(insteadOf: .chosen) ?? .chosen,
+            named: file.map { _ in words[0] }, profile: file?.profile ?? .chosen,
             seconds: seconds, in: bundle, note
         ) { file?.noteAnyChange(to: $0.failure?.rule) }
     }

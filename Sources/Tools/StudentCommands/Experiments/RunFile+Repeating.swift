@@ -8,9 +8,8 @@ extension RunFile {
         do { try self.init(contentsOf: path) } catch let problem as Problem {
             throw CommandError(problem.description, status: 2)
         }
-        let own = profile(insteadOf: .chosen)
-        if ProcessInfo.processInfo.environment["LAB_PROFILE", default: ""] != "", own != .chosen {
-            note("\(path) was made with \(own.label), so that applies instead of \(Profile.chosen.label).")
+        if let own = profile, ProcessInfo.processInfo.environment["LAB_PROFILE", default: ""] != "", own != .chosen {
+            note("\(path) was made with \(own.rawValue), so that applies instead of \(Profile.chosen.rawValue).")
         }
     }
 
@@ -22,7 +21,7 @@ extension RunFile {
 
     /// Replays the stored run with its original profile.
     func repeated(in bundle: String) throws -> Outcome {
-        let pool: ExperimentPool = ExperimentPool(bundle: bundle, test: test, profile: profile(insteadOf: .chosen))
+        let pool: ExperimentPool = ExperimentPool(bundle: bundle, test: test, profile: profile ?? .chosen)
         let outcome: Outcome = try pool.run([experiment])[0]
         noteAnyChange(to: outcome.failure?.rule)
         return outcome

@@ -56,7 +56,7 @@ struct ExploreFolder {
             violations.append(
                 .init(
                     test: run.test, experiment: run.experiment, failure: failure, steps: outcome.steps,
-                    profile: run.profile(insteadOf: .chosen)))
+                    profile: run.profile ?? .chosen))
         }
         return violations
     }

@@ -75,7 +75,7 @@ package final class PlayEngine: @unchecked Sendable {
         if name.hasSuffix(".json") || FileManager.default.fileExists(atPath: name) {
             try refuse(["--seed": seed != nil], for: "a run file")
             let run = try RunFile(named: name)
-            start = PlayStart(lab: name, seed: run.seedNumber, profile: run.profile(insteadOf: .chosen))
+            start = PlayStart(lab: name, seed: run.seedNumber, profile: run.profile ?? .chosen)
             start.test = run.test
             start.choices = run.choices
         } else if seed == nil {
@@ -192,5 +192,7 @@ extension MovesFile {
         do { try self.init(contentsOf: path) } catch let problem as Problem {
             throw CommandError(problem.description, status: 2)
         }
+        guard let stored = StoredProfile(start.profile), stored.isRetired else { return }
+        note("note: \(path) was saved with an old version of the tests, so its moves may now lead to another run.")
     }
 }

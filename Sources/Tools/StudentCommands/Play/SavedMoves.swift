@@ -21,11 +21,9 @@ struct SavedMoves {
         reply = try engine.play(moves)
         guard let misfit = reply.misfit else { return }
         let move = "move \(reply.steps.count + 1), '\(moves[reply.steps.count].plain)'"
-        let profile: String = engine.game.start.profile
-        let doubt: String =
-            Profile(profile)?.isOpen == true ? " The kit may have changed, because \(profile) is still open." : ""
         throw CommandError(
-            "\(path): \(move), cannot be made: \(misfit.plain)\(doubt) Use labs play to go on from there.", status: 2)
+            "\(path): \(move), cannot be made: \(misfit.plain) Your code or the kit may have changed. "
+                + "Use labs play to go on from there.", status: 2)
     }
 
     func record() throws -> Data {

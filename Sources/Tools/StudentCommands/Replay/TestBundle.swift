@@ -47,7 +47,7 @@ enum TestBundle {
                 ? [:] : ["LAB_ONLY": labs.compactMap(\.self).sorted().joined(separator: ",")]
         )
         let hasKit = FileManager.default.fileExists(atPath: build.graders)
-        guard !isRelease, FastBuild.pays(forRunsOf: seconds, hasKit: hasKit, in: .chosen) else { return nil }
+        guard !isRelease, FastBuild.pays(forRunsOf: seconds, hasKit: hasKit) else { return nil }
         progress.end()
         note("note: this job is long, so it uses an optimised build. The ordinary build confirms each failure.")
         let outcome = try build.run(progress)

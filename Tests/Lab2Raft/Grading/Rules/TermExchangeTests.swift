@@ -11,7 +11,7 @@ final class TermExchangeTests: XCTestCase {
         try story.elect(0, voters: [1], term: 1)
         try story.step(2, term: 3)
         story.answer(from: 2, term: 3, to: 0)
-        for _ in 0..<2 { try story.step(0, .leader, term: 1, vote: 0, log: [1]) }
+        for _ in 0..<5 { try story.step(0, .leader, term: 1, vote: 0, log: [1]) }
         assertViolates(
             .termIgnored, nodes: [0, 2], term: 1, section: "5.1",
             says: [

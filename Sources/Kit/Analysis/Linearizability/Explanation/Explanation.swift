@@ -8,9 +8,9 @@
 /// ```
 ///
 /// The output for a given verdict is the same on every machine.
-public struct Explanation<Object: Model>: Sendable {
+package struct Explanation<Object: Model>: Sendable {
     /// One operation of the history.
-    public typealias Entry = ClientOperation<Object.Input, Object.Output>
+    package typealias Entry = ClientOperation<Object.Input, Object.Output>
 
     let verdict: Verdict
     let history: [Entry]
@@ -26,7 +26,7 @@ public struct Explanation<Object: Model>: Sendable {
     ///   - model: the model of the object.
     ///   - marks: other events to show on the time axis.
     ///   - unit: how times are written.
-    public init(
+    package init(
         of verdict: Verdict, _ history: [Entry], _ model: Object, marks: [TimeMark] = [], unit: TimeUnit = .plain
     ) {
         self.verdict = verdict
@@ -37,7 +37,7 @@ public struct Explanation<Object: Model>: Sendable {
     }
 
     /// The verdict and its reasons, in a few lines of prose.
-    public var words: String {
+    package var words: String {
         switch verdict {
         case .linearizable(let orders): describeSuccess(orders)
         case .notLinearizable(let evidence): contradiction(evidence) + wordsOfRefusedPut + "\n" + deadEnd(evidence)

@@ -1,29 +1,29 @@
 /// The format in which the times of a history are displayed.
-public struct TimeUnit: Sendable, Equatable {
+package struct TimeUnit: Sendable, Equatable {
     /// The text before the number, such as `line `.
-    public var prefix: String
+    package var prefix: String
     /// The text after the number, such as ` s`.
-    public var suffix: String
+    package var suffix: String
     /// The number of clock ticks in one displayed unit. For example, use 1,000 to show milliseconds as seconds.
-    public var size: Int
+    package var size: Int
 
     /// - Parameters:
     ///   - prefix: the text before the number.
     ///   - suffix: the text after the number.
     ///   - size: the number of clock ticks in one displayed unit. It must be at least 1.
-    public init(prefix: String = "", suffix: String = "", size: Int = 1) {
+    package init(prefix: String = "", suffix: String = "", size: Int = 1) {
         self.prefix = prefix
         self.suffix = suffix
         self.size = max(1, size)
     }
 
     /// Displays the clock's values unchanged.
-    public static let plain = TimeUnit()
+    package static let plain = TimeUnit()
     /// The time of an event is the number of its line in a file.
-    public static let lines = TimeUnit(prefix: "line ")
+    package static let lines = TimeUnit(prefix: "line ")
 
     /// Formats a time, for example as `line 12` or `1.25 s`.
-    public func describe(_ time: Int) -> String { prefix + number(time) + suffix }
+    package func describe(_ time: Int) -> String { prefix + number(time) + suffix }
 
     /// Formats a time without the prefix and suffix.
     func number(_ time: Int) -> String {
@@ -38,16 +38,16 @@ public struct TimeUnit: Sendable, Equatable {
 }
 
 /// An event that is not an operation but may help to explain the history, such as a crash or a partition.
-public struct TimeMark: Sendable, Equatable {
+package struct TimeMark: Sendable, Equatable {
     /// The time on the history's clock.
-    public var time: Int
+    package var time: Int
     /// A description, such as `server 2 crashes`.
-    public var text: String
+    package var text: String
 
     /// - Parameters:
     ///   - time: the time on the history's clock.
     ///   - text: a description, such as `server 2 crashes`.
-    public init(time: Int, text: String) {
+    package init(time: Int, text: String) {
         self.time = time
         self.text = text
     }

@@ -9,7 +9,7 @@ extension Explanation {
     /// ```
     /// - Parameter columns: the total width, including the clients' names. The minimum is 40.
     /// - Returns: the lines; empty if there is no evidence.
-    public func timeline(columns: Int = 100) -> String {
+    package func timeline(columns: Int = 100) -> String {
         guard case .notLinearizable(let evidence) = verdict else { return "" }
         // A single operation is not informative, so also draw the operations that the explanation cites.
         let previous = model.direct != nil && evidence.core.count == 1 ? evidence.longestPrefix.last : nil

@@ -1,21 +1,21 @@
 /// Size limits for history files. Each is far above real histories; beyond it, reading stops with an error.
-public struct HistoryLimits: Sendable {
+package struct HistoryLimits: Sendable {
     /// The size of a file, in bytes.
-    public var fileBytes: Int = 1 << 30
+    package var fileBytes: Int = 1 << 30
     /// The size of one operation in a file, in bytes.
-    public var operationBytes: Int = 64 << 20
+    package var operationBytes: Int = 64 << 20
     /// The number of operations.
-    public var operations: Int = 10_000_000
+    package var operations: Int = 10_000_000
     /// How deeply collections and tags may nest. The parsers are recursive, so this one is fixed.
-    public static let depth: Int = 128
+    package static let depth: Int = 128
     /// The length of a number, in characters.
-    public static let numberLength: Int = 1_000
+    package static let numberLength: Int = 1_000
 
     /// The standard limits.
-    public init() {}
+    package init() {}
 
     /// Returns the reason why a file of this size is rejected, or nil if it is accepted.
-    public func objection(toFileOf size: Int) -> String? {
+    package func objection(toFileOf size: Int) -> String? {
         size <= fileBytes ? nil : "the file is larger than the limit of \(fileBytes) bytes; split the history by key."
     }
 }

@@ -47,7 +47,7 @@ public struct ParsedHistory: Sendable {
     /// The history's model, or nil if the history is empty.
     public let model: FileModel?
     /// The unit of the operations' times.
-    public let times: TimeUnit
+    package let times: TimeUnit
     /// Counts of the skipped entries.
     public let skipped: Skipped
     /// Warnings about how the file was interpreted, one sentence each.

@@ -23,7 +23,7 @@ public struct ReadingOptions: Sendable {
     /// The meaning of a read of nil.
     public var nilReads: NilReads = .value
     /// The limits on the input.
-    public var limits: HistoryLimits = HistoryLimits()
+    package var limits: HistoryLimits = HistoryLimits()
     /// The value of every register before its first write.
     private(set) var initialValue: Datum = .null
 

@@ -78,7 +78,7 @@ extension RegisterMap {
     ///   - core: the operations that can't be explained, as in `Evidence`.
     ///   - history: the history.
     /// - Returns: one or two sentences, or nil if no option is relevant.
-    public func hint(forCore core: [Int], of history: [ClientOperation<Input, Output>]) -> String? {
+    package func hint(forCore core: [Int], of history: [ClientOperation<Input, Output>]) -> String? {
         let reads = core.compactMap { if case .value(let value) = history[$0].output { value } else { nil } }
         if reads.contains(where: { values[$0] == "nil" }) {
             return "A read of nil means that the register was empty. To ignore such reads, as Knossos does, "

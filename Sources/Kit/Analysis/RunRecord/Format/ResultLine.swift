@@ -24,7 +24,7 @@ package struct ResultLine: Codable, Sendable {
     package var marks: [String: Bool]?
     /// The `Work.absence`, if the run did not show its test's work. A test earns nothing if all its runs have one.
     package var missingWork: String?
-    /// The profile and its version, such as `standard 1`.
+    /// The profile, such as `standard`.
     package var profile: String?
     /// The run's secret from `RunOrder`. Nil unless `labs grade` requested the run and it earns its points.
     package let proof: String?

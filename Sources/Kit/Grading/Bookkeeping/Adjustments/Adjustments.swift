@@ -88,11 +88,12 @@ struct Adjustments {
     ///   - names: the labs and parts that rows may name.
     ///   - others: the labs and parts that are in the kit but not in the course.
     /// - Throws: `Problem` with every mistake in the file.
-    init(_ path: String, names: [String], others: [String]) throws {
+    init(_ path: String, data: Data?, names: [String], others: [String]) throws {
         self.path = path
         let advice = "with the columns student, assignment, kind, value and reason: add one."
         let table = try CSVTable(
-            path, kind: "the adjustments file", withoutHeader: advice, isKnown: Self.titles.joined().contains)
+            path, data: data, kind: "the adjustments file", withoutHeader: advice,
+            isKnown: Self.titles.joined().contains)
         let columns = try Self.titles.compactMap(table.column)
         guard columns.count == Self.titles.count else { throw Problem("\(path) has no header \(advice)") }
         dates = DateOrder(of: table, columns: [columns[3]])

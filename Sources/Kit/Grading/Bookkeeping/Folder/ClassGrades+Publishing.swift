@@ -105,15 +105,18 @@ extension ClassGrades {
             }
         }
         let file = "\(folder.path)/changes.csv"
-        let log: Data = FileManager.default.contents(atPath: file) ?? Data()
+        let log: Data = folder.contents(of: file) ?? Data()
         let new: Data = Data(CSV.text(of: rows).utf8)
         // If the log already ends with these changes, an interrupted command wrote them, so do not append them again.
         let ends = [log, new].map { CSV.rows(in: $0).suffix(rows.count).map { $0.dropFirst() } }
         guard ends[0] != ends[1] else { return }
-        // Always rewrite the header, because a legacy log has fewer columns.
+        // A spreadsheet may have saved the log in another encoding, or with other separators.
+        if (try? UserText.text(of: log)) == nil {
+            let kept: String = try folder.archive(log, as: "changes", suffix: ".csv")
+            folder.notices.add(.archived, "changes.csv was not UTF-8 text, so the original is now \(kept)")
+        }
         let header: String = "time,assignment,submission,old,new,cause,student,old in gradebook,new in gradebook\r\n"
-        let earlier = log.drop { $0 != 0x0a }.dropFirst()
-        try GradesFolder.write(Data(header.utf8) + earlier + new, to: file)
+        try GradesFolder.write(Data((header + CSV.text(of: Array(CSV.rows(in: log).dropFirst()))).utf8) + new, to: file)
     }
 
     /// A removed submission stays in the table until its author hands in another.

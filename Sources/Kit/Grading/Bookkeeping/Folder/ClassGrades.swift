@@ -42,7 +42,9 @@ package struct ClassGrades {
         for (assignment, submissions, rules) in inSpendingOrder(assignments, download: download) {
             let facts = folder.facts(of: assignment)
             let paths = try paths(of: assignment, facts)
-            if let path = paths.matching, matchings[path] == nil { matchings[path] = try MatchingFile(path) }
+            if let path = paths.matching, matchings[path] == nil {
+                matchings[path] = try MatchingFile(path, data: folder.contents(of: path))
+            }
             if let path = paths.adjustments, adjustments[path] == nil {
                 adjustments[path] = try readAdjustments(path, of: assignments)
             }
@@ -212,7 +214,7 @@ package struct ClassGrades {
                 || name == Course.puzzlePart || assignments.contains { $0.overlaps(name) }
         }
         let keys: [String] = (assignments + folder.retiredAssignments).map(\.key)
-        return try Adjustments(path, names: names + keys, others: options.names)
+        return try Adjustments(path, data: folder.contents(of: path), names: names + keys, others: options.names)
     }
 
     /// The rules from the course file. If that file is missing or lacks the assignment, the stored rules apply until

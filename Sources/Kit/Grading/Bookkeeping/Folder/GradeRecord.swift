@@ -7,18 +7,24 @@ package struct GradeRecord: Codable, Equatable, Sendable {
     /// Digests of the inputs that can change whether a test passes. The tests' point values are not included.
     package struct Basis: Codable, Equatable, Sendable {
         package var submission: String
-        /// The code of the public tests, and of the hidden ones that can affect the assignment.
+        /// The code of the hidden tests that can affect the assignment.
         let tests: String
-        /// The rest of the kit's code, and the compiler.
+        /// Nil before version 2.0.
+        let graders: Graders?
+        /// The graders, and the rest of what decides a verdict: the skeleton, the static check and the compiler.
         let kit: String
         package let seeds: String
         let limits: String
         /// The profile, and the options that change how runs are judged.
         let rules: String
 
-        package init(submission: String, tests: String, kit: String, seeds: String, limits: String, rules: String) {
+        package init(
+            submission: String, tests: String, graders: Graders, kit: String, seeds: String, limits: String,
+            rules: String
+        ) {
             self.submission = submission
             self.tests = tests
+            self.graders = graders
             self.kit = kit
             self.seeds = seeds
             self.limits = limits
@@ -26,11 +32,12 @@ package struct GradeRecord: Codable, Equatable, Sendable {
         }
 
         static let submissionInput: String = "the submission"
+        static let kitInput: String = "the kit"
 
         /// The digests, keyed by the names that reports use for them.
         var inputs: [String: String] {
             [
-                Self.submissionInput: submission, "the tests": tests, "the kit": kit, "the seeds": seeds,
+                Self.submissionInput: submission, "the tests": tests, Self.kitInput: kit, "the seeds": seeds,
                 "the limits": limits, "the profile or the options": rules,
             ]
         }
@@ -72,7 +79,7 @@ package struct GradeRecord: Codable, Equatable, Sendable {
     /// Why the tests must run again; nil if the verdicts still hold.
     /// - Parameter blank: an empty sheet of the current exam.
     func reasonToGrade(on current: Basis, blank: ScoreSheet) -> String? {
-        guard let basis else { return "the record is from an earlier version, which did not note the tests' code" }
+        guard let basis, basis.graders == current.graders else { return "the graders changed" }
         let differences = basis.differences(from: current)
         guard differences.isEmpty else { return differences.joined(separator: " and ") + " changed" }
         guard sheet.isComplete else { return "grading was interrupted" }

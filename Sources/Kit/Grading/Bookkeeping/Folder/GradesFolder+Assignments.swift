@@ -17,7 +17,7 @@ extension GradesFolder {
         return candidates.filter { successor(of: $0, among: candidates) == nil }
     }
 
-    private var candidates: [Assignment] {
+    var candidates: [Assignment] {
         let others: [Assignment] = storedAssignments.filter {
             $0.key != target?.assignment.key && facts[$0.key]?.isWithdrawn != true && !isUnfinished($0)
         }
@@ -38,22 +38,6 @@ extension GradesFolder {
             && Set(new.parts).symmetricDifference(old.parts).allSatisfy {
                 smaller?.wouldInclude($0) ?? (own.command != nil || own.requestedParts != nil)
             }
-    }
-
-    /// Call this when the folder is read, because grading replaces the facts and the times that it compares.
-    func markRestoredAssignments() {
-        for old in assignments where state.lists[old.key]?.format == nil && wasSupersededByTitle(old) {
-            state.lists[old.key]?.wasSuperseded = true
-        }
-    }
-
-    /// Whether an earlier kit, which compared only titles, would have let another assignment supersede this one.
-    private func wasSupersededByTitle(_ old: Assignment) -> Bool {
-        candidates.contains { new in
-            guard new.isVariant(of: old), let own = facts[new.key] else { return false }
-            return own.requestedParts != nil && own.command == nil && own.column == facts[old.key]?.column
-                && lastChecked(new) > lastChecked(old)
-        }
     }
 
     /// The assignment's title, or its key if it would otherwise take the column of one that is at least as large.
@@ -141,7 +125,7 @@ extension GradesFolder {
 
     // MARK: - What an assignment inherits
 
-    private func predecessor(of assignment: Assignment) -> Assignment? {
+    func predecessor(of assignment: Assignment) -> Assignment? {
         target?.assignment.key == assignment.key ? target?.predecessor : nil
     }
 
@@ -159,29 +143,26 @@ extension GradesFolder {
         assignments.flatMap(records).max { $0.checked ?? 0 < $1.checked ?? 0 }?.sheet
     }
 
-    /// The profile with which to grade an assignment, and a note if it differs from an earlier one or the course's.
-    /// Work that was graded keeps its version. New work follows the course file, or else the folder.
-    /// - Parameter override: applies `--profile` and `LAB_PROFILE` to the default.
-    package func profile(of assignment: Assignment, in course: Course, override: (Profile) -> Profile)
+    /// The profile with which to grade an assignment: the course file's, or else the folder's. A note says if it
+    /// differs from an earlier one, or is inherited.
+    /// - Parameter named: the profile that `--profile` or `LAB_PROFILE` names.
+    package func profile(of assignment: Assignment, in course: Course, named: Profile?)
         -> (profile: Profile, note: String?)
     {
         let overlapping: [Assignment] = assignments.filter { !assignment.parts(sharedWith: $0).isEmpty }
         let own: Profile? = (latestSheet(of: assignment) ?? latestSheet(among: overlapping))?.profile
         guard let earlier = own ?? latestSheet(among: assignments)?.profile else {
-            return (override(course.gradingProfile), nil)
+            return (named ?? course.effectiveProfile, nil)
         }
-        let continued: Profile = Profile((course.profile ?? earlier).name, at: earlier.revision)
-        let profile: Profile = override(own == nil ? course.numberedProfile ?? continued : continued)
-        let (title, old, new): (String, String, String) = (assignment.title, earlier.label, profile.label)
+        let profile: Profile = named ?? course.profile ?? earlier
+        let (title, old, new): (String, String, String) = (assignment.title, earlier.rawValue, profile.rawValue)
         var note: String?
         if profile != earlier {
             note =
                 own == nil
                 ? "\(title) is graded with \(new), and the last assignment keeps \(old)"
                 : "\(title) was graded with \(old) and is now graded with \(new), so grades can change"
-        } else if let wanted = course.profile, wanted.name == profile.name, wanted != profile {
-            note = "\(title) keeps \(old). To grade it as the course says, pass --profile '\(wanted.label)'"
-        } else if own == nil, profile.name != override(course.gradingProfile).name {
+        } else if own == nil, profile != named ?? course.effectiveProfile {
             note = "\(title) uses \(old), like the last assignment. --profile names another."
         }
         return (profile, note)

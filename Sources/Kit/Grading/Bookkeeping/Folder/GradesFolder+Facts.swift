@@ -133,18 +133,6 @@ extension GradesFolder {
         }
     }
 
-    /// Older folders do not say into which column they have exported, so this finds it in their stored rosters.
-    func recallColumns() {
-        for assignment in assignments where state.lists[assignment.key] != nil {
-            guard let own = facts[assignment.key], own.lastColumn == nil, let roster = try? own.students(),
-                !roster.listsRepositories
-            else { continue }
-            let column: GradeColumn? = try? GradeColumn(
-                in: roster, facts: own, assignment: name(of: assignment), allowsSubtitle: false)
-            facts[assignment.key]?.lastColumn = column?.record
-        }
-    }
-
     /// Reports the stored options that still apply, so that one passed by mistake does not go unnoticed.
     private func noteOptions(keptIn kept: Facts, of assignment: Assignment, despite options: ClassOptions) {
         if kept.sharesWithTeams == true, !options.sharesWithTeams, kept.roster?.titles.contains("repository") != true {

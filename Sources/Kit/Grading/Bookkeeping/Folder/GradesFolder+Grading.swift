@@ -22,14 +22,7 @@ extension GradesFolder {
             sheet: sheet, usualPoints: usual.tests.reduce(into: [:]) { $0[$1.name] = $1.points }, author: author,
             basis: basis, title: assignment.title, format: format, checked: Date().timeIntervalSince1970)
         try keep(record, archiving: reusable?.lines != sheet.lines || reusable?.score != sheet.score)
-        if let old, old.basis == nil {
-            notices.add(
-                .gradedAgain,
-                "\(sheet.name), whose record is from an earlier version: \(old.sheet.score) then, "
-                    + "\(sheet.score) now")
-        } else if let reason {
-            regraded[reason, default: 0] += 1
-        }
+        if let reason { regraded[reason, default: 0] += 1 }
         if reusable == nil { try writeReport(of: record) }
         return (sheet, reusable == nil)
     }
@@ -48,6 +41,9 @@ extension GradesFolder {
     package func merge(_ other: GradesFolder) throws {
         try other.checkThatAllWereRead()
         for (key, own) in other.shards.sorted(by: { $0.key < $1.key }) { try add(own, to: key) }
+        if let texts = other.state.convertedTexts {
+            state.convertedTexts = texts.merging(state.convertedTexts ?? [:]) { $1 }
+        }
         for (key, seeds) in other.state.revealed ?? [:] { remember(seeds, of: key) }
         for assignment in other.storedAssignments {
             if !other.isUnfinished(assignment) { try mergeFacts(of: assignment, from: other) }

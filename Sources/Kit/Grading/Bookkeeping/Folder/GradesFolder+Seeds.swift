@@ -32,9 +32,9 @@ extension GradesFolder {
     func seedWarnings(about grades: AssignmentGrades, isPending: Bool) -> [Notice] {
         guard let revealed = state.revealed, grades.assignment.parts != [Course.puzzlePart] else { return [] }
         let records: [GradeRecord] = isPending ? [] : grades.records
-        let file: String? = try? grades.facts.paths["--seeds-file"]?.first?.resolved(from: path)
-        let seeds: Set<UInt64> = Set(
-            ((try? SeedList.read(file ?? "\(path)/seeds")) ?? []).prefix(records.first?.sheet.seeds ?? .max))
+        let file: String = (try? grades.facts.paths["--seeds-file"]?.first?.resolved(from: path)) ?? "\(path)/seeds"
+        let listed: [UInt64] = (try? SeedList.read(file, data: contents(of: file))) ?? []
+        let seeds: Set<UInt64> = Set(listed.prefix(records.first?.sheet.seeds ?? .max))
         let lists: Set<String> = Set(records.compactMap(\.basis?.seeds))
         return storedAssignments.filter { other in
             revealed[other.key]?.contains { seeds.contains($0.seed) || lists.contains($0.list) } == true

@@ -10,6 +10,8 @@ import Grading
 package final class GradesFolder {
     /// The stored state of the grade lists and exports.
     struct State: Codable {
+        /// Nil before format 2.
+        var format: Int? = GradesFolder.format
         /// By the assignment's key.
         var lists: [String: GradeList] = [:]
         var exports: ExportLog = ExportLog()
@@ -23,6 +25,8 @@ package final class GradesFolder {
         var revealed: [String: [RevealedSeed]]?
         /// Digests of the notes that have been shown. Nil in older folders.
         var notes: [Int]?
+        /// The texts of the instructor's files that the migration has converted, by the digests of their bytes.
+        var convertedTexts: [String: String]?
     }
 
     private struct Stored {
@@ -30,6 +34,9 @@ package final class GradesFolder {
         let file: String
         var record: GradeRecord
     }
+
+    /// The number of the format that this kit writes. The folder Migration converts what came before.
+    static let format: Int = 2
 
     package let path: String
     /// A sentence for each record that cannot be decoded.
@@ -64,59 +71,62 @@ package final class GradesFolder {
     }
 
     /// Reads a folder, which need not exist. It writes nothing.
-    /// - Throws: `Problem` if its stored state or facts are damaged, or a record has an unknown profile.
+    /// - Throws: `Problem` if its stored state or facts are damaged, or if a later kit wrote it.
     package init(_ path: String) throws {
         self.path = path
-        let files = (FileManager.default.subpaths(atPath: "\(path)/records") ?? []).filter { $0.hasSuffix(".json") }
-        for file in files.sorted() where !file.split(separator: "/").contains(where: { $0.hasPrefix(".") }) {
-            let data = FileManager.default.contents(atPath: "\(path)/records/\(file)") ?? Data()
-            guard var record = try? JSONDecoder().decode(GradeRecord.self, from: data) else {
-                unreadable.append("\(path)/records/\(file) is damaged, or was written by a later version".capped)
-                continue
-            }
-            guard Profile(record.sheet.profileLabel) != nil else {
-                throw Problem(
-                    "\(path)/records/\(file) was graded with \(record.sheet.profileLabel)".capped
-                        + ", which this kit does not have. Update the kit.")
-            }
-            record.author = record.author ?? EarlierFolder.author(inRecord: data)
-            let isExposed: Bool = record.sheet.hideTestsThatCannotBePublic()
-            let key = record.assignment.key
-            if isExposed {
-                exposed[key, default: []].insert(record.sheet.name)
-                // A report of unknown format is otherwise kept as it is.
-                record.format = record.format ?? .text
-            }
-            if stored[key]?[record.sheet.name]?.record.checked ?? 0 > record.checked ?? 0 { continue }
-            stored[key, default: [:]][record.sheet.name] = Stored(file: String(file.dropLast(5)), record: record)
-            if !file.contains("/") { keysAtTop.insert(key) }
-        }
+        try readRecords()
         for key in stored.keys.sorted() {
             guard let data = FileManager.default.contents(atPath: factsPath(key)) else { continue }
-            guard var own = try? JSONDecoder().decode(Facts.self, from: data) else {
+            guard let own = try? JSONDecoder().decode(Facts.self, from: data) else {
                 throw Problem(
                     "\(factsPath(key)) is damaged: restore it, or delete it and grade \(key) again with its "
                         + "roster and options.")
             }
-            own.times = own.times ?? own.receipts?.mapValues { [$0] }
-            own.receipts = nil
-            own.isWithdrawn = own.isWithdrawn ?? false
-            facts[key] = own
+            facts[key] = own.migrated
         }
-        let data = FileManager.default.contents(atPath: statePath)
-        if let state = data.flatMap({ try? JSONDecoder().decode(State.self, from: $0) }) {
-            self.state = state
-            isSaved = true
-        } else if let earlier = EarlierFolder(state: data) {
-            try earlier.convert(self)
-        } else {
-            throw Problem("\(statePath) is damaged: restore it, or delete it. No grade is in it.")
-        }
+        try readState()
         earlierRosters = ([state.roster] + facts.sorted { $0.key < $1.key }.map(\.value.roster)).compactMap(\.self)
         try readShards()
         rememberRevealedSeeds()
-        markRestoredAssignments()
-        recallColumns()
+    }
+
+    private func readRecords() throws {
+        let files = (FileManager.default.subpaths(atPath: "\(path)/records") ?? []).filter { $0.hasSuffix(".json") }
+        for file in files.sorted() where !file.split(separator: "/").contains(where: { $0.hasPrefix(".") }) {
+            let data = FileManager.default.contents(atPath: "\(path)/records/\(file)") ?? Data()
+            let record: GradeRecord
+            do {
+                record = migrated(try JSONDecoder().decode(GradeRecord.self, from: data), from: data)
+            } catch let problem as Problem {
+                throw Problem("\(path)/records/\(file) \(problem)".capped)
+            } catch {
+                unreadable.append("\(path)/records/\(file) is damaged, or was written by a later version".capped)
+                continue
+            }
+            let key = record.assignment.key
+            if stored[key]?[record.sheet.name]?.record.checked ?? 0 > record.checked ?? 0 { continue }
+            stored[key, default: [:]][record.sheet.name] = Stored(file: String(file.dropLast(5)), record: record)
+            if !file.contains("/") { keysAtTop.insert(key) }
+        }
+    }
+
+    private func readState() throws {
+        struct Header: Decodable { let format: Int? }
+        let data: Data? = FileManager.default.contents(atPath: statePath)
+        if data == nil, stored.isEmpty { return }
+        let format: Int? = data.flatMap { try? JSONDecoder().decode(Header.self, from: $0) }?.format
+        guard format ?? 0 <= Self.format else {
+            throw Problem("\(path) was written by a later version of Quorum. Update the kit.")
+        }
+        if let saved = data.flatMap({ try? JSONDecoder().decode(State.self, from: $0) }) {
+            state = saved
+            isSaved = format == Self.format
+            if !isSaved { try migrate(from: nil) }
+        } else if let earlier = EarlierFolder(state: data) {
+            try migrate(from: earlier)
+        } else {
+            throw Problem("\(statePath) is damaged: restore it, or delete it. No grade is in it.")
+        }
     }
 
     func factsPath(_ key: String) -> String { "\(path)/facts/\(key).json" }
@@ -141,12 +151,6 @@ package final class GradesFolder {
     }
 
     func record(of name: String, in assignment: Assignment) -> GradeRecord? { stored[assignment.key]?[name]?.record }
-
-    /// The safety cap on the assignment's latest sheet; nil if an option or the course file set the cap, because those
-    /// may have changed since.
-    package func implicitSafetyCap(of assignment: Assignment) -> Int? {
-        state.lists[assignment.key]?.rules.safetyCap == nil ? latestSheet(of: assignment)?.safetyCap : nil
-    }
 
     /// The folder with an assignment's reports.
     package func reportsPath(of assignment: Assignment) -> String {
@@ -225,7 +229,7 @@ package final class GradesFolder {
             let kept = try archive(found, as: name, suffix: ".csv")
             if let written {
                 let known = Set(CSV.rows(in: written))
-                notices += CSV.rows(in: found).filter { !known.contains($0) }.prefix(20).map {
+                notices += CSV.rows(in: contents(of: target) ?? found).filter { !known.contains($0) }.prefix(20).map {
                     Notice(.edited, "\(name).csv had the row \($0.joined(separator: ",").debugDescription)")
                 }
                 notices.add(

@@ -11,7 +11,7 @@ package struct Shard: Codable, Equatable {
         let source: String
     }
 
-    let number, count: Int
+    package let number, count: Int
     /// The whole class, so that any shard can say what a missing one was to grade.
     let entries: [Entry]
     /// The labs and parts on the command line.

@@ -16,7 +16,7 @@ enum CSV {
 
     /// The cells of a file that `text(of:)` wrote, and that a spreadsheet may have saved since.
     static func rows(in data: Data) -> [[String]] {
-        let text = (try? UserText.text(of: data, fallback: .always)) ?? ""
+        let text = (try? UserText.text(of: data, repairing: true)) ?? ""
         let tables = separators.map { rows(of: text, separator: $0).map(\.cells).filter { $0 != [""] } }
         return tables.max { $0.first?.count ?? 0 < $1.first?.count ?? 0 } ?? []
     }

@@ -12,12 +12,15 @@ struct CSVTable: Codable, Equatable {
     private(set) var rows: [CSV.Row]
 
     /// - Parameters:
+    ///   - data: the file's contents, if they have been read.
     ///   - kind: what errors call the file, such as `the roster`.
     ///   - advice: what to say if it has no header.
     ///   - isKnown: whether a title, normalised by `letters`, identifies the header row.
     /// - Throws: `Problem` if the file cannot be read as such a table.
-    init(_ path: String, kind: String, withoutHeader advice: String, isKnown: (String) -> Bool) throws {
-        guard let data = FileManager.default.contents(atPath: path) else {
+    init(_ path: String, data: Data? = nil, kind: String, withoutHeader advice: String, isKnown: (String) -> Bool)
+        throws
+    {
+        guard let data = data ?? FileManager.default.contents(atPath: path) else {
             throw Problem("\(kind) \(path) cannot be read: check the path.")
         }
         let text: String

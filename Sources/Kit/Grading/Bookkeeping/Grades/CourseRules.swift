@@ -22,9 +22,12 @@ struct CourseRules: Codable, Equatable {
     ///   - cap: the safety cap that the assignment was graded with instead of the course's, if any.
     ///   - last: the rules that applied before.
     init(_ course: Course, for assignment: Assignment, records: [GradeRecord], cap: Int?, last: CourseRules?) {
+        // An old sheet got its default cap from its own version of the tests, which need not be the course's.
+        let keepsOwnCap: Bool = course.impliesSafetyCap && records.contains(where: \.sheet.isFromBeforeVersion2)
         // If a safety cap was removed, restore the default, because the sheets may still store the old cap.
         safetyCap =
-            cap ?? course.safetyCap ?? (last?.safetyCap == nil ? nil : records.first?.sheet.profile.defaultSafetyCap)
+            cap ?? (keepsOwnCap ? nil : course.safetyCap)
+            ?? (last?.safetyCap == nil ? nil : records.first?.sheet.storedProfile.defaultSafetyCap)
         policy = (assignment.sections.compactMap { course.latePolicies[$0] } + [course.latePolicy])
             .reduce(LatePolicy()) { $0.completed(by: $1) }
         zone = course.timeZone
@@ -55,6 +58,8 @@ struct CourseRules: Codable, Equatable {
         sheet.safetyCap = safetyCap ?? sheet.safetyCap
         return sheet
     }
+
+    mutating func renameTests() { points = points.withCurrentTestNames }
 
     /// Whether this deadline comes first. An assignment without a deadline comes last.
     func isDue(before other: Timestamp?) -> Bool {

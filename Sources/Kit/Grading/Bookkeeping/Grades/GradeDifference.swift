@@ -20,7 +20,8 @@ struct GradeDifference {
 
     private func differs(_ input: String) -> Bool { old?.inputs[input] ?? new?.inputs[input] != new?.inputs[input] }
 
-    /// Whether a new run, a new or edited adjustment or a change of points accounts for it, and hides no other cause.
+    /// Whether a new run with the same kit, a new or edited adjustment or a change of points accounts for it, and hides
+    /// no other cause.
     var isExplained: Bool {
         guard let old, let new, restored.isEmpty else { return false }
         let added: [ListedGrade.Row] = new.rows(addedTo: old)
@@ -38,6 +39,7 @@ struct GradeDifference {
             return false
         }
         let isNewWork: Bool = !moved.isEmpty || differs(GradeRecord.Basis.submissionInput)
+        if !isNewWork, differs(GradeRecord.Basis.kitInput), old.values.earned != new.values.earned { return false }
         if new.hasOtherPenalty(than: old) {
             if !missing.isEmpty || differs(ScoreAdjuster.policyInput) { return false }
             if differs(ScoreAdjuster.hoursInput), !added.contains(where: { $0.kind == .lateHours }) { return false }

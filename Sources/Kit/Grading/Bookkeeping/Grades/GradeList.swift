@@ -26,7 +26,7 @@ struct GradeList: Codable {
     var submissions: [String]
     let hasRoster: Bool
     /// These rules still apply if the course file is missing.
-    let rules: CourseRules
+    var rules: CourseRules
     /// The maximum of the gradebook's column. Nil without a roster, and in the lists of an earlier version.
     private let worth: Double?
     /// Nil in the lists of an earlier version.

@@ -132,7 +132,7 @@ struct ListedGrade: Codable, Equatable {
     /// Everything that a submission's score depends on, by the name that explains a changed grade.
     /// - Parameter isEarlier: whether an earlier version of the kit stored the grade.
     static func inputs(of record: GradeRecord?, sheet: ScoreSheet?, isEarlier: Bool) -> [String: String] {
-        var inputs = record?.basis?.inputs ?? ["the kit": "an earlier version"]
+        var inputs = record?.basis?.inputs ?? [GradeRecord.Basis.kitInput: "an earlier version"]
         inputs["the roster, the course file or the adjustments"] = isEarlier ? "not stored" : ""
         guard let sheet else { return inputs }
         let tests = sheet.lines.map(\.test).sorted { $0.name < $1.name }

@@ -1,7 +1,7 @@
 import GradePolicy
 
-/// A grade that fell, rose or vanished, although no new run, new adjustment or change of points explains it. It needs a
-/// check until the change is undone or explained, or a new roster shows that the gradebook has it.
+/// A grade that fell, rose or vanished, although the instructor did not ask for that (see `GradeDifference`). It needs
+/// a check until the change is undone or explained, or a new roster shows that the gradebook has it.
 struct Surprise: Codable {
     /// The grade before the change.
     var grade: ListedGrade

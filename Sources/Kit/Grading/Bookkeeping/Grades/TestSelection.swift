@@ -3,17 +3,17 @@ import Grading
 
 /// The settings of a course that decide which runs take place. Only `labs grade` can apply a change to them.
 struct TestSelection: Codable, Equatable {
-    private let profile: String
+    var profile: String
     private let seeds: Int?
     let parts: [String]
     /// The tests to which the course gives points, which adds them to the profile.
-    private let tests: [String]
+    var tests: [String]
 
     /// Nil without a course file.
     init?(_ options: ClassOptions) {
         let course: Course = options.course
         guard course.format != nil else { return nil }
-        profile = course.effectiveProfile.label
+        profile = course.effectiveProfile.rawValue
         seeds = course.seeds
         parts = options.names.filter { LabName($0)?.isPart == true && course.includes(part: $0) }
         tests = course.testPoints.keys.sorted()
@@ -30,13 +30,10 @@ struct TestSelection: Codable, Equatable {
         let then: TestSelection? = grades.facts.selection
         var lines: [String] = []
         let hasChanged: Bool = then.map { $0.profile != now.profile } ?? (options.course.profile != nil)
-        // Students see the course's version at home, so another version is always worth a warning.
-        let isOtherVersion: Bool = options.course.numberedProfile.map { $0.version != sheet.profile.version } ?? false
-        if isOtherVersion || hasChanged && now.profile != sheet.profileLabel {
+        if hasChanged, now.profile != sheet.profile.rawValue {
             lines.append(
-                "was graded with \(sheet.profileLabel), but the course has \(now.profile). "
-                    + "To follow it, grade it again "
-                    + "with --profile '\(now.profile)'")
+                "was graded with \(sheet.profile.rawValue), but the course has \(now.profile). To follow it, grade it "
+                    + "again with --profile \(now.profile)")
         }
         let seeds: Int = now.seeds ?? Course.defaultSeeds
         if then?.seeds != now.seeds, seeds != sheet.seeds {

@@ -25,11 +25,12 @@ struct MatchingFile {
 
     /// Reads the file, if it exists.
     /// - Throws: `Problem` if it is not a matching file.
-    init(_ path: String) throws {
+    init(_ path: String, data: Data?) throws {
         self.path = path
         guard FileManager.default.fileExists(atPath: path) else { return }
         let advice = "with the columns submission and student: restore it, or delete the file to get the last one back."
-        let table = try CSVTable(path, kind: "the matching", withoutHeader: advice, isKnown: Self.header.contains)
+        let table = try CSVTable(
+            path, data: data, kind: "the matching", withoutHeader: advice, isKnown: Self.header.contains)
         let columns = try Self.header.map { try table.column([$0]) }
         guard columns[1] != nil, columns[2] != nil else { throw Problem("\(path) has no header \(advice)") }
         let others = table.header.indices.filter { !columns.contains($0) }

@@ -16,7 +16,7 @@ package struct Notice: Hashable, Comparable {
         case byWords = "matched by words in its name"
         case unknown = "not on the roster"
         case byHand, newColumn, noDeadline, noFeedback, noGrade, noSubmission, noTime, oldTime, nobodyMatches
-        case archived, unchangedWork, rose, lowered, commit, oldRoster, notGradedYet, wouldChange, gradedAgain, leftOut
+        case archived, unchangedWork, rose, lowered, commit, oldRoster, notGradedYet, wouldChange, leftOut
         case advice = ""
 
         /// The kinds that the instructor must check before an import.
@@ -38,7 +38,7 @@ package struct Notice: Hashable, Comparable {
             switch self {
             case .team, .corrected, .adjusted, .late, .laterAttempt: .detail
             case .note, .dropped, .scaled, .roster, .superseded, .withdrawn: .note
-            case .changed, .wouldChange, .gradedAgain, .replaced, .excused, .feedback, .archived, .unchangedWork:
+            case .changed, .wouldChange, .replaced, .excused, .feedback, .archived, .unchangedWork:
                 .information
             default: .action
             }

@@ -80,12 +80,11 @@ package final class SubmissionBuilder {
     }
 
     /// The tests and points of a profile.
-    package func exam(of profile: Profile) -> Exam { exams[profile.label] ?? Exam(tests: []) }
+    package func exam(of profile: Profile) -> Exam { exams[profile.rawValue] ?? Exam(tests: []) }
 
     /// The exam in a course, which can change points, switch tests off, and add tests that its profile lacks.
     package func exam(of profile: Profile, in course: Course) -> Exam {
-        let others = Profile.Name.allCases.flatMap { exam(of: Profile($0, at: profile.revision)).tests }
-        return exam(of: profile).following(course, others: others + (exams[Exam.extraLabel]?.tests ?? []))
+        exam(of: profile).following(course, others: exam(of: .standard).tests)
     }
 
     /// A sentence for each hidden test that cannot be scored. Call `prepare` first.
@@ -164,7 +163,7 @@ package final class SubmissionBuilder {
     /// Runs one test on the kit's own `Labs` inside the sandbox.
     /// - Throws: `Problem` if this machine cannot do that, and so cannot grade.
     package func runSelfTest() throws {
-        let tests = Profile.all.reversed().flatMap { exam(of: $0).limited(to: asked).tests }
+        let tests = exam(of: .standard).limited(to: asked).tests
         // Prefer one of MIT's tests, because they are the simplest.
         guard let test = tests.first(where: { $0.isMITs == true }) ?? tests.first else { return }
         try SelfTest(sandbox: sandbox, program: RunProgram(bundle: ownBundle, guest: ownGuest), test: test.name).check()

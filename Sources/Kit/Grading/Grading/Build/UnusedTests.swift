@@ -19,8 +19,7 @@ enum UnusedTests {
             .flatMap(\.files)
         let unreleased: [String] = catalogue.parts.filter { !isAsked("\($0)Tests") }
             .flatMap { files(in: "\(package)/\(catalogue.graders(of: $0))", areNested: true) }
-        // The kit's own file stays, so that a kit without hidden tests has the digest that older records hold.
-        return Set(hidden + unreleased).subtracting(["\(package)/Tests/Hidden/NewFolders.swift"])
+        return Set(hidden + unreleased)
     }
 
     private static func classes(in file: String) -> [String] {

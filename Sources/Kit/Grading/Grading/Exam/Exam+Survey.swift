@@ -2,15 +2,12 @@ import Foundation
 import GradePolicy
 
 extension Exam {
-    /// The key of the extra tests among the profiles' exams.
-    static let extraLabel: String = "extra"
-
     /// Asks the graders what each test is worth. A test that does not answer is not a graded one, and is left out.
     /// - Parameters:
     ///   - bundle: graders that were built without a submission.
     ///   - catalogue: says which tests students have.
     ///   - file: a scratch file for the answers.
-    /// - Returns: the exam of each profile, by the profile's label, and the extra tests.
+    /// - Returns: the exam of each profile, by the profile's name.
     /// - Throws: `Problem` if the graders refuse to run, or have no tests.
     static func survey(_ bundle: String, catalogue: TestCatalogue, file: String) throws -> [String: Exam] {
         try? FileManager.default.removeItem(atPath: file)
@@ -41,21 +38,17 @@ extension Exam {
     }
 
     static func all(of lines: [SurveyLine], showing visible: Set<String>) -> [String: Exam] {
-        let extra: [Test] = lines.map(\.test).filter(TestName.isExtra).map {
-            Test(name: $0, points: 0, isHidden: !visible.contains($0))
-        }
-        let usual: [(String, Exam)] = Profile.all.map { ($0.label, Exam(lines, in: $0, showing: visible)) }
-        return Dictionary(uniqueKeysWithValues: usual + [(extraLabel, Exam(tests: extra))])
+        Dictionary(uniqueKeysWithValues: Profile.allCases.map { ($0.rawValue, Exam(lines, in: $0, showing: visible)) })
     }
 
     private init(_ lines: [SurveyLine], in profile: Profile, showing visible: Set<String>) {
         self.init(
             tests: lines.compactMap { line in
-                line.points[profile.label].map { points in
+                line.points[profile.rawValue].map { points in
                     Test(
                         name: line.test, points: points,
                         isHidden: !visible.contains(line.test),
-                        isMITs: line.isMITs && profile.name == .standard)
+                        isMITs: line.isMITs && profile == .standard)
                 }
             })
     }

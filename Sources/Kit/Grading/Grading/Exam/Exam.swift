@@ -6,7 +6,7 @@ import Foundation
 package struct Exam: Codable, Equatable, Sendable {
     package struct Test: Codable, Equatable, Sendable {
         /// `Target.Class/method`
-        package private(set) var name: String
+        package internal(set) var name: String
         /// Such as `Lab2A`: the prefix of the target, or of a hidden test's class. Without one, the target's name.
         package let part: String
         package var points: Int
@@ -41,7 +41,7 @@ package struct Exam: Codable, Equatable, Sendable {
     package var points: Int { tests.reduce(0) { $0 + $1.points } }
 
     /// The exam with the course's selection of tests and its points.
-    /// - Parameter others: the tests of all profiles, and the extra ones. The course adds those that it gives points.
+    /// - Parameter others: the tests of the other profiles. The course adds those that it gives points.
     func following(_ course: Course, others: [Test]) -> Exam {
         var seen = Set(tests.map(\.name))
         let candidates: [(Test, usual: Int?)] =

@@ -19,9 +19,10 @@ package enum SeedList {
     }
 
     /// Reads one seed per line, in decimal or with `0x` in hexadecimal. A `#` begins a comment.
+    /// - Parameter data: the file's contents, if they have been read.
     /// - Throws: `Problem` if a line is not a seed, or a seed is listed twice.
-    package static func read(_ path: String) throws -> [UInt64] {
-        guard let data = FileManager.default.contents(atPath: path) else {
+    package static func read(_ path: String, data: Data? = nil) throws -> [UInt64] {
+        guard let data = data ?? FileManager.default.contents(atPath: path) else {
             throw Problem("the seeds file \(path) cannot be read: check its path and permissions.")
         }
         let lines: [String]
@@ -61,10 +62,10 @@ package enum SeedList {
     }
 
     /// Appends new seeds until the file has `count` of them. Its existing lines are kept.
-    package static func extend(_ path: String, to count: Int) throws -> [UInt64] {
-        let old = try read(path)
+    package static func extend(_ path: String, data: Data? = nil, to count: Int) throws -> [UInt64] {
+        let old = try read(path, data: data)
         let new: ArraySlice<UInt64> = drawn(count, keeping: old).dropFirst(old.count)
-        let lines = (try? UserText.lines(of: FileManager.default.contents(atPath: path) ?? Data())) ?? []
+        let lines = (try? UserText.lines(of: data ?? FileManager.default.contents(atPath: path) ?? Data())) ?? []
         try write(lines: lines, Array(new), to: path)
         return old + new
     }

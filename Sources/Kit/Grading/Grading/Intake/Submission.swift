@@ -88,7 +88,7 @@ package struct Submission: Sendable {
     private mutating func add(_ file: Listing.File, as path: String) throws {
         let data: Data
         let contents = try file.contents()
-        do { data = Data(try UserText.text(of: contents, fallback: .always).utf8) } catch {
+        do { data = Data(try UserText.text(of: contents, repairing: true).utf8) } catch {
             throw Refusal(file.shown, error.description)
         }
         guard files[path, default: data] == data else {

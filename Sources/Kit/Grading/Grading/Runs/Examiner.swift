@@ -151,7 +151,7 @@ package final class Examiner: Sendable {
     private func runProcess(_ names: [String], seeds: [UInt64], lane: Int) throws -> (Ledger, Conversation.Transcript) {
         var ledger = Ledger(tests: names, seeds: seeds)
         let environment = rules.sandbox.environment(of: rules.program).merging(Self.orderVariables) { $1 }.merging([
-            "LAB_PROFILE": rules.profile.label,
+            "LAB_PROFILE": rules.profile.rawValue,
             "LAB_FAILURES": "\(rules.scoring.failuresThatDecide(of: self.seeds.count))",
         ]) { $1 }
         var conversation = try Conversation(

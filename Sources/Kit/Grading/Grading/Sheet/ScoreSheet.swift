@@ -51,8 +51,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var notes: [String]
     /// Notes on how the submitted files were interpreted. Nil if there are none, and in older records.
     package var intakeNotes: [String]?
-    /// The profile and its version. Nil in older records, which are treated as `strict 1`.
-    private let profileVersion: String?
+    /// Nil in the oldest records, which were graded with `strict 1`.
+    private let profileVersion: StoredProfile?
     package var safetyCap: Int?
     /// The version of the kit that graded the submission. Nil in older records.
     package var kit: KitVersion?
@@ -82,8 +82,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         self.seeds = seeds
         self.hiddenTests = hiddenTests
         self.notes = notes
-        profileVersion = profile.label
-        self.safetyCap = safetyCap ?? profile.defaultSafetyCap
+        profileVersion = StoredProfile(profile)
+        self.safetyCap = safetyCap ?? Profile.defaultSafetyCap
     }
 
     /// Adds results, and keeps those of the other tests.
@@ -110,10 +110,10 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         descriptions = failed.reduce(into: [:]) { $0[$1.name] = summaries["\($1.part)/\(TestName($1.name).method)"] }
     }
 
-    /// The profile and its version, such as `standard 1`.
-    package var profileLabel: String { profileVersion ?? "strict 1" }
-    /// A folder of grades refuses a record whose profile this kit does not have.
-    package var profile: Profile { Profile(profileLabel) ?? .strict }
+    package var storedProfile: StoredProfile { profileVersion ?? StoredProfile(.strict, version: 1) }
+    package var profile: Profile { storedProfile.profile }
+    /// Such as `standard`, or `standard 6` on a sheet of a kit before 2.0.
+    package var profileLabel: String { storedProfile.label }
 
     package var status: Status {
         switch obstacle {
@@ -126,7 +126,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     /// The points for each part and in total, after the safety cap.
     package var totals: Totals {
         Totals(
-            lines.map(\.score), profile: profile, safetyCap: safetyCap ?? profile.defaultSafetyCap,
+            lines.map(\.score), profile: profile,
+            safetyCap: safetyCap ?? storedProfile.defaultSafetyCap, capsAllParts: storedProfile.capsAllParts,
             scales: scales ?? [:])
     }
 
@@ -137,10 +138,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var score: String { status == .graded ? "\(points) of \(maximum)" : status.rawValue }
     /// Whether no test has lost points. Each test is checked, because rounding a scaled total may hide a small loss.
     package var hasAllPoints: Bool { points == maximum && lines.allSatisfy { $0.points == $0.test.points } }
-    /// Whether `--strict` accepts it. An extra test has no points to lose, so it must pass.
-    package var passesStrictly: Bool {
-        hasAllPoints && !failedLines.contains { $0.test.points == 0 && TestName.isExtra($0.test.name) }
-    }
+    /// Whether `--strict` accepts it. A test of 0 points has none to lose, so it must pass.
+    package var passesStrictly: Bool { hasAllPoints && !failedLines.contains { $0.test.points == 0 } }
 
     /// The tests that lost points, and then the other failed ones. In each group, the most serious failure is first.
     package var failedLines: [Line] {

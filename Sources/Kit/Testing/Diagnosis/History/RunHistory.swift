@@ -64,9 +64,9 @@ package final class RunHistory: TraceListener {
         }
         recorder.didChange = { self.update($0, with: $1) }
         world.simulator.trace.listener = self
-        let didStep: ((Machine, Bool) -> Void)? = world.simulator.didStep
-        world.simulator.didStep = { machine, isIsolated in
-            didStep?(machine, isIsolated)
+        let didStep: ((Machine) -> Void)? = world.simulator.didStep
+        world.simulator.didStep = { machine in
+            didStep?(machine)
             self.activate(machine.number)
         }
         world.simulator.probeTime = .zero

@@ -9,9 +9,11 @@ package struct Course: Equatable, Sendable {
     /// Labs and parts, such as `Lab2` and `Lab3A`, in the order in which they are taught. Nil for all.
     package var labs: [String]?
     package var profile: Profile?
-    /// Whether the course file names no version of its profile, so that the file's format decides.
-    package var impliesVersion: Bool = false
     package var safetyCap: Int?
+    /// Whether the cap comes from the version of the tests that a file of format 1 or 2 meant.
+    package var impliesSafetyCap: Bool = false
+    /// Says how to update a file of format 1 or 2.
+    package var upgradeNote: String?
     package var seeds: Int?
     /// The point total to which a part is scaled, keyed by the part's name.
     package var partPoints: [String: Int] = [:]
@@ -39,25 +41,7 @@ package struct Course: Equatable, Sendable {
     package init() {}
 
     /// The profile that applies unless a variable or an option names another.
-    package var effectiveProfile: Profile { profile ?? Profile(.standard, at: defaultRevision) }
-
-    /// The default of `labs init`, `grade` and `vet`. Grades must not move, so it is open only if the course says so.
-    package var gradingProfile: Profile { profile ?? Profile(.standard, at: min(defaultRevision, .published)) }
-
-    /// The graders' revision to use if the course file gives no profile version. It is the revision that was newest
-    /// when the file's format was introduced.
-    var defaultRevision: Revision { format.map { $0 == 1 ? .first : .second } ?? .newest }
-
-    /// A warning if the course uses an old version of its profile without naming it.
-    package var impliedVersionWarning: String? {
-        let (implied, newest): (Profile, Profile) = (effectiveProfile, Profile(effectiveProfile.name, at: .published))
-        guard impliesVersion, implied != newest else { return nil }
-        return "\(Self.fileName) names no version of its profile, so it means \(implied.label). Write profile = "
-            + "\(newest.label) for the newest published tests, or profile = \(implied.label) to keep these."
-    }
-
-    /// The profile, if the course file gives it with a version.
-    package var numberedProfile: Profile? { impliesVersion ? nil : profile }
+    package var effectiveProfile: Profile { profile ?? .standard }
 
     /// The course file's name, in the kit's top folder.
     package static let fileName: String = "course.ini"

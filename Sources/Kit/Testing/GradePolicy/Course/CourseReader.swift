@@ -16,7 +16,7 @@ package struct CourseReader {
     }
 
     /// The version of the format that `labs init` writes.
-    package static let format: Int = 2
+    package static let format: Int = 3
     private static let lateSettings: [String] = ["deadline", "late-penalty", "late-limit", "grace"]
     package static let settings: [String] =
         ["format", "name", "labs", "profile", "safety-cap", "seeds", "release-also", "time-zone", "late-hours"]
@@ -29,8 +29,10 @@ package struct CourseReader {
     private var course: Course = Course()
     private var lineNumber: Int = 0
     private var section: Section = .top
-    /// The unparsed profile. Its default version depends on `format`, which may be set on a later line.
-    private var profile: String?
+    /// Only `format`, which may be set on a later line, tells whether the profile may have a version.
+    private var profile: StoredProfile?
+    /// What the instructor must change in a file of an old format, apart from its settings.
+    private var upgradeSteps: [String] = []
     /// The line on which each setting, part and test was set.
     private var lines: [String: Int] = [:]
     private var mistakes: [Problem] = []
@@ -40,14 +42,24 @@ package struct CourseReader {
     package static func read(_ data: Data, named file: String, against catalogue: TestCatalogue)
         throws(Problem) -> Course
     {
+        let converted: Data? = UserText.migrated(data).map { Data($0.utf8) }
         let lines: [String]
-        do { lines = try UserText.lines(of: data) } catch {
+        do { lines = try UserText.lines(of: converted ?? data) } catch {
             throw Problem("\(file) \(error)")
         }
         var reader = CourseReader(file: file, catalogue: catalogue)
         // Stop at an unsupported format version, because the remaining lines may be valid in that format.
         for line in lines where reader.mistakes.count <= mostMistakes && reader.course.format ?? 1 <= format {
             do { try reader.read(line.trimmed) } catch { reader.mistakes.append(error) }
+        }
+        if converted != nil {
+            // Only a valid file of an old format may have another encoding.
+            guard reader.isOld, reader.mistakes.isEmpty else { throw Problem("\(file) \(UserText.wrongEncoding)") }
+            reader.upgradeSteps.append("save it as UTF-8")
+        }
+        if !reader.isOld, let label = reader.profile?.label {
+            reader.lineNumber = reader.lines["profile", default: 1]
+            do { _ = try Profile(named: label) } catch { reader.mistakes.append(reader.problem("'\(label)' \(error)")) }
         }
         guard reader.mistakes.isEmpty else {
             let more = reader.mistakes.count > mostMistakes ? ["\(file) has more mistakes."] : []
@@ -60,16 +72,12 @@ package struct CourseReader {
         }
         var course = reader.course
         course.format = course.format ?? 1
-        course.profile = reader.profile.flatMap { Profile($0, at: course.defaultRevision) }
-        course.impliesVersion = reader.profile?.contains(where: \.isNumber) != true
-        if let lab = course.labs?.first(where: { !course.effectiveProfile.has(part: $0) }) {
-            let old = course.effectiveProfile
-            let new = Profile(old.name, at: .published)
-            reader.lineNumber = reader.lines["profile"] ?? reader.lines["labs", default: 1]
-            throw reader.problem("the profile \(old.label) has no tests of \(lab). Write profile = \(new.label).")
-        }
+        course.profile = reader.profile?.profile
+        if reader.isOld { course.migrate(named: reader.profile, file: file, otherSteps: reader.upgradeSteps) }
         return course
     }
+
+    private var isOld: Bool { course.format ?? 1 < Self.format }
 
     private init(file: String, catalogue: TestCatalogue) {
         self.file = file
@@ -153,15 +161,8 @@ package struct CourseReader {
         case "name": course.name = text
         case "labs": course.labs = try labs(value)
         case "profile":
-            profile = text.lowercased().replacing(/([a-z])_?([0-9])/) { "\($0.1) \($0.2)" }
-            guard profile.flatMap({ Profile($0) }) != nil else {
-                let hasVersion = text.contains(where: \.isNumber)
-                // List the newest published versions first, so that they win a tie for the suggested name.
-                let names = Profile.all.reversed().filter { !$0.isOpen }.map {
-                    hasVersion ? $0.label : $0.name.rawValue
-                }
-                throw unknown(text, "a profile", among: names)
-            }
+            profile = StoredProfile(text.lowercased().replacing(/([a-z])_?([0-9])/) { "\($0.1) \($0.2)" })
+            guard profile != nil else { throw unknown(text, "a profile", among: Profile.allCases.map(\.rawValue)) }
         case "safety-cap": course.safetyCap = try number(text.replacing("%", with: "").trimmed, in: 0...100, for: key)
         case "seeds": course.seeds = try number(text, in: 1...10_000, for: key)
         case "release-also": course.extraFiles = value.items
@@ -279,7 +280,9 @@ package struct CourseReader {
 
     /// - Returns: nil for a hidden test that is kept elsewhere.
     private mutating func test(named name: String) throws(Problem) -> TestCatalogue.Test? {
-        let (part, method): (String?, String) = split(name)
+        let (part, written): (String?, String) = split(name)
+        let method: String = isOld ? TestName.current(written) : written
+        if method != written { upgradeSteps.append("rename \(written) to \(method)") }
         // Without a part, skip opt-in labs that the course lacks, because the 6.5840 track reuses test names.
         let candidates = tests.filter { part != nil || !course.leavesUnrequested($0.part) }
         let similar = candidates.filter { test in

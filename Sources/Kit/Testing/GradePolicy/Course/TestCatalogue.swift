@@ -76,12 +76,6 @@ package struct TestCatalogue {
         return visible + hiddenTests()
     }
 
-    /// The extra tests of a part. Their names lack the class.
-    package func extraTests(of part: String) -> [TestName] {
-        guard folders[part] != nil else { return [] }
-        return releasedTests(of: part).map { TestName("\(part)Tests./\($0.method)") }.filter(\.isExtra)
-    }
-
     func hiddenTests() -> [Test] {
         let own: String = "\(kit)/Tests/Hidden"
         let inFolders: [Test] = hiddenFolders.flatMap { path, target in

@@ -52,9 +52,9 @@ extension RunCapture {
             var known: [Int: [String: String]] = [:]
             _ = scenario.run(seed: seed, choices: .replayed(seed)) { world in
                 world.simulator.schedule(EarlyEnd(of: world.simulator), at: VirtualTime(nanoseconds: end + 1))
-                let didStep: ((Machine, Bool) -> Void)? = world.simulator.didStep
-                world.simulator.didStep = { [unowned world] machine, isIsolated in
-                    if isIsolated, machine.isRunning, let server = world.server(on: machine.number) {
+                let didStep: ((Machine) -> Void)? = world.simulator.didStep
+                world.simulator.didStep = { [unowned world] machine in
+                    if machine.isRunning, let server = world.server(on: machine.number) {
                         let new: [String: String] = PropertyDump(of: server, named: machine.name, length: 20_000).values
                         let old: [String: String] = known.updateValue(new, forKey: machine.number) ?? [:]
                         let values: [String: String] = old.mapValues { _ in "" }.merging(new) { $1 }
@@ -63,7 +63,7 @@ extension RunCapture {
                             changes.append(Change(time: world.now.nanoseconds, machine: machine.name, values: values))
                         }
                     }
-                    didStep?(machine, isIsolated)
+                    didStep?(machine)
                 }
             }
             try? FileHandle(fileDescriptor: descriptor).write(contentsOf: JSONEncoder().encode(changes))

@@ -58,7 +58,7 @@ extension RunResult {
             line.append("test", .text(test))
             line.append("seed", .text(LabEnvironment.name(ofSeed: verdict.seed)))
             line.append("options", .text(evidence.options))
-            line.append("profile", .text(LabEnvironment.current.profile.label))
+            line.append("profile", .text(LabEnvironment.current.profile.rawValue))
             line.append("kit", .text(RecordFiles.kit.description))
             line.append("replay", .text(SuggestedCommand.replay(test, seed: verdict.seed).storedLine))
         }

@@ -8,7 +8,7 @@ package struct Judge: Sendable {
     private let test: TestName
     private let rubric: Rubric
     private let profile: Profile
-    /// The test's position in its lab. Nil for an extra test, and for an added test, such as a hidden one.
+    /// The test's position in its lab. Nil for an added test, such as a hidden one.
     let position: Int?
     /// A kind of finding to treat as fatal, so that `labs shrink` and `labs why` can examine a non-fatal one.
     var target: LabFailure.Kind?
@@ -28,16 +28,15 @@ package struct Judge: Sendable {
 
     var isMITs: Bool { rubric.isMITs(test) }
     /// Whether this is an added test, such as a hidden one. False for `labs play` and for measurements.
-    var isAdded: Bool { position == nil && test.method.hasPrefix("test") && !test.isExtra }
-    var revision: Revision { profile.revision }
+    var isAdded: Bool { position == nil && test.method.hasPrefix("test") }
 
     /// What one of the test's runs must show for it to earn points. MIT's tester demands no such thing.
-    var work: Work? { revision.paysOnlyForWorkSeen && profile.name != .mit ? rubric.work(of: test) : nil }
+    var work: Work? { profile != .mit ? rubric.work(of: test) : nil }
 
     /// The requirements that the test is about.
     private var ownRequirements: [Requirement] {
         guard position == nil else { return rubric.requirements.filter { $0.tests.contains(where: test.matches) } }
-        return rubric.allRequirements.filter { revision.judgesEveryPrecursor && namedRequirements.contains($0.number) }
+        return rubric.allRequirements.filter { namedRequirements.contains($0.number) }
     }
 
     /// The kinds of safety violation that the test is about.
@@ -54,23 +53,23 @@ package struct Judge: Sendable {
     /// Decides the effect of a finding. A table in maintaining.md summarises this and `cost(ofPrecursor:)`.
     func ruling(on finding: LabFailure, in circumstances: Circumstances) -> Ruling {
         // A stall that MIT's tester might miss, because it checks progress less often and has no recovery phase.
-        let isBeyondMIT = profile.name == .mit && isMITs && finding.severity == .liveness && !finding.isMisbehaviour
+        let isBeyondMIT = profile == .mit && isMITs && finding.severity == .liveness && !finding.isMisbehaviour
         if circumstances.contains(.hasEnded) {
             return isBeyondMIT && circumstances.contains(.inRecovery) ? .warning : .fatal
         }
         // An adversary makes any bound on time or cost meaningless.
         if circumstances.contains(.underAdversary), finding.severity != .safety { return .ignored }
-        if profile.name == .strict || finding.kind == target { return .fatal }
-        // An added or extra test's own checks are always fatal.
+        if profile == .strict || finding.kind == target { return .fatal }
+        // An added test's own checks are always fatal.
         if position == nil { return finding.isOfRule && finding.severity.isSlip ? .warning : .fatal }
         guard finding.severity.isSlip else { return isBeyondMIT ? .warning : .fatal }
 
         let number = cite(finding).citation.requirement
         guard let requirement = rubric.requirements.first(where: { $0.number == number }) else { return .warning }
-        let heedsAdvice: Bool = profile.name == .mit ? !requirement.isMITs : revision.hasAdvice
+        let heedsAdvice: Bool = profile != .mit || !requirement.isMITs
         let isAdvice = heedsAdvice && rubric.advice.contains(requirement.number)
         let isAboutIt = requirement.tests.contains(where: test.matches)
-        return isAboutIt && !isAdvice || profile.name == .mit && requirement.isMITs && isMITs ? .charged : .warning
+        return isAboutIt && !isAdvice || profile == .mit && requirement.isMITs && isMITs ? .charged : .warning
     }
 
     /// `ruling(on:in:)` for one run. A loop can repeat a slip at every step, and finding its requirement is slow.
@@ -90,13 +89,12 @@ package struct Judge: Sendable {
     /// The penalty for a precursor, such as a forgotten vote, if the rest of the test passes.
     /// - Returns: nil if the test does not continue after this finding.
     func cost(ofPrecursor finding: LabFailure) -> PrecursorCost? {
-        guard revision.continuesAfterPrecursors, profile.name != .strict, !isOutsideKit, finding.kind.isPrecursor,
+        guard profile != .strict, !isOutsideKit, finding.kind.isPrecursor,
             finding.isOfRule
         else { return nil }
-        if profile.name == .mit { return .warning }
-        var numbers: [String?] = [cite(finding).citation.requirement]
+        if profile == .mit { return .warning }
         // To break a specific requirement is also to break the general one for that kind.
-        if revision.judgesEveryPrecursor { numbers.append(cite(finding.citing(nil)).citation.requirement) }
+        let numbers: [String?] = [finding, finding.citing(nil)].map { cite($0).citation.requirement }
         return ownRequirements.contains { numbers.contains($0.number) } ? .capAndPoints : .cap
     }
 

@@ -53,7 +53,7 @@ enum ResultsFile {
             figuresOf: verdict, test: test, points: points, failure: failure,
             proof: verdict.earnsPoints ? LabEnvironment.current.order?.proof(of: test, seed: verdict.seed) : nil)
         line.warnings = verdict.warnings.isEmpty ? nil : verdict.warnings.map(ResultLine.Failure.init)
-        line.profile = LabEnvironment.current.profile.label
+        line.profile = LabEnvironment.current.profile.rawValue
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         return try encoder.encode(line) + Data("\n".utf8)

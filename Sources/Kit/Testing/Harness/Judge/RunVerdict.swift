@@ -38,7 +38,7 @@ package struct RunVerdict: Codable, Sendable {
 
     /// Whether a failure ended the run. Minor failures (`isSlip`) do so only in the strict profile.
     var wasEnded: Bool {
-        failure.map { !$0.severity.isSlip || LabEnvironment.current.profile.name == .strict } ?? false
+        failure.map { !$0.severity.isSlip || LabEnvironment.current.profile == .strict } ?? false
     }
 }
 

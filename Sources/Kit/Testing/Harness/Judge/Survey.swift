@@ -8,9 +8,8 @@ enum Survey {
     /// Writes what a test is worth in each profile.
     static func describe(_ test: String, in file: String, declared points: Int, rubric: Rubric, to path: String) {
         let name = TestName(test)
-        let keys = Profile.all.map { ($0.label, $0) } + Profile.Name.allCases.map { ($0.rawValue, Profile($0)) }
-        let worth = keys.compactMap { key, profile in
-            rubric.points(of: name, declared: points, in: profile).map { (key, $0) }
+        let worth: [(String, Int)] = Profile.allCases.compactMap { profile in
+            rubric.points(of: name, declared: points, in: profile).map { (profile.rawValue, $0) }
         }
         append(
             SurveyLine(

@@ -224,9 +224,9 @@ extension FailureReport {
         } else if run.isWorthDrawing, !isWarning {
             lines += drawing(run, test: test) + shrinking(run, test: test)
         }
-        if SuggestedCommand.replaysInAnotherBuild {
+        #if !DEBUG
             lines += ["", "  This was an optimised build. The replay uses the ordinary one, which decides."]
-        }
+        #endif
         return lines + ["", "  Replay it with:", SuggestedCommand.replay(test, seed: run.seed).line]
     }
 

@@ -48,7 +48,6 @@ final class ScoreObserver: NSObject, XCTestObservation {
                 CommandSetup.ofTests.layout?.system == .swiftbuild
                 && ProcessInfo.processInfo.environment["LAB_ONLY", default: ""].isEmpty
             summary.page = LabPage.of
-            summary.extraTests = { TestCatalogue(kit: LabEnvironment.kit).extraTests(of: $0) }
         }
         guard !Reporter.scoreIsKnown(summary) else { return }
         if let replay = environment.replay, all.isEmpty {

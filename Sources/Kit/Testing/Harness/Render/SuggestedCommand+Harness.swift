@@ -10,15 +10,12 @@ extension CommandSetup {
         if [".xctest", ScoreRelay.runnerSuffix].contains(where: program.hasSuffix) {
             setup.layout = BuildLayout(of: program)
         }
-        #if !DEBUG
-            if !SuggestedCommand.replaysInAnotherBuild { setup.options = ["-c release -Xswiftc -enable-testing"] }
-        #endif
         if setup.variables[Course.variable] == "none", access("\(LabEnvironment.kit)/\(Course.fileName)", F_OK) != 0 {
             setup.apply([Course.variable: ""])
         }
         // A run file keeps the profile that it was made with.
         if setup.variables["LAB_PROFILE"] != nil, LabEnvironment.current.replay != nil {
-            setup.apply(["LAB_PROFILE": LabEnvironment.current.profile.label])
+            setup.apply(["LAB_PROFILE": LabEnvironment.current.profile.rawValue])
         }
         return setup
     }
@@ -48,12 +45,4 @@ extension SuggestedCommand {
         }
     }
 
-    /// Whether this is an optimised build whose replay commands should use the debug build.
-    static var replaysInAnotherBuild: Bool {
-        #if DEBUG
-            false
-        #else
-            !LabEnvironment.current.profile.revision.dependsOnOptimiser
-        #endif
-    }
 }

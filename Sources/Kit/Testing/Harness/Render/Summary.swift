@@ -33,7 +33,6 @@ struct Summary {
     /// Whether swiftbuild has linked a program for every part of every lab, which is slow.
     var linksAllParts: Bool = false
     var page: (_ test: String) -> LabPage? = { _ in nil }
-    var extraTests: (_ part: String) -> [TestName] = { _ in [] }
     /// Nil unless this is the terminal's form, whose list of tests already shows each failure and warning.
     var style: TerminalStyle?
 
@@ -63,11 +62,12 @@ struct Summary {
             TestedProgram.command == nil
             ? otherSolution.map { $0 == "reference" ? $0 : "solution in \($0.plain)" } : "program"
         let heading: String =
-            "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test (profile \(profile.label))"
+            "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test "
+            + "(profile \(profile.rawValue))"
             + (owner.map { ", of the \($0)" } ?? "")
         let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
         let next: [String] =
-            otherAccident + buildAdvice + (isOver ? turnToOwnCode ?? extraAdvice + staticCheck + nextStep : [])
+            otherAccident + buildAdvice + (isOver ? turnToOwnCode ?? staticCheck + nextStep : [])
         guard let report = focus?.report else {
             return TestSummary(
                 lines: overview + (style?.lines(ofHeading: heading) ?? [heading]) + score.map(\.line) + next)
@@ -205,8 +205,10 @@ struct Summary {
         return lines.count > 2 ? [lines[0], lines[1].dropLast(4) + " ..."] : lines
     }
 
-    private var hasFailedExtraTest: Bool {
-        entries.contains { TestName.isExtra($0.test) && $0.points == 0 && $0.worst != nil }
+    /// Whether a test without points has failed in a part that is graded.
+    private var hasFailureWithoutPoints: Bool {
+        let graded: Set<String> = Set(entries.filter { $0.points > 0 }.map(\.part))
+        return entries.contains { $0.points == 0 && $0.worst != nil && graded.contains($0.part) }
     }
 
     /// - Parameters:
@@ -225,8 +227,8 @@ struct Summary {
             ? (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
             : ((listsLosses ? totals.losses : []) + totals.scalings).map { ($0, false) }
                 + totals.briefCaps.map { ($0, true) }
-        if hasFailedExtraTest, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
-            lines.append(("An extra test failed. It is worth no points, but it has found a bug.", true))
+        if hasFailureWithoutPoints, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
+            lines.append(("A test of 0 points failed. It costs no points itself, but it has found a bug.", true))
         }
         lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]
         return lines.flatMap { text, isEssential in
@@ -243,24 +245,10 @@ struct Summary {
         return ["To make the next build quicker, run: export LAB_ONLY=\(labs.joined(separator: ","))"]
     }
 
-    /// After a full score, the commands for the extra tests that have not run.
-    private var extraAdvice: [String] {
-        guard !isPicked, totals.total.earned == totals.total.worth, entries.allSatisfy(\.failures.isEmpty) else {
-            return []
-        }
-        let settled: Set<String> = course.testsOff.union(entries.map { TestName($0.test).key })
-        let parts: [String] = ordered.map(\.part).uniqued().filter { part in
-            extraTests(part).contains { !settled.contains($0.key) }
-        }
-        guard !parts.isEmpty else { return [] }
-        return ["Extra tests, which give no points, look for further bugs. Run them with:"]
-            + parts.map { SuggestedCommand(filter: TestName.extraFilter(of: $0)).line }
-    }
-
     /// Full points here do not yet mean full points in grading.
     private var staticCheck: [String] {
         let labs: [String] = ordered.filter { $0.points > 0 }.compactMap { LabName.lab(of: $0.part) }.uniqued()
-        guard isHandedIn, !isPicked, !labs.isEmpty, totals.total.earned == totals.total.worth, !hasFailedExtraTest
+        guard isHandedIn, !isPicked, !labs.isEmpty, totals.total.earned == totals.total.worth, !hasFailureWithoutPoints
         else { return [] }
         return [
             "Grading also runs a static check of your code. Before you hand in, try it with:",

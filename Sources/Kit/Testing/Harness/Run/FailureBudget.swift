@@ -19,7 +19,7 @@ struct FailureBudget: BitwiseCopyable {
     init(in environment: LabEnvironment = .current) {
         mostFailures = environment.failures
         isScoring = environment.isGradingSubmission || environment.failures == nil
-        looksForHarm = environment.isGradingSubmission && environment.profile.revision.looksForHarmAfterStalls
+        looksForHarm = environment.isGradingSubmission
     }
 
     /// Counts a run.

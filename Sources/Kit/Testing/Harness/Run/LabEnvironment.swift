@@ -97,10 +97,7 @@ struct LabEnvironment: Sendable {
         let cap: Int? = try read("LAB_SAFETY_CAP", as: "a percentage", "0 to 100, such as LAB_SAFETY_CAP=60") {
             Self.number($0, in: 0...100).map { Int($0) }
         }
-        guard let profile = Profile(variable: variables["LAB_PROFILE"], default: course.effectiveProfile) else {
-            let name = variables["LAB_PROFILE", default: ""].debugDescription
-            throw Problem("LAB_PROFILE=\(name) is not a profile: \(Profile.advice)")
-        }
+        let profile: Profile = try Profile.ofVariable(in: variables) ?? course.effectiveProfile
         self.course = course
         emptiesScenarios = order == nil && variables["LAB_EMPTY_SCENARIOS"] == "1"
         audit = variables[AuditLine.variable].flatMap { $0.isEmpty ? nil : $0 }
@@ -120,8 +117,8 @@ struct LabEnvironment: Sendable {
         }
         chosenReplay = replay
         isOneRun = replay != nil || seed != nil
-        self.profile = replay?.run.profile(insteadOf: profile) ?? profile
-        safetyCap = cap ?? course.safetyCap ?? self.profile.defaultSafetyCap
+        self.profile = replay?.run.profile ?? profile
+        safetyCap = cap ?? course.safetyCap ?? Profile.defaultSafetyCap
         chosenSeeds =
             order?.seeds ?? replay.map { [$0.run.seedNumber] } ?? seed.map { [$0] }
             ?? Array(1...(count ?? course.seeds.map { UInt64($0) } ?? Self.defaultSeedCount))

@@ -13,16 +13,13 @@ struct RestOfTest: Codable, Sendable {
     let digest: String
     /// Nil if the rest of the test passed.
     var finding: Finding?
-    /// Whether state was lost because the solution saves nothing at all. Only version 4 asks, because it has no `Work`.
-    var lacksPersistence: Bool = false
     /// See `RunVerdict.missingWork`.
     var missingWork: String?
 
-    var keepsPoints: Bool { finding == nil && cost != .capAndPoints && !lacksPersistence }
+    var keepsPoints: Bool { finding == nil && cost != .capAndPoints }
 
     var sentence: String {
         guard let finding else {
-            if lacksPersistence { return "No server saved anything in the whole run, so this test loses its points." }
             if keepsPoints, let missingWork {
                 return "The run went on without harm, but \(missingWork). If that holds for all seeds, "
                     + "the test earns nothing."
@@ -65,10 +62,8 @@ extension Series {
         var result: RunResult = first
         result.verdict.restOfTest = RestOfTest(
             cost: cost, digest: rest.digest, finding: rest.finding,
-            lacksPersistence: precursor.failure.kind == .notDurable && !first.hasSaved && !rest.hasSaved
-                && !failed.judge.revision.paysOnlyForWorkSeen,
             missingWork: rest.missingWork)
-        if result.earnsPoints, failed.judge.revision.judgesEveryPrecursor {
+        if result.earnsPoints {
             result.verdict.restOfTest?.finding = RunOutput.discarding {
                 hiddenPrecursor(
                     behind: precursor.failure, seed: seed, judge: failed.judge)

@@ -21,8 +21,6 @@ package struct RunResult: Sendable {
     var excuse: Finding?
     /// See `ChoiceBook.unusedChoices`.
     var unusedChoices: Int = 0
-    /// Whether any machine wrote to its disk.
-    var hasSaved: Bool = false
     /// Whether it showed the work that its test is about. If it had no reason to, that is neither shown nor missing.
     var hasShownWork: Bool = false
 
@@ -55,7 +53,6 @@ extension RunResult {
         }
         recording = world.recorder.map { Recording(record: $0.finish(), sent: $0.sent) }
         crashPoints = world.crashPoint == nil ? world.crashPoints ?? [] : []
-        hasSaved = world.hasSaved
         unusedChoices = world.simulator.choices?.unusedChoices ?? 0
         searchSteps = world.searchSteps
     }

@@ -86,7 +86,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             seed: seed, timeLimit: timeLimit,
             stepLimit: min(stepLimit, steps.map { $0 - 1 } ?? .max),
             isUnreliable: isUnreliable, hasOwnService: Subject.hasOwnService, isRecorded: isRecorded, choices: choices,
-            revision: judge.revision, checks: checks)
+            checks: checks)
         world.crashPoint = crashPoint
         return world
     }
@@ -136,7 +136,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
             failure = nil
         }
         // A safety violation before a stall is more serious than the stall, and is often its cause.
-        let mayHideHarm: Bool = world.revision.looksForHarmAfterStalls && failure?.severity != .safety
+        let mayHideHarm: Bool = failure?.severity != .safety
         if failure == nil || mayHideHarm, let found = cluster.verdict, !checks.excludes(found),
             failure == nil || found.severity == .safety
         {

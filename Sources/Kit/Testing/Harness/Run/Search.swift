@@ -12,17 +12,9 @@ package struct SearchTarget {
         _ cluster: Subject.Type, setup: @escaping (inout SeededGenerator) -> Subject.Setup,
         attack: @escaping @Sendable (Subject) async throws -> Void
     ) {
-        self.init(cluster, setupInRevision: { random, _ in setup(&random) }, attack: attack)
-    }
-
-    /// Creates a target whose setup depends on the graders' revision.
-    package init<Subject: Cluster>(
-        _ cluster: Subject.Type, setupInRevision setup: @escaping (inout SeededGenerator, Revision) -> Subject.Setup,
-        attack: @escaping @Sendable (Subject) async throws -> Void
-    ) {
         self.cluster = cluster
         scenario = { random, judge in
-            Scenario(cluster, setup(&random, judge.revision), timeLimit: .seconds(120), judge: judge, body: attack)
+            Scenario(cluster, setup(&random), timeLimit: .seconds(120), judge: judge, body: attack)
         }
     }
 
@@ -34,12 +26,10 @@ package struct SearchTarget {
 }
 
 extension LabTestCase {
-    /// The revision of the graders, for a test whose budget depends on it.
-    package var revision: Revision { LabEnvironment.current.profile.revision }
 
     /// The budget of a search in which clerks send many of the requests. A hosted clerk's request takes fewer steps,
     /// so the same work needs a smaller budget.
-    package func budgetWithClerks(_ steps: Int) -> Int { revision.hostsClerks ? steps * 85 / 100 : steps }
+    package func budgetWithClerks(_ steps: Int) -> Int { steps * 85 / 100 }
 
     /// Searches for a run that is unsafe or does not recover. Each seed makes many short runs.
     /// - Parameters:
@@ -48,7 +38,7 @@ extension LabTestCase {
     package func search(_ targets: [SearchTarget], steps: Int, points: Int, file: StaticString, line: UInt) {
         guard let cluster = targets.last?.cluster else { return }
         grade(rubric: cluster.rubric, points: points, measuring: cluster, file: file, line: line) { judge in
-            Series(steps: steps, retries: false, hasRareFaults: judge.revision.hasRareFaults) {
+            Series(steps: steps, retries: false, hasRareFaults: true) {
                 SearchTarget.scenario(among: targets, seed: $0, judge: judge)
             }
         }

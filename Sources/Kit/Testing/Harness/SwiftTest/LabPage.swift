@@ -25,7 +25,6 @@ struct LabPage {
 
         /// The test's position among the tests of this step; nil if the step does not run it.
         func position(of test: String) -> Int? {
-            if ExtraTests.isOutsideProfile(test) { return nil }
             let whole: NSRange = NSRange(location: 0, length: test.utf16.count)
             guard let filter = filters.first(where: { $0.firstMatch(in: test, range: whole) != nil }) else {
                 return nil

@@ -82,7 +82,7 @@ struct ScoreRelay {
 
 /// Saves the score, or prints it if this is the last runner. `CTestRunner` calls it when the process exits.
 @_cdecl("quorum_test_runner_will_exit")
-public func testRunnerWillExit() {
+package func testRunnerWillExit() {
     guard let relay = ScoreRelay.current else { return }
     relay.save(Gradebook.current.withLock { $0.entries }, isFinished: true)
     guard let awaited = relay.awaited else { return ScoreObserver.reportScore(isOver: relay.isComplete) }

@@ -23,7 +23,7 @@ enum SelectedTests {
     /// The tests that run after a test, in order, including those that are not graders.
     /// - Parameter test: `Target.Class/method`.
     static func following(_ test: String) -> [String] {
-        filter == [test] ? [] : selected.drop { $0 != test }.dropFirst().filter { !ExtraTests.isDropped($0) }
+        filter == [test] ? [] : Array(selected.drop { $0 != test }.dropFirst())
     }
 
     /// Whether XCTest runs a graded test that this type did not expect.
@@ -36,7 +36,7 @@ enum SelectedTests {
     /// Whether the filter selects only some of the tests in this test's target.
     static func isPicked(_ test: String, by filter: [String] = original) -> Bool {
         let target = test.prefix { $0 != "." } + "."
-        let siblings = all.filter { $0.hasPrefix(target) && !ExtraTests.isUngraded($0) }
+        let siblings = all.filter { $0.hasPrefix(target) }
         return select(siblings, by: filter).count < siblings.count
     }
 

@@ -58,7 +58,7 @@ import XCTest
             Self.printer = printer
             Self.setPrinting(false)
             Reporter.terminal = TerminalForm(
-                TestList(tests: SelectedTests.asked.filter { !ExtraTests.isDropped($0) }),
+                TestList(tests: SelectedTests.asked),
                 isColoured: variables["NO_COLOR", default: ""].isEmpty)
         }
 

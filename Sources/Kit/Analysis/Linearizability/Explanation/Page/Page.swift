@@ -8,7 +8,7 @@ extension Explanation {
     /// clients. The page opens on the core of a violation, or on the start of a linearizable history.
     /// - Parameter title: what the page is about, such as the name of a test.
     /// - Returns: the page, in UTF-8.
-    public func page(title: String) -> String {
+    package func page(title: String) -> String {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         // Encoding strings and integers cannot fail. '<' is escaped because it could close the script element.

@@ -1,3 +1,5 @@
+import Foundation
+
 /// A file's content as UTF-8 without a byte order mark, with a line feed at the end of each line.
 func normalizedText(_ bytes: [UInt8]) throws(HistoryFileError) -> [UInt8] {
     var text = bytes
@@ -5,19 +7,10 @@ func normalizedText(_ bytes: [UInt8]) throws(HistoryFileError) -> [UInt8] {
         text.removeFirst(3)
     } else if bytes.starts(with: [0xff, 0xfe]) || bytes.starts(with: [0xfe, 0xff]) {
         // Windows PowerShell redirects output as UTF-16.
-        let (high, low) = bytes[0] == 0xff ? (1, 0) : (0, 1)
-        let units = stride(from: 2, to: bytes.count - 1, by: 2).lazy.map {
-            UInt16(bytes[$0 + high]) << 8 | UInt16(bytes[$0 + low])
+        guard bytes.count.isMultiple(of: 2), let decoded = String(bytes: bytes, encoding: .utf16) else {
+            throw HistoryFileError(line: 1, reason: "this is not valid UTF-16; save the file as UTF-8.")
         }
-        text = []
-        let isInvalid = transcode(units.makeIterator(), from: UTF16.self, to: UTF8.self, stoppingOnError: true) {
-            text.append($0)
-        }
-        if isInvalid || !bytes.count.isMultiple(of: 2) {
-            throw HistoryFileError(
-                line: text.count { $0 == .ascii("\n") } + 1, reason: "this is not valid UTF-16; save the file as UTF-8."
-            )
-        }
+        text = Array(decoded.utf8)
     }
     guard !text.contains(.ascii("\n")), text.contains(.ascii("\r")) else { return text }
     return text.map { $0 == .ascii("\r") ? .ascii("\n") : $0 }

@@ -1,24 +1,13 @@
 import Harness
 import LabKit
 
-// The parts of Lab 2's scenarios that differ between revisions, so that no test has to branch.
+// When and to whom scenarios submit their commands.
 
 extension RaftCluster {
-    /// How long a server gets to react to a rejection with a newer term.
-    package var timeToReactToRejection: Duration {
-        .milliseconds(world.revision.waitsLongerAfterStaleRefusal ? 650 : 400)
-    }
-
-    /// The time allowed for a leader to time out a request whose reply is delayed.
-    package var timeToAbandonRequest: Duration { .milliseconds(world.revision.allowsOneRequestAtATime ? 1300 : 300) }
-
-    /// The probability of a power failure after each save, in a test with random faults.
-    package var powerFailureRate: Double { world.revision.cutsPowerOften ? 0.03 : 0.003 }
-
-    /// Lets all servers agree on a command before a scenario's faults begin. From version 5 on, an empty log stays
-    /// empty and only a leader is elected, so that the faults also hit requests that begin at index 0.
+    /// Lets all servers agree on a command before a scenario's faults begin. An empty log stays empty, and
+    /// only a leader is elected, so that the faults also hit requests that begin at index 0.
     package func prepareForFaults(with command: String) async throws {
-        if world.revision.disturbsFirstEntry, lastApplied == 0 {
+        if lastApplied == 0 {
             try await checkOneLeader()
         } else {
             try await agree(on: command, servers: size, retry: true)
@@ -26,10 +15,9 @@ extension RaftCluster {
     }
 
     /// From now on, each new leader gets a command in the instant of its election. The command races with the tasks
-    /// that the leader has just started. Versions 1 to 4 omit it.
+    /// that the leader has just started.
     /// - Parameter isChosen: whether this leader gets one.
     package func submitAtElections(where isChosen: @escaping (_ leader: Int) -> Bool = { _ in true }) {
-        guard world.revision.submitsAtElections else { return }
         var latestTerm: Int = 0
         group.observeSteps(
             by: StepWatch { [unowned self] server in
@@ -42,9 +30,8 @@ extension RaftCluster {
     }
 
     /// Lets rivals overwrite each other's entries. The loser then leads again, and gets a command in the instant of its
-    /// election, when nothing that it learnt in its last term may count. Versions 1 to 4 omit it.
+    /// election, when nothing that it learnt in its last term may count.
     package func runRivalLeaders(rounds: Int) async throws {
-        guard world.revision.submitsAtElections else { return }
         let churn: LeaderChurn = leaderChurn(crashes: false)
         var number: Int = 0
         submitAtElections { $0 == churn.returningLeader }
@@ -55,10 +42,9 @@ extension RaftCluster {
     }
 
     /// Ends all faults. Then each server in turn is down and needs a snapshot, while the others must apply commands. A
-    /// leader serves its followers in some order, so it matters which one lags. Versions 1 to 4 omit it.
+    /// leader serves its followers in some order, so it matters which one lags.
     /// - Throws: `noAgreement`.
     package func letEachServerLag() async throws {
-        guard world.revision.rotatesLaggingServer else { return }
         world.messages.endAll()
         heal()
         // With a snapshot after each entry, the server soon needs one from any new leader too.
@@ -74,17 +60,16 @@ extension RaftCluster {
     }
 
     /// Checks that the leader commits commands within a time limit, if each is submitted when the previous one is
-    /// committed. The check ends if the leader steps down. Versions 1 to 3 omit it.
+    /// committed. The check ends if the leader steps down.
     /// - Throws: `tooSlow`.
     package func expectCommits(ofSingleCommands count: Int, within limit: Duration) async throws {
-        let isTimed: Mark? = world.mark("one leader accepts a series of single commands", from: .sixth)
-        guard world.revision.timesSingleCommands else { return }
+        let isTimed: Mark = world.mark("one leader accepts a series of single commands")
         let leader: Int = try await checkOneLeader()
         let start: VirtualTime = world.now
         world.enforces(limit, .tooSlow)
         for number in 0..<count {
             guard let submission = submit("single, \(number)", to: leader), submission.isLeader else { return }
-            isTimed?.reach(if: number == count - 1)
+            isTimed.reach(if: number == count - 1)
             while let state = inspect(leader), state.role == .leader, state.commitIndex < submission.index {
                 guard world.now - start <= limit else {
                     return try reportSlowSingleCommands(by: leader, committed: number, of: count, within: limit)

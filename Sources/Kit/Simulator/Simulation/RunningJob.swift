@@ -1,15 +1,7 @@
-/// Determines which executor hops end a step and let other tasks run. Waiting, yielding and hopping to another machine
-/// always end a step.
-package enum StepRule: Int, Sendable {
-    /// Every hop ends a step, even a hop to the task's current executor. Swift's own semantics do not allow that.
-    case everyHop
-    /// A hop between a machine's actors and its nonisolated code ends a step. The optimiser removes some of these hops.
-    case changeOfExecutor
-    /// No hop within a machine ends a step, so that a run does not depend on the optimiser.
-    case waitOnly
-}
-
 /// The running job, and the executor on which it has asked to continue.
+///
+/// Waiting, yielding and hopping to another machine end a step. A hop within a machine does not, because the optimiser
+/// removes some of those, and a run must not depend on it.
 ///
 /// A hop enqueues the task that is running. A task that really waits, or yields, is enqueued only by some other job.
 struct RunningJob {
@@ -24,19 +16,18 @@ struct RunningJob {
 
     private let address: UInt
     private let machine: ObjectIdentifier
-    private var changesLeft: Int
+    private var changesLeft: Int = Self.changesOfExecutorInOneStep
     private var hasHopped: Bool = false
     private(set) var hasReachedLimit: Bool = false
     /// Whether it runs on the machine's actors.
     private(set) var isIsolated: Bool
 
     /// - Returns: nil if the job's first hop ends the step.
-    init?(_ job: UnownedJob, on machine: Machine, isIsolated: Bool, rule: StepRule) {
-        guard rule == .waitOnly ? job.isTask : rule == .changeOfExecutor && isIsolated else { return nil }
+    init?(_ job: UnownedJob, on machine: Machine, isIsolated: Bool) {
+        guard job.isTask else { return nil }
         address = job.address
         self.machine = ObjectIdentifier(machine)
         self.isIsolated = isIsolated
-        changesLeft = rule == .waitOnly ? Self.changesOfExecutorInOneStep : 0
     }
 
     /// - Returns: whether the job that was enqueued is this one, and continues in the current step.

@@ -186,9 +186,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
             size: 3, shards: ShardConfig.shardCount, world: world, letter: "N", administratorsLetter: "B")
         other.servers.startAll()
         let clerk = other.makeClerk().clerk
-        try await clerk.isHosted
-            ? clerk.hosted { try await clerk.join(names(of: [groupNumbers[0]])) }
-            : clerk.join(names(of: [groupNumbers[0]]))
+        try await clerk.hosted { try await clerk.join(names(of: [groupNumbers[0]])) }
         return (0..<count).map { _ in
             clients.make { Clerk(node: $0, masters: other.peers(of: $0), connect: self.directory.connect(from: $0)) }
         }

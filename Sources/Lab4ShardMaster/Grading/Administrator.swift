@@ -53,12 +53,12 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
         configurations.administrator(machineNumber, didSend: "the \(request.descriptionWithServers)")
         defer { configurations.administratorDidStopWaiting(machineNumber) }
         guard configurations.areChecked else {
-            return try await clerk.isHosted ? clerk.hosted { try await ask(clerk) } : ask(clerk)
+            return try await clerk.hosted { try await ask(clerk) }
         }
         let since = configurations.log.floor
         let number = configurations.log.begin(request)
         let operation = recorder?.operationDidBegin(on: machineNumber, [("op", .text("\(request)"))])
-        try await clerk.isHosted ? clerk.hosted { try await ask(clerk) } : ask(clerk)
+        try await clerk.hosted { try await ask(clerk) }
         if let operation { recorder?.operationDidEnd(operation, on: machineNumber, output: .none) }
         try configurations.checkReturn(of: operation, to: machineNumber) { (log) throws(LabFailure) in
             try log.end(number, request, since: since)
@@ -83,7 +83,7 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
         defer { configurations.administratorDidStopWaiting(machineNumber) }
         let operation = recorder?.operationDidBegin(on: machineNumber, [("op", .text("query(\(number ?? -1))"))])
         let config =
-            try await clerk.isHosted ? clerk.hosted { try await clerk.query(number ?? -1) } : clerk.query(number ?? -1)
+            try await clerk.hosted { try await clerk.query(number ?? -1) }
         if let operation { recorder?.operationDidEnd(operation, on: machineNumber, output: .text(config.oneLine)) }
         guard configurations.areChecked else { return config }
         try configurations.checkReturn(of: operation, to: machineNumber) { (log) throws(LabFailure) in

@@ -1,4 +1,3 @@
 // This lab's tests also use these modules.
 @_exported import KeyValueClients
 @_exported import Lab2RaftGrading
-@_exported import Lab6ReadsRules

@@ -14,7 +14,7 @@ public struct LockHandle: Sendable {
     /// Waits until the client holds the lock.
     public func acquire() async throws {
         let isAcquired: Bool = try await monitor.perform("acquire", on: self) {
-            try await lock.isHosted ? lock.hosted { try await lock.acquire() } : lock.acquire()
+            try await lock.hosted { try await lock.acquire() }
         }
         guard isAcquired else { return }
         monitor.didAcquire(self)
@@ -24,7 +24,7 @@ public struct LockHandle: Sendable {
     public func release() async throws {
         monitor.willRelease(self)
         _ = try await monitor.perform("release", on: self) {
-            try await lock.isHosted ? lock.hosted { try await lock.release() } : lock.release()
+            try await lock.hosted { try await lock.release() }
         }
     }
 }

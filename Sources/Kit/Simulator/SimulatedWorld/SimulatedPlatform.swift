@@ -68,14 +68,13 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
         // The slight drift of every clock still applies, which keeps the runs of tests that set no rate.
         let isSet: Bool = world.chosenClockRates[machine.number] != nil
         let end: VirtualTime = isSet ? world.now + duration : machine.trueTime(ofLocal: machine.localTime + duration)
-        try await machine.waitForDevice(until: end, isolation: isolation)
+        try await machine.sleep(until: end, followsClock: false, isolation: isolation)
     }
 
     package func nextRandom() -> UInt64 {
         if machine.isOnRunThread() { return choices.next() }
-        // Published runs depend on zeros here, but `Int.random(in:using:)` rejects zero and would draw forever.
-        let count: UInt64 = strayDraws.add(1, ordering: .relaxed).newValue
-        return count <= 1000 ? 0 : count &* 0x9E37_79B9_7F4A_7C15
+        // The numbers must vary here too, or `Int.random(in:using:)` could reject them for ever.
+        return strayDraws.add(1, ordering: .relaxed).newValue &* 0x9E37_79B9_7F4A_7C15
     }
 
     // MARK: - Disk

@@ -15,8 +15,7 @@ extension LabFailure {
 }
 
 extension World: ArgumentChecker {
-    /// Whether to reject an invalid argument even if the run could continue with it. The labs' own tests are exempt,
-    /// because their published runs must not change.
+    /// Whether to reject an invalid argument even if the run could continue with it.
     package var checksArguments: Bool {
         get { network.checker != nil }
         set {

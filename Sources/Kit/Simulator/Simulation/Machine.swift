@@ -220,37 +220,27 @@ public final class Machine: @unchecked Sendable {
     ///   - isolation: the caller's actor. Staying on it avoids executor hops, each of which costs a job.
     /// - Throws: `CancellationError` when the task is cancelled or the machine crashes.
     public func sleep(until deadline: VirtualTime, isolation: isolated (any Actor)? = #isolation) async throws {
+        try await sleep(until: deadline, followsClock: true, isolation: isolation)
+    }
+
+    /// - Parameter followsClock: false if `deadline` is the simulator's own time, as for a device.
+    @inline(__always)
+    package func sleep(until deadline: VirtualTime, followsClock: Bool, isolation: isolated (any Actor)?) async throws {
         guard isOnRunThread() else { throw CancellationError() }
         guard isRunning, !Task.isCancelled, let simulator else {
             // Always yield, so that a loop that ignores the error takes steps and is stopped by the step limit.
             await Task.yield()
             throw CancellationError()
         }
-        let sleeper = Sleeper(machine: self, deadline: deadline, isActorWaiting: isolation != nil)
+        let sleeper = Sleeper(
+            machine: self, deadline: followsClock ? deadline : VirtualTime(nanoseconds: .max),
+            isActorWaiting: isolation != nil)
+        sleeper.followsClock = followsClock
         try await withTaskCancellationHandler {
             _ = isolation  // Capturing it keeps the closure on the caller's actor.
             try await withUnsafeThrowingContinuation { continuation in
                 guard sleeper.begin(continuation) else { return }
-                simulator.schedule(sleeper, at: trueTime(ofLocal: deadline))
-            }
-        } onCancel: {
-            sleeper.cancel()
-        }
-    }
-
-    /// Like `sleep`, but until the simulator's own time `end`. The two share no code, because
-    /// another call within `sleep` would change the runs of versions 1 and 2.
-    package func waitForDevice(until end: VirtualTime, isolation: isolated (any Actor)?) async throws {
-        guard isOnRunThread(), isRunning, !Task.isCancelled, let simulator else {
-            return try await sleep(until: localTime, isolation: isolation)
-        }
-        let never: VirtualTime = VirtualTime(nanoseconds: .max)
-        let sleeper: Sleeper = Sleeper(machine: self, deadline: never, isActorWaiting: isolation != nil)
-        sleeper.followsClock = false
-        try await withTaskCancellationHandler {
-            _ = isolation
-            try await withUnsafeThrowingContinuation {
-                if sleeper.begin($0) { simulator.schedule(sleeper, at: end) }
+                simulator.schedule(sleeper, at: followsClock ? trueTime(ofLocal: deadline) : deadline)
             }
         } onCancel: {
             sleeper.cancel()

@@ -35,7 +35,7 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
             return ""
         }
         let operation = clients.begin(.get(key: key), of: machineNumber, by: historyNumber)
-        let value = try await clerk.isHosted ? clerk.hosted { try await clerk.get(key) } : clerk.get(key)
+        let value = try await clerk.hosted { try await clerk.get(key) }
         clients.end(operation, .value(value))
         clients.world.reduction?.didRead()
         return value
@@ -48,7 +48,7 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
             return
         }
         let operation = clients.begin(.put(key: key, value: value), of: machineNumber, by: historyNumber)
-        try await clerk.isHosted ? clerk.hosted { try await clerk.put(key, value) } : clerk.put(key, value)
+        try await clerk.hosted { try await clerk.put(key, value) }
         clients.end(operation, .done)
     }
 
@@ -59,7 +59,7 @@ public final class KVClient<Clerk: KeyValueOperations>: @unchecked Sendable {
             return
         }
         let operation = clients.begin(.append(key: key, value: value), of: machineNumber, by: historyNumber)
-        try await clerk.isHosted ? clerk.hosted { try await clerk.append(key, value) } : clerk.append(key, value)
+        try await clerk.hosted { try await clerk.append(key, value) }
         clients.end(operation, .done)
     }
 

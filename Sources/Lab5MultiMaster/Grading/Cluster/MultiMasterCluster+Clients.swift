@@ -1,5 +1,4 @@
 import Harness
-import Lab5MultiMasterRules
 import LabKit
 
 // Clients at all replicas.

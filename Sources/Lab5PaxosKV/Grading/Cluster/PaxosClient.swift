@@ -58,8 +58,7 @@ public final class PaxosClient<Clerk: PaxosClerk>: StoreClient, @unchecked Senda
     /// - Throws: `wrongValue`.
     public func expect(_ expected: String?, at key: String, version: Int) async throws {
         let value =
-            try await clerk.isHosted
-            ? clerk.hosted { try await clerk.get(key, version: version) } : clerk.get(key, version: version)
+            try await clerk.hosted { try await clerk.get(key, version: version) }
         guard value != expected else { return }
         throw LabFailure(
             .wrongValue, nodes: [machineNumber],

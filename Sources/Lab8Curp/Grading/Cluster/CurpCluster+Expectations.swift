@@ -267,9 +267,7 @@ extension CurpCluster {
     /// - Throws: `wrongValue`.
     package func expectMismatchedSwapsToFail() async throws {
         let swapper: Clerk = makeClerk()
-        try await swapper.isHosted
-            ? swapper.hosted { try await Swaps.expectMismatchesToFail(by: swapper) }
-            : Swaps.expectMismatchesToFail(by: swapper)
+        try await swapper.hosted { try await Swaps.expectMismatchesToFail(by: swapper) }
     }
 
     /// Checks that a server has taken a snapshot after its log grew far beyond the limit.

@@ -27,8 +27,10 @@ package struct Judge: Sendable {
     }
 
     var isMITs: Bool { rubric.isMITs(test) }
-    /// Whether this is an added test, such as a hidden one. False for `labs play` and for measurements.
-    var isAdded: Bool { position == nil && test.method.hasPrefix("test") }
+    /// False for `labs play` and for measurements.
+    var isTest: Bool { test.method.hasPrefix("test") }
+    /// Whether this is an added test, such as a hidden one.
+    var isAdded: Bool { position == nil && isTest }
 
     /// What one of the test's runs must show for it to earn points. MIT's tester demands no such thing.
     var work: Work? { profile != .mit ? rubric.work(of: test) : nil }

@@ -107,7 +107,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
         let cluster = Subject(setup, in: world)
         world.reduction = Reduction(of: world) { [weak cluster] in cluster?.verdict }
         // A shrunk run lacks servers and steps that the test relies on.
-        world.checksArguments = judge.isAdded && world.serversLeftOut == 0 && world.reduction == nil
+        world.checksArguments = judge.isTest && world.serversLeftOut == 0 && world.reduction == nil
         let hasRunOut = Flag()
         world.simulator.didRunOut = { [weak cluster] in
             hasRunOut.isSet = true

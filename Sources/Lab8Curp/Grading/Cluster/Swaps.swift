@@ -2,13 +2,11 @@ import KeyValueClients
 import LabKit
 import SimulatedWorld
 
-/// The steps that test compare-and-swap. They call a clerk directly, and the optimiser removes executor hops between
-/// such calls. They must be compiled with optimisation, or the runs of published profile versions change.
+/// The steps that test compare-and-swap.
 package enum Swaps {
     /// Starts a swap that expects no value.
     package static func begin(at key: String, by clerk: some CurpClerk) -> Task<Bool, any Error> {
-        guard clerk.isHosted else { return Task { try await clerk.compareAndSwap(key, old: "", new: "swapped") } }
-        return Task { try await clerk.hosted { try await clerk.compareAndSwap(key, old: "", new: "swapped") } }
+        Task { try await clerk.hosted { try await clerk.compareAndSwap(key, old: "", new: "swapped") } }
     }
 
     package static func expectMismatchesToFail(by clerk: some CurpClerk) async throws {
@@ -47,16 +45,12 @@ package enum Swaps {
                     }
                     return swaps
                 }
-                if clerk.isHosted {
-                    group.addTask { try await clerk.hosted(increments) }
-                } else {
-                    group.addTask(operation: increments)
-                }
+                group.addTask { try await clerk.hosted(increments) }
             }
             return try await group.reduce(0, +)
         }
         let reader = clerks[0]
-        let total = try await reader.isHosted ? reader.hosted { try await reader.get("count") } : reader.get("count")
+        let total = try await reader.hosted { try await reader.get("count") }
         guard total != "\(swaps)" else { return }
         throw LabFailure(
             .wrongValue, section: "3.2.1",

@@ -1,8 +1,6 @@
 import LabKit
 
 /// A clerk with a fixed read mode, which gives it the same interface as the clerks of other labs.
-///
-/// This type must be compiled with optimisation, or the runs of grading profile versions 1 and 2 change.
 package actor ModalClerk<Clerk: ReadClerk>: KeyValueOperations {
     /// The client's machine.
     package nonisolated let node: Node

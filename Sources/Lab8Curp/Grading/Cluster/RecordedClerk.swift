@@ -2,8 +2,6 @@ import LabKit
 
 /// Adapts a clerk to a history of gets, puts and appends. A missing key reads as the empty string, so a put of the
 /// empty string becomes a delete.
-///
-/// This type must be compiled with optimisation, or the runs of profile versions 1 and 2 change.
 package actor RecordedClerk<Clerk: CurpClerk>: KeyValueOperations {
     /// The client's machine.
     package nonisolated let node: Node

@@ -2,8 +2,6 @@ import LabKit
 import Simulation
 
 /// Starts a write and a read at a replica, and cancels both after a while.
-///
-/// This function must be compiled with optimisation, or the runs of profile versions 1 and 2 change.
 package func startCalls(
     at master: some MasterPeer, on machine: Machine, _ write: Write, cancelledAfter patience: Duration
 ) {

@@ -12,9 +12,9 @@ final class AddedTestTests: XCTestCase {
         return Scenario(CustomCluster.self, (), timeLimit: .seconds(1), judge: judge, body: body).run(seed: 1).finding
     }
 
-    func testInvalidArgumentFailsOnlyInstructorAddedTest() throws {
+    func testInvalidArgumentIsAnErrorOfTheTest() throws {
         let body: @Sendable (CustomCluster) -> Void = { $0.world.network.setSlowdown(2, of: 7) }
-        XCTAssertNil(finding(in: "Lab9ATests.T/testPlain", body))
+        XCTAssertEqual(finding(in: "Lab9ATests.T/testPlain", body)?.failure.kind, .testError)
         let found: Finding = try XCTUnwrap(finding(in: "Exam.T/testPlain", body))
         XCTAssertEqual(found.failure.kind, .testError)
         XCTAssertNil(found.citation.requirement)

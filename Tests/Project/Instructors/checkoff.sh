@@ -77,3 +77,10 @@ holds "also without their record" diff -r "$work/First" "$work/Out"
 expect 0 "students/ann/Lab2A-2.html" "${one[@]}" "$work/ann.tar.gz" --to "$work/Out" --attempt 2
 holds "a second attempt changes other lines" \
     test -z "$(grep -h '\.swift: ' "$work"/Out/assistants/ann/*.json | sed 's/,$//' | sort | uniq -d)"
+
+# A released kit made this folder, whose pages may have been handed out.
+mkdir "$work/Stored"
+tar -xzf Tests/Project/Compatibility/checkoffs.tar.gz -C "$work/Stored"
+cp -R "$work/Stored/Checkoffs" "$work/Stored/Out"
+expect 0 "The exercise: " "$project_labs" checkoff Lab2A --class "$work/Stored/Class" --to "$work/Stored/Out" --home "$home"
+holds "a stored folder keeps its pages and records" diff -r -x .lock "$work/Stored/Checkoffs" "$work/Stored/Out"

@@ -44,3 +44,8 @@ saved_test() {
 expect 1 committedOldTerm saved_test
 cp Sources/Lab2Raft/Reference/RaftCore.swift "$raft"
 expect 0 "7 of 7 points" saved_test
+
+# A released kit saved these moves, with a version of the tests that scheduled clerks differently.
+expect 0 "was saved with an old version of the tests" \
+    env -u LAB_ONLY LAB_SOLUTION=reference "$labs" replay Tests/Project/Compatibility/stored.moves.json
+holds "its clerk still reads what it wrote" grep -q 'get x' "$work/output"

@@ -202,9 +202,8 @@ package final class ClusterView {
     func logEnd(of server: Int) -> LogEnd { servers[server].state.logEnd }
 
     /// The most entries that one of these servers lacks, compared with the most up-to-date log among them. A leader
-    /// that decrements `nextIndex` needs a round trip for each.
-    /// The entries of that log's current term count only for a server that differs before them.
-    /// Any other lag needs no repair.
+    /// that decrements `nextIndex` needs a round trip for each. Entries of that log's current term count only for a
+    /// server that differs before them, because any other lag needs no repair.
     package func longestRepair(among servers: [Int]) -> Int {
         guard let best = servers.max(by: { logEnd(of: $0) < logEnd(of: $1) }) else { return 0 }
         let all: [Int] = self.servers[best].logTerms

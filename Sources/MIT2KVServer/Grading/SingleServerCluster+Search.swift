@@ -23,7 +23,7 @@ extension LabTestCase {
             try await adversary.run(work: workload.work)
             try await workload.finish()
         }
-        search([target], steps: budgetWithClerks(steps), points: points, file: file, line: line)
+        search([target], steps: steps, points: points, file: file, line: line)
     }
 }
 

@@ -29,7 +29,7 @@ extension LabTestCase {
         } attack: {
             try await $0.attack(with: faults)
         }
-        search([target], steps: budgetWithClerks(steps), points: points, file: file, line: line)
+        search([target], steps: steps, points: points, file: file, line: line)
     }
 }
 

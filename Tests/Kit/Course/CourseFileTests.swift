@@ -104,7 +104,8 @@ final class CourseFileTests: XCTestCase {
             try read("format = 2\nprofile = mit 4").upgradeNote,
             "course.ini has format 2, and means the tests of mit 4, which commit 2e2deecd was the last to have. This "
                 + "kit uses its own tests, with a safety cap of 75 %. To update the file, write 'format = 3' and "
-                + "'profile = mit' and 'safety-cap = 75'.")
+                + "'profile = mit'. The cap then becomes 85 %. 'safety-cap = 75' keeps it, but also applies to work that "
+                + "was graded with another cap.")
     }
 
     func testStoredCourseFilesOpen() throws {
@@ -120,7 +121,7 @@ final class CourseFileTests: XCTestCase {
         }
         let note = try XCTUnwrap(stored("typed-in-windows").upgradeNote)
         XCTAssert(note.contains("rename testCommandRatesAsExtra to testCommandRates"), note)
-        XCTAssert(note.hasSuffix("save it as UTF-8."), note)
+        XCTAssert(note.contains("save it as UTF-8."), note)
     }
 
     func testOnlyAnOldFormatMayHaveAnotherEncoding() throws {
@@ -258,6 +259,18 @@ final class CourseFileTests: XCTestCase {
         let original = try code(["Tests/Hidden/E.swift": "last != leader"])
         XCTAssertNotEqual(try code(["Tests/Hidden/E.swift": "last == leader"]), original)
         XCTAssertEqual(try code(["Tests/Hidden/E.swift": "last != leader", "Tests/Notes.md": "new"]), original)
+    }
+
+    func testTheGradersAreTheModulesThatALabImports() {
+        func modules(_ lab: String, and code: String = "") -> Set<String> {
+            let folders = Graders.modules(importedBy: ["Sources/\(lab)/Grading"], and: code, in: repository)
+            return Set(folders.map { URL(filePath: $0).lastPathComponent })
+        }
+        let raft = modules("Lab2Raft")
+        XCTAssert(raft.isSuperset(of: ["Harness", "Simulation", "Wire", "GradePolicy", "CTestRunner"]), "\(raft)")
+        XCTAssertEqual(raft.intersection(["Serializability", "ProgramHost", "ProtocolTesting", "Bookkeeping"]), [])
+        XCTAssert(modules("Lab9Transactions").contains("Serializability"))
+        XCTAssert(modules("Lab2Raft", and: "@testable import ProtocolTesting\r\n").contains("SimulatedFiles"))
     }
 
     func testMissingCourseFileGivesDefaultCourse() throws {

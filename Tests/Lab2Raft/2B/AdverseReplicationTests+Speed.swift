@@ -132,7 +132,6 @@ extension RaftCluster {
         // If the leader waits indefinitely for each reply, it has sent nothing more, and there is nothing to check.
         guard try await world.wait(within: .seconds(2), until: { lastApplied(on: behind) >= index }) else { return }
         // A leader that awaits one reply at a time must first give up on the held reply.
-        // A leader gets this long to time out a request whose reply is delayed.
         try await sleep(for: .milliseconds(1300))
 
         // The old rejections arrive.

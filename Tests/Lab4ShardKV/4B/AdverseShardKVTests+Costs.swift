@@ -263,7 +263,6 @@ extension ShardCluster {
         let bound = 10
         world.enforces(bound, "RPCs", .tooManyRPCs)
         // Some solutions answer the leader with a separate RPC, so allow one call for each request from the group.
-        // A server's requests within its group may be its replies to the leader.
         var answers: [Int: MessageRule] = [:]
         for numbers in groups.map({ self[$0].numbers }) {
             for number in numbers {

@@ -10,6 +10,6 @@ final class SearchTests: LabTestCase {
         let modes: [ReadMode] = [
             .log, .readIndex, .followerReadIndex, .clientDriven, .followerReadIndex, .followerReadIndex,
         ]
-        searchReads(ReadServer.self, Clerk.self, modes: modes, transfers: false, steps: 32_000, points: 5)
+        searchReads(ReadServer.self, Clerk.self, modes: modes, transfers: false, steps: 27_200, points: 5)
     }
 }

@@ -7,6 +7,6 @@ final class SearchTests: LabTestCase {
     /// An adversary also transfers leadership and skews clocks up to `clockError`. No get by lease may be stale.
     func testSearchLeases() {
         let modes: [ReadMode] = [.lease, .followerLease]
-        searchReads(ReadServer.self, Clerk.self, modes: modes, transfers: true, steps: 26_000, points: 5)
+        searchReads(ReadServer.self, Clerk.self, modes: modes, transfers: true, steps: 22_100, points: 5)
     }
 }

@@ -5,6 +5,6 @@ import MIT2KVServerSolution
 final class SearchTests: LabTestCase {
     /// An adversary loses and delays messages, and pauses and restarts clients. The history must be linearizable.
     func testSearchServer() {
-        searchSingleServer(SingleServer.self, SingleServerClerk.self, steps: 30_000, points: 10)
+        searchSingleServer(SingleServer.self, SingleServerClerk.self, steps: 25_500, points: 10)
     }
 }

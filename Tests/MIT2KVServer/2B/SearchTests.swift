@@ -5,6 +5,6 @@ import MIT2KVServerSolution
 final class SearchTests: LabTestCase {
     /// An adversary loses and delays messages, and pauses clients that compete for two locks.
     func testSearchLock() {
-        searchSingleServer(SingleServer.self, SingleServerClerk.self, lock: ClerkLock.self, steps: 30_000, points: 10)
+        searchSingleServer(SingleServer.self, SingleServerClerk.self, lock: ClerkLock.self, steps: 25_500, points: 10)
     }
 }

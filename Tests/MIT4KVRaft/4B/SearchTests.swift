@@ -6,6 +6,6 @@ final class SearchTests: LabTestCase {
     /// An adversary attacks the servers and leads clients to deposed leaders. The history must be linearizable.
     func testSearchReplicatedStore() {
         let store = StoreCluster<KVServer, Clerk>.searchTarget(hasSnapshots: false)
-        search([store], steps: budgetWithClerks(40_000), points: 4, file: #filePath, line: #line)
+        search([store], steps: 34_000, points: 4, file: #filePath, line: #line)
     }
 }

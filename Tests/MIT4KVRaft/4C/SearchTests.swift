@@ -7,6 +7,6 @@ final class SearchTests: LabTestCase {
     func testSearchCompaction() {
         let counter = RSMCluster<RSM<ReplicatedCounter>>.searchTarget(hasSnapshots: true)
         let store = StoreCluster<KVServer, Clerk>.searchTarget(hasSnapshots: true)
-        search([counter, store], steps: budgetWithClerks(40_000), points: 4, file: #filePath, line: #line)
+        search([counter, store], steps: 34_000, points: 4, file: #filePath, line: #line)
     }
 }

@@ -4,6 +4,6 @@ import MIT5ShardKVGrading
 final class SearchTests: LabTestCase {
     /// An adversary attacks the groups while shards move, delays the controller's requests, and drops its replies.
     func testSearchMoves() {
-        searchShardedStore(Sharded.self, with: .messages, steps: 100_000, points: 6)
+        searchShardedStore(Sharded.self, with: .messages, steps: 85_000, points: 6)
     }
 }

@@ -4,6 +4,6 @@ import MIT5ShardKVGrading
 final class SearchTests: LabTestCase {
     /// An adversary also pauses controllers, cuts them off, and crashes and replaces them between any two messages.
     func testSearchFailedControllers() {
-        searchShardedStore(Sharded.self, with: .failures, steps: 100_000, points: 6)
+        searchShardedStore(Sharded.self, with: .failures, steps: 85_000, points: 6)
     }
 }

@@ -4,6 +4,6 @@ import MIT5ShardKVGrading
 final class SearchTests: LabTestCase {
     /// An adversary also runs up to four controllers at once, among them ones that were paused or cut off.
     func testSearchRivalControllers() {
-        searchShardedStore(Sharded.self, with: .rivals, steps: 100_000, points: 6)
+        searchShardedStore(Sharded.self, with: .rivals, steps: 85_000, points: 6)
     }
 }

@@ -25,5 +25,4 @@ extension World {
         marks[situation] = marks[situation] ?? false
         return Mark(world: self, situation: situation)
     }
-
 }

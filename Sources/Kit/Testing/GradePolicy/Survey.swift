@@ -28,7 +28,6 @@ package struct SurveyLine: Codable, Sendable {
     package func points(in course: Course, profile: Profile) -> Int? {
         course.points(of: TestName(test), usually: points[profile.rawValue])
     }
-
 }
 
 /// A bound that a run enforced. The graders append these to the file that `LAB_AUDIT` names.

@@ -86,7 +86,6 @@ open class LabTestCase: XCTestCase {
         }
 
         private func runOnce() { if testRun == nil { super.run() } }
-
     #endif
 
     /// Names the safety requirements that a hidden test is about. Call it before the scenario. A violation of them
@@ -118,8 +117,7 @@ open class LabTestCase: XCTestCase {
             if let mistake { return Series(failingWith: .mistake(mistake, in: call), judge: judge) }
             let scenario = Scenario(
                 cluster, setup, isUnreliable: isUnreliable, timeLimit: timeLimit, judge: judge, body: body)
-            // The strict profile's runs are frozen, so it does not retry a run that missed a `Mark`.
-            return Series(retries: LabEnvironment.current.profile != .strict) { _ in scenario }
+            return Series(retries: true) { _ in scenario }
         }
     }
 

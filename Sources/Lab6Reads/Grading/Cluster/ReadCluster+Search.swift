@@ -23,7 +23,7 @@ extension LabTestCase {
         } attack: {
             try await $0.attack(modes: modes, transfers: transfers)
         }
-        search([target], steps: budgetWithClerks(steps), points: points, file: file, line: line)
+        search([target], steps: steps, points: points, file: file, line: line)
     }
 }
 

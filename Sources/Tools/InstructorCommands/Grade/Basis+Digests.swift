@@ -24,11 +24,11 @@ extension GradeRecord.Basis {
         let labs: [CourseLab] = CourseLab.closure(of: named, in: all).sorted { $0.name < $1.name }
         let tests: [String] =
             catalogue.parts.filter(parts.contains).map(catalogue.graders) + labs.map { "Tests/\($0.name)/MIT" }
-        let graders = Graders(
-            folders: Graders.folders(of: labs, plays: hiddenText.contains("import LabPlay")) + tests, in: kit)
-        let others: [String] =
-            ["Sources/Kit/Grading/Grading"] + labs.map { "Labs/\($0.name)" }
+        let own: [String] =
+            Graders.folders(of: labs, plays: hiddenText.contains("import LabPlay")) + tests
             + (options.isolatedLab.map(Self.isolationFolders) ?? [])
+        let graders = Graders(folders: own + Graders.modules(importedBy: own, and: hiddenText, in: kit), in: kit)
+        let others: [String] = ["Sources/Kit/Grading/Grading"] + labs.map { "Labs/\($0.name)" }
         let manifest: Data = try Data(contentsOf: URL(fileURLWithPath: "\(kit)/Package.swift"))
         let rules =
             [options.profile.rawValue, options.scoring.rawValue] + (options.isolatedLab == nil ? [] : ["isolated"])
@@ -70,15 +70,5 @@ extension GradeRecord.Basis {
         var fingerprint = Fingerprint()
         for piece in pieces { fingerprint.add(piece) }
         return fingerprint.description
-    }
-}
-
-extension Graders {
-    /// The folders that judge these labs, apart from their tests.
-    /// - Parameter plays: whether saved moves are replayed.
-    static func folders(of labs: [CourseLab], plays: Bool) -> [String] {
-        let kit: [String] = ["Interface", "Simulator", "Testing", "Analysis"] + (plays ? ["Playing"] : [])
-        let own: [String] = ["Contract", "Rules", "Grading", "Solution"] + (plays ? ["Play"] : [])
-        return kit.map { "Sources/Kit/\($0)" } + labs.flatMap { lab in own.map { "Sources/\(lab.name)/\($0)" } }
     }
 }

@@ -81,7 +81,8 @@ struct PuzzleGrading: SheetMaker {
         let programs: String = Set(versions.map(\.program.fingerprint)).sorted().joined(separator: " ")
         let clusters = versions.map(\.puzzle).map { "\($0.number) \($0.part) \($0.servers)" }.joined(separator: ", ")
         let labs: [CourseLab] = try Puzzle.labs(of: versions.map(\.puzzle))
-        let graders = Graders(folders: Graders.folders(of: labs, plays: true), in: Kit.root)
+        let own: [String] = Graders.folders(of: labs, plays: true) + ["Sources/Kit/Playing/PuzzleEngine"]
+        let graders = Graders(folders: own + Graders.modules(importedBy: own, in: Kit.root), in: Kit.root)
         return GradeRecord.Basis(
             submission: "", tests: clusters, graders: graders, kit: programs, seeds: "", limits: "", rules: "")
     }

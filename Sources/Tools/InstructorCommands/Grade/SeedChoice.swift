@@ -31,7 +31,12 @@ struct SeedChoice {
             if let path, !isDryRun { try SeedList.write(seeds, to: path) }
             return seeds
         }
-        let data: Data? = folder.contents(of: path)
+        // An appeal grades one submission with the seeds file of a class's folder, which may have been migrated.
+        var owner: GradesFolder = folder
+        if case .solution = subject {
+            owner = (try? GradesFolder(URL(filePath: path).deletingLastPathComponent().path)) ?? folder
+        }
+        let data: Data? = owner.contents(of: path)
         let stored = try SeedList.read(path, data: data)
         if let count, count > stored.count {
             guard file == nil else {

@@ -17,6 +17,7 @@ func vet(_ arguments: inout Arguments) throws -> Int32 {
     for folder in outside { try FileManager.default.copyItem(atPath: folder.path, toPath: folder.pathInKit) }
 
     // The course decides the profile, but a test that it turns off is vetted too.
+    setenv("LAB_PROFILE", Profile.chosen.rawValue, 1)
     setenv(Course.variable, "none", 1)
     for variable in ["LAB_SEED", "LAB_REPLAY", "LAB_FAILURES"] { unsetenv(variable) }
     var report: VetReport = VetReport(outside: outside)

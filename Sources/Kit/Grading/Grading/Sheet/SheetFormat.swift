@@ -88,7 +88,7 @@ extension ScoreSheet {
     }
 
     /// The student's machine has none of the grader's paths.
-    private var studentSetup: CommandSetup { CommandSetup(["LAB_PROFILE": profileLabel]) }
+    private var studentSetup: CommandSetup { CommandSetup(["LAB_PROFILE": profile.rawValue]) }
 }
 
 extension ScoreSheet.Obstacle {

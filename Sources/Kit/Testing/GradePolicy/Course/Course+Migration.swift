@@ -11,14 +11,17 @@ extension Course {
         if safetyCap == nil, old.defaultSafetyCap != Profile.defaultSafetyCap {
             safetyCap = old.defaultSafetyCap
             impliesSafetyCap = true
-            settings.append("safety-cap = \(old.defaultSafetyCap)")
         }
         let tests: String =
             old.isRetired
             ? ", and means the tests of \(old.label), which commit 2e2deecd was the last to have. This kit uses its "
                 + "own tests, with a safety cap of \(safetyCap ?? Profile.defaultSafetyCap) %" : ""
         let steps: [String] = ["write " + settings.map { "'\($0)'" }.joined(separator: " and ")] + otherSteps
+        let cap: String =
+            " The cap then becomes \(Profile.defaultSafetyCap) %. 'safety-cap = \(old.defaultSafetyCap)' keeps it, but "
+            + "also applies to work that was graded with another cap."
         upgradeNote =
             "\(file) has format \(format ?? 1)\(tests). To update the file, \(steps.joined(separator: ", and "))."
+            + (impliesSafetyCap ? cap : "")
     }
 }

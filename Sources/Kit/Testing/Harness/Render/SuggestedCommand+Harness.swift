@@ -44,5 +44,4 @@ extension SuggestedCommand {
             self = .replay(test, seed: seed)
         }
     }
-
 }

@@ -27,10 +27,6 @@ package struct SearchTarget {
 
 extension LabTestCase {
 
-    /// The budget of a search in which clerks send many of the requests. A hosted clerk's request takes fewer steps,
-    /// so the same work needs a smaller budget.
-    package func budgetWithClerks(_ steps: Int) -> Int { steps * 85 / 100 }
-
     /// Searches for a run that is unsafe or does not recover. Each seed makes many short runs.
     /// - Parameters:
     ///   - targets: each run attacks one of these. The last one's rubric applies.

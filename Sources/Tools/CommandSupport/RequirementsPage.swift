@@ -1,7 +1,7 @@
 import Foundation
 import GradePolicy
 
-/// The generated part of a lab's page: its requirements, and its tests with their points in a course.
+/// The generated part of a lab's page of tests: its requirements, and its tests with their points in a course.
 package struct RequirementsPage {
     private let rubric: Rubric
     private let tests: [SurveyLine]

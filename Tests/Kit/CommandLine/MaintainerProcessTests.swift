@@ -12,18 +12,31 @@ final class MaintainerProcessTests: ProcessTestCase {
         let command = [labs, "requirements", "--graders", graders, "--audit", "audit", "--kit", "kit"]
         let before = try expect(command + ["Lab2"], 1, "slips can cost")
 
-        try edit("kit/Sources/Lab2Raft/HANDOUT.md", replacing: "| 2A.1 |", with: "| 2A.99 |")
+        try edit("kit/Sources/Lab2Raft/TESTS.md", replacing: "| 2A.1 |", with: "| 2A.99 |")
         try edit(
             "kit/Tests/Lab2Raft/2A/SearchTests.swift", replacing: "final class ",
             with: "// LabFailure(.noSuchKind, message: \"\")\nfinal class ")
         try edit("audit", replacing: #""bound":"30 RPCs""#, with: #""bound":"31 RPCs""#)
         let after = try expect(command, 1, "states 30, which no test enforces")
         let findings = [
-            "Lab2Raft/HANDOUT.md is out of date", "has the kind noSuchKind",
+            "Lab2Raft/TESTS.md is out of date", "has the kind noSuchKind",
             "testCount enforces 31 RPCs",
         ]
         XCTAssertEqual(findings.filter { before.contains($0) }, [])
         XCTAssertEqual(findings.filter { !after.contains($0) }, [])
+    }
+
+    func testALabWithOnePageGetsItsTablesThere() throws {
+        try copyKit()
+        let lab = "\(folder)/kit/Sources/Lab1Warmup"
+        let whole = try read("\(lab)/HANDOUT.md") + read("\(lab)/TESTS.md")
+        try FileManager.default.removeItem(atPath: "\(lab)/TESTS.md")
+        try whole.replacing("| 1A.1 |", with: "| 1A.99 |")
+            .write(toFile: "\(lab)/HANDOUT.md", atomically: true, encoding: .utf8)
+        let command = [labs, "requirements", "Lab1", "--graders", graders, "--kit", "kit"]
+        try expect(command, 1, "Lab1Warmup/HANDOUT.md is out of date")
+        try expect(command + ["--write"], 0)
+        XCTAssertEqual(try read("\(lab)/HANDOUT.md"), whole)
     }
 
     func testMutantsOfASmallFileAreListedAndCompile() throws {

@@ -98,7 +98,7 @@ final class ReleaseTests: XCTestCase {
         let shipped = [
             "Labs/Lab3KVRaft/Clerk.swift", "Labs/Lab3KVRaft/README.md",
             "Sources/Kit/Testing/Harness/Render/Report.swift",
-            "Tests/Lab3KVRaft/3A/A.swift",
+            "Tests/Lab3KVRaft/3A/A.swift", "Sources/Lab3KVRaft/HANDOUT.md", "Sources/Lab3KVRaft/TESTS.md",
             "Sources/Lab2Raft/Grading/Cluster/A.swift", "Sources/Docs/debugging.md", "Tests/Hidden/NewFolders.swift",
         ]
         let leftOut = [
@@ -108,9 +108,16 @@ final class ReleaseTests: XCTestCase {
             "Labs/alice/Raft.swift", "Sources/Kit/Submissions/Raft.swift", "Sources/Kit/Testing/Harness/notes.md",
             "Sources/Docs/teaching.md", "Sources/Docs/answers.md", "Sources/Lab2Raft/Reference/Raft.swift",
             "Sources/Lab2Raft/Answers/Raft.swift", "Tests/Lab3KVRaft/3B/A.swift", "Labs/Lab4ShardKV/Clerk.swift",
-            "Sources/Lab4ShardKV/HANDOUT.md", ".github/workflows/grade.yml", "course.ini",
+            "Sources/Lab4ShardKV/HANDOUT.md", "Sources/Lab4ShardKV/TESTS.md", ".github/workflows/grade.yml",
+            "course.ini",
         ]
         XCTAssertEqual((shipped + leftOut).filter(list.allows), shipped)
+    }
+
+    func testBorrowedStepsShipWithTheRequirementsThatTheyCite() throws {
+        let list = AllowList(scope: try scope(["MIT3"], through: nil), manifest: "", folders: [], extraFiles: [])
+        let pages = ["MIT3Raft", "Lab2Raft", "Lab3KVRaft", "MIT4KVRaft"].map { "Sources/\($0)/TESTS.md" }
+        XCTAssertEqual(pages.filter(list.allows), pages.dropLast())
     }
 
     func testACourseCanAddItsOwnFilesButNoSecrets() throws {

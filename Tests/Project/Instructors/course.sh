@@ -109,7 +109,7 @@ expect 2 "already holds Lab2A" "$labs" release --through Lab1 --to ../students
 cd "$work/alice"
 shown 0 "Merge made" git pull --no-rebase --no-edit --no-stat
 trade_places
-page=Sources/Lab2Raft/HANDOUT.md
+page=Sources/Lab2Raft/TESTS.md
 holds "the page follows the course" grep -q '^| .testReElection. | 12 |' "$page"
 holds "it omits a test that is off" test -z "$(grep '^| .testManyElections' "$page")"
 holds "the course file names no hidden test" test -z "$(grep testLeaderSurvives course.ini)"

@@ -46,6 +46,8 @@ struct AllowList {
         + ["api", "class-page", "grading", "grading-reference", "hidden-tests", "scenarios", "teaching"].map {
             "Sources/Docs/\($0).md"
         }
+    /// They ship together, because a lab's steps cite its requirements by number.
+    private static let labPages: [String] = ["HANDOUT.md", "TESTS.md"]
     /// The folders of a lab that hold code for students.
     private static let labFolders: [String] = [
         "Bench", "Contract", "Grading", "Guest", "Isolation", "Play", "Program", "Rules", "Serve", "Solution",
@@ -77,13 +79,13 @@ struct AllowList {
             ["**.swift", "*.c", "include/*.h", "**Page/*.js", "**Page/*.css", "**Page/*.html"].map { "\(module)/\($0)" }
         }
         let labs = scope.labs.map(\.name).flatMap { lab -> [String] in
-            let others = ["lab.json", "live-bench.json", "HANDOUT.md", "*.png", "Serve/*.json"]
+            let others = ["lab.json", "live-bench.json", "*.png", "Serve/*.json"] + Self.labPages
             let sources = Self.labFolders.map { "\($0)/**.swift" } + others
             return sources.map { "Sources/\(lab)/\($0)" }
                 + ["Labs/\(lab)/*.swift", "Labs/\(lab)/\(Self.readme)", "Tests/\(lab)/MIT/*.swift"]
         }
         let pages =
-            scope.labs.flatMap(\.pages).map { "Sources/\($0)/HANDOUT.md" }
+            scope.labs.flatMap(\.pages).flatMap { lab in Self.labPages.map { "Sources/\(lab)/\($0)" } }
             + (scope.labs.contains(where: \.isOnTrack) ? ["Sources/Docs/mit.md"] : [])
             + (needsMITKit ? ["Sources/Kit/Interface/MITKit/*.docc/*.md"] : [])
         let contracts: [String] = scope.contracts.map { "Sources/\($0)/Contract/**.swift" }

@@ -49,10 +49,12 @@ struct StudentPages {
     func writeTables(from survey: [SurveyLine]) throws {
         let course = try Course(ofKit: release.path, override: nil)
         let declared = TestCatalogue(kit: release.path).tests()
-        for rubric in survey.compactMap(\.rubric) where source.files.contains("Sources/\(rubric.lab)/HANDOUT.md") {
+        for rubric in survey.compactMap(\.rubric) {
+            let file: String = pageOfTests(of: rubric.lab, in: release.path)
+            guard source.files.contains(file) else { continue }
             let page = RequirementsPage(rubric: rubric, survey: survey, declared: declared, course: course)
             // Ignore the reported problems: a page without table markers is simply left unchanged.
-            _ = try page.check("\(release.path)/Sources/\(rubric.lab)/HANDOUT.md", isWriting: true)
+            _ = try page.check("\(release.path)/\(file)", isWriting: true)
         }
     }
 

@@ -32,7 +32,7 @@ func requirements(_ arguments: inout Arguments) throws {
         let page = RequirementsPage(rubric: rubric, survey: tests, declared: declared, course: .current)
         problems += check.problems.map { "\(rubric.lab): \($0)" }
         problems += try checkLinks(of: rubric, isListing: false)
-        problems += try page.check(Kit.path("Sources/\(rubric.lab)/HANDOUT.md"), isWriting: isWriting)
+        problems += try page.check(Kit.path(pageOfTests(of: rubric.lab, in: Kit.root)), isWriting: isWriting)
         print(
             "\(rubric.lab): \(counted(rubric.requirements.count, "requirement")), \(counted(tests.count, "test")); "
                 + "slips can cost \(check.slipPoints) of \(check.points) points")

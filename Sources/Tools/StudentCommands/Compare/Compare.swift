@@ -84,7 +84,7 @@ private func show(_ number: String, _ options: CompareOptions, _ note: ProgressN
     }
     guard let (links, design) = try LinkFinder(Grader(bundle: bundle, lab: options.name)).find(number) else {
         throw CommandError(
-            "\(options.name) has no requirement \(number). Write a number from its page or from a report.",
+            "\(options.name) has no requirement \(number). Write a number from its page of tests or from a report.",
             status: 2)
     }
     guard !links.isEmpty else { throw CommandError("no function of the reference is linked to \(number).") }

@@ -50,11 +50,15 @@ struct LabPage {
     /// The name of the lab's folder.
     let lab: String
     private(set) var steps: [Step] = []
-    /// The first cells of the tables outside its steps, among them the numbers of its own requirements.
-    private var rowNames: Set<Substring> = []
+    /// The first cells of the tables on its page of tests, among them the numbers of its own requirements.
+    private let rowNames: Set<Substring>
 
-    init(lab: String, text: String) {
+    /// - Parameter tables: the text of its page of tests.
+    init(lab: String, text: String, tables: String = "") {
         self.lab = lab
+        rowNames = Set(
+            tables.components(separatedBy: "\n").filter { $0.hasPrefix("| ") }
+                .map { $0.dropFirst(2).prefix { $0 != " " } })
         var isInStep: Bool = false
         var isInList: Bool = false
         // Every test process reads a page, and splitting it by characters takes longer than a short test.
@@ -66,7 +70,6 @@ struct LabPage {
             } else if line.hasPrefix("## ") {
                 isInStep = false
             }
-            if !isInStep, line.hasPrefix("| ") { rowNames.insert(line.dropFirst(2).prefix { $0 != " " }) }
             guard isInStep, let last = steps.indices.last else { continue }
             isInList = line.hasPrefix("**Tests:**") || isInList && !line.isEmpty && !line.hasPrefix("#")
             if isInList {
@@ -212,11 +215,24 @@ struct LabPage {
         TestName(test).part.flatMap(LabName.init(label:)).flatMap { folders[$0.description] }.map(page)
     }
 
+    /// The path of the page of tests that lists a requirement, which may be of an earlier lab than the failed test.
+    static func path(listing requirement: String) -> String? {
+        guard let lab = LabName(label: requirement.prefix { $0 != "." })?.lab else { return nil }
+        // A release can hold an earlier lab's pages without its tests, so `folders` may lack that lab.
+        let all: [String] =
+            (try? FileManager.default.contentsOfDirectory(atPath: "\(LabEnvironment.kit)/Sources")) ?? []
+        return all.sorted().first { LabName.lab(of: $0) == lab && page(of: $0).rowNames.contains(requirement[...]) }
+            .map { TestedProgram.path(pageOfTests(of: $0, in: LabEnvironment.kit)) }
+    }
+
     private static func page(of lab: String) -> LabPage {
         if let page = pages[lab] { return page }
-        let text: String? = try? String(
-            contentsOfFile: "\(LabEnvironment.kit)/Sources/\(lab)/HANDOUT.md", encoding: .utf8)
-        let page: LabPage = LabPage(lab: lab, text: text ?? "")
+        func text(of file: String) -> String {
+            (try? String(contentsOfFile: "\(LabEnvironment.kit)/\(file)", encoding: .utf8)) ?? ""
+        }
+        let page: LabPage = LabPage(
+            lab: lab, text: text(of: "Sources/\(lab)/HANDOUT.md"),
+            tables: text(of: pageOfTests(of: lab, in: LabEnvironment.kit)))
         pages[lab] = page
         return page
     }

@@ -119,6 +119,21 @@ final class ReportTests: XCTestCase {
         XCTAssertEqual(labels.prefix(3).map { $0.split(separator: " ")[0] }, ["Problem:", "Requirement:", "Check:"])
     }
 
+    func testARequirementLinksToThePageThatListsIt() {
+        let labs: KeyValuePairs<String, String?> = [
+            "2B.5": "Lab2Raft", "4A.1": "Lab4ShardMaster", "4B.1": "Lab4ShardKV", "MIT1.1": "MIT1MapReduce",
+            "MIT3D.1": "MIT3Raft", "2B.99": nil, "Kit.1": nil,
+        ]
+        for (number, lab) in labs {
+            var run = sampleResult(failure: sampleFailure)
+            let citation = Citation(kind: "oops", severity: .safety, requirement: number, sentence: "It holds.")
+            run.verdict.finding = Finding(sampleFailure, citation)
+            XCTAssertEqual(
+                FailureReport(of: run, test: test).first(.requirement)?.text,
+                "\(number): It holds." + (lab.map { " See Sources/\($0)/TESTS.md" } ?? ""))
+        }
+    }
+
     func testReportShowsDescriptionAfterTestName() {
         let first = sampleResult(failure: sampleFailure)
         let lines = FailureReport(of: first, test: "T.C/m", description: "It votes.").text.split(separator: "\n")

@@ -72,7 +72,10 @@ extension FailureReport {
         add(.problem, failure.message)
         add(.note, explanation.note)
         facts += Self.facts(of: explanation.conformance)
-        add(.requirement, finding.citation.requirement.map { "\($0): \(finding.citation.sentence ?? "")" })
+        if let number = finding.citation.requirement {
+            let link: String = LabPage.path(listing: number).map { " See \($0)" } ?? ""
+            add(.requirement, "\(number): \(finding.citation.sentence ?? "")\(link)")
+        }
         let clues: [Clue] = explanation.diagnosis?.clues ?? []
         for clue in clues { add(.hint, clue.fact) }
         hintQuestion = run.beginning == nil ? clues.first?.question : nil

@@ -70,7 +70,7 @@ extension Command {
         forms: ["[LAB] --graders BUNDLE"],
         details: """
             Checks that every test, kind of failure and bound of a lab belongs to a requirement and the other way \
-            round, and that the lab's page shows them.
+            round, and that the lab's TESTS.md shows them.
             """,
         options: [
             .graders,

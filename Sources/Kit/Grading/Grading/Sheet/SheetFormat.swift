@@ -76,8 +76,8 @@ extension ScoreSheet {
         let command: SuggestedCommand = SuggestedCommand(
             variables: ["LAB_SEEDS=100"], filter: hasPublicTests ? test.part : nil, about: test.name, in: studentSetup)
         return [
-            "You cannot run a hidden test. To look for its failure, check your code against the requirements on the "
-                + "lab's page, write a test of your own (see Sources/Docs/own-tests.md), and run the public tests "
+            "You cannot run a hidden test. To look for its failure, check your code against the requirements in the "
+                + "lab's TESTS.md, write a test of your own (see Sources/Docs/own-tests.md), and run the public tests "
                 + "with more seeds: \(command.line)"
         ]
     }

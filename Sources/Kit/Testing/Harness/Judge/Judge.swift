@@ -48,7 +48,7 @@ package struct Judge: Sendable {
     var mistakeInNames: String? {
         let known: [String] = rubric.allRequirements.filter { $0.severity == .safety }.map(\.number)
         return namedRequirements.first { !known.contains($0) }.map {
-            "\($0.debugDescription) is not the number of a safety requirement on this lab's page."
+            "\($0.debugDescription) is not the number of a safety requirement in this lab's TESTS.md."
         }
     }
 

@@ -15,7 +15,9 @@ package struct CommandError: Error {
 /// Runs a command and ends the process with its status. An error becomes one line on the standard error stream.
 package func exit(after command: () throws -> Int32) -> Never {
     do {
-        exit(try command())
+        let status: Int32 = try command()
+        try finishStandardOutput()
+        exit(status)
     } catch is Interruption.Notice {
         exit(130)
     } catch let error as CommandError {
@@ -29,5 +31,5 @@ package func exit(after command: () throws -> Int32) -> Never {
 
 /// Prints something that is not a result, on the standard error stream.
 package func note(_ text: String) {
-    FileHandle.standardError.write(Data((text + "\n").utf8))
+    writeToStandardError(text + "\n")
 }

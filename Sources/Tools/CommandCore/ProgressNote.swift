@@ -69,7 +69,7 @@ package final class ProgressNote: @unchecked Sendable {
             let width: Int =
                 ioctl(STDERR_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : 80
             let time: String = " … \(Int(-start.timeIntervalSinceNow)) s"
-            FileHandle.standardError.write(Data("\r\(text.prefix(max(0, width - 1 - time.count)))\(time)\u{1b}[K".utf8))
+            writeToStandardError("\r\(text.prefix(max(0, width - 1 - time.count)))\(time)\u{1b}[K")
         }
     }
 
@@ -78,7 +78,7 @@ package final class ProgressNote: @unchecked Sendable {
         lock.withLock {
             timer?.cancel()
             timer = nil
-            if isShown { FileHandle.standardError.write(Data("\r\u{1b}[K".utf8)) }
+            if isShown { writeToStandardError("\r\u{1b}[K") }
             isShown = false
         }
     }

@@ -6,9 +6,6 @@ package func writeJSON(_ value: some Encodable, to path: String?) throws {
     guard let path else { return }
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    do {
-        try encoder.encode(value).write(to: URL(fileURLWithPath: path))
-    } catch {
-        throw CommandError("--json \(path) can't be written: \(error.localizedDescription)")
-    }
+    let data: Data = try encoder.encode(value)
+    do { try data.save(to: path) } catch { throw CommandError("--json \(error)") }
 }

@@ -21,7 +21,8 @@ struct ServerOptions {
         {
             text += "This is a container. If the address does not open, start it with docker run --network host.\n"
         }
-        FileHandle.standardOutput.write(Data(text.utf8))
+        print(text, terminator: "")
+        fflush(nil)
         if wantsBrowser { openBrowser(at: address) }
     }
 }

@@ -24,7 +24,7 @@ package final class GuestProgram: @unchecked Sendable {
             }
             return try GuestProgram(path)
         } catch {
-            FileHandle.standardError.write(Data("error: \(error)\n".utf8))
+            writeToStandardError("error: \(error)\n")
             // During a run, `exit` would be reported as the solution's crash.
             fflush(nil)
             _exit(2)

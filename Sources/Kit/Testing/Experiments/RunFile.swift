@@ -1,5 +1,6 @@
 import Foundation
 import GradePolicy
+import KitSupport
 import Simulation
 
 /// A run that is stored as its choices. `LAB_REPLAY=FILE swift test` replays it.
@@ -124,6 +125,6 @@ package struct RunFile: Codable, Sendable {
     package func write(to path: String) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-        try (encoder.encode(self) + Data("\n".utf8)).write(to: URL(fileURLWithPath: path))
+        try (encoder.encode(self) + Data("\n".utf8)).save(to: path)
     }
 }

@@ -62,6 +62,18 @@ package struct Command: Sendable {
         throw CommandError("there is no command '\(name)'.\(suggestion) Run labs help for a list.", status: 2)
     }
 
+    /// Refuses an empty word, which is usually a shell variable that is not set. As a path, it would mean the current
+    /// folder or the root folder.
+    func checkNoneIsEmpty(_ words: [String]) throws {
+        for (previous, word) in zip([name] + words, words) where word.isEmpty {
+            let option: Option? = (options + Self.common).first { $0.name == previous }
+            // The initial value of a register may be the empty string.
+            guard option?.value != "VALUE" else { continue }
+            let subject: String = option?.value == nil ? "an argument of labs \(name)" : "the value of \(previous)"
+            throw CommandError("\(subject) is empty. If it comes from a shell variable, set that variable.", status: 2)
+        }
+    }
+
     /// Refuses an option that is not declared, before time goes into building the tool.
     func check(_ words: [String]) throws {
         guard !hasLabOptions else { return }

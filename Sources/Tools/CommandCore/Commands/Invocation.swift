@@ -24,6 +24,7 @@ package enum Invocation {
             if arguments.flag("--help") || arguments.words == ["-h"] {
                 self = .print(try Help.text(on: name))
             } else {
+                try command.checkNoneIsEmpty(arguments.words + (kit.map { ["--kit", $0] } ?? []))
                 try command.check(arguments.words)
                 self = .run(command, arguments, kit: kit)
             }

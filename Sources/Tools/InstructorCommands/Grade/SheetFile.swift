@@ -47,6 +47,7 @@ struct SheetFile: Sendable {
     /// Prints the sheet, unless it is written to a file.
     func show(_ sheet: ScoreSheet) throws {
         guard path == nil else { return }
-        FileHandle.standardOutput.write(try format.render(sheet))
+        print(String(decoding: try format.render(sheet), as: UTF8.self), terminator: "")
+        fflush(nil)
     }
 }

@@ -147,6 +147,6 @@ struct MutantMaker {
     }
 
     private func progress(_ text: String) {
-        FileHandle.standardError.write(Data("\(text)\n".utf8))
+        writeToStandardError("\(text)\n")
     }
 }

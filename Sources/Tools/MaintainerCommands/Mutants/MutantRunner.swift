@@ -29,7 +29,7 @@ final class MutantRunner {
     func run(_ mutants: [Mutant], seeds: Int, report: @escaping (MutantResult) -> Void) throws {
         let waiting = mutants.filter { mutant in store[mutant].map { $0.killer == nil && $0.seeds < seeds } ?? true }
         guard !waiting.isEmpty else { return }
-        FileHandle.standardError.write(Data("testing: \(waiting.count) mutants, seeds: \(seeds)\n".utf8))
+        writeToStandardError("testing: \(waiting.count) mutants, seeds: \(seeds)\n")
         let surveyed = try survey(seeds: seeds)
         try TestSequence.forEach(waiting) { mutant in
             let tests = order.sorted(surveyed.filter { $0.reaches(mutant) }, for: mutant)

@@ -172,10 +172,6 @@ struct CompareOptions {
     func writePage(to path: String? = nil, _ page: () throws -> [UInt8]) throws {
         guard let path = path ?? html else { return }
         let bytes = try page()
-        do {
-            try Data(bytes).write(to: URL(fileURLWithPath: path))
-        } catch {
-            throw CommandError("--html \(path) can't be written: name a file in a folder that exists.", status: 2)
-        }
+        do { try Data(bytes).save(to: path) } catch { throw CommandError("--html \(error)", status: 2) }
     }
 }

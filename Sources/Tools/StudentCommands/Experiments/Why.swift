@@ -22,7 +22,7 @@ func why(_ arguments: inout Arguments) throws -> Int32 {
     print(SuggestedCommand(labs: ["replay", path], in: .ofLabs).line)
     guard let html, let record = report.recordWithCurve else { return 0 }
     do {
-        try Data(RunPage(of: record).html).write(to: URL(fileURLWithPath: html))
+        try Data(RunPage(of: record).html).save(to: html)
     } catch {
         throw CommandError("--html \(html) can't be written: name a file in a folder that exists.", status: 2)
     }

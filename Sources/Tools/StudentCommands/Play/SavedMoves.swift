@@ -60,7 +60,7 @@ struct SavedMoves {
             let file = URL(fileURLWithPath: destination)
             try FileManager.default.createDirectory(
                 at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-            try Data(MovesFile(start: engine.game.start, moves: moves).text.utf8).write(to: file)
+            try Data(MovesFile(start: engine.game.start, moves: moves).text.utf8).save(to: destination)
         } catch {
             throw CommandError("\(destination) can't be written: name another file with --to.", status: 2)
         }

@@ -79,11 +79,8 @@ struct ReplayOptions {
     /// Writes one of the outputs, if it is asked for.
     func write(_ output: Output, _ contents: () -> [UInt8]) throws {
         guard let path = outputs[output] else { return }
-        do {
-            try Data(contents()).write(to: URL(fileURLWithPath: path))
-        } catch {
-            throw CommandError(
-                "--\(output.rawValue) \(path) can't be written: name a file in a folder that exists.", status: 2)
+        do { try Data(contents()).save(to: path) } catch {
+            throw CommandError("--\(output.rawValue) \(error)", status: 2)
         }
     }
 

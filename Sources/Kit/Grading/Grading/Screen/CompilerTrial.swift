@@ -46,7 +46,7 @@ enum CompilerTrial {
             func append(_ term: Int) throws {
                 log.append(contentsOf: [Entry(term: term, command: withUnsafeBytes(of: term) { Array($0) })])
                 Self.count.withLock { $0 += 1 }
-                if isVerbose { FileHandle.standardError.write(try JSONEncoder().encode(log)) }
+                if isVerbose { try? FileHandle.standardError.write(contentsOf: JSONEncoder().encode(log)) }
                 print(String(format: "%d %@", term, "appended"))
                 signal.yield()
             }

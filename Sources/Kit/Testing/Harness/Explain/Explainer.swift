@@ -131,7 +131,7 @@ struct Explainer {
             let replay: RunResult = record(verdict)
             let file: URL = URL(fileURLWithPath: folder).appendingPathComponent(
                 RecordFiles.name(of: replay, test) + ".html")
-            try RecordFiles.timeline(of: replay, test).write(to: file)
+            try RecordFiles.timeline(of: replay, test).write(to: file, options: .atomic)
             paths[verdict.seed] = file.relativePath
         }
         return paths

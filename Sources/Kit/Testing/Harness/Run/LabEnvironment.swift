@@ -203,6 +203,6 @@ struct LabEnvironment: Sendable {
         """
 
     private static func note(_ line: String) {
-        FileHandle.standardError.write(Data((line + "\n").utf8))
+        writeToStandardError(line + "\n")
     }
 }

@@ -38,7 +38,7 @@ enum StepSelection {
             if let program = TestProcess.current.program { execv(program, words.map { strdup($0) } + [nil]) }
             throw Problem("\(variable) needs swift test. Unset it, and select the tests.")
         } catch {
-            FileHandle.standardError.write(Data("error: \(error)\n".utf8))
+            writeToStandardError("error: \(error)\n")
             _exit(2)
         }
     }

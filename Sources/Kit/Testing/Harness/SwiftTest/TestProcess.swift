@@ -54,6 +54,6 @@ struct TestProcess: Equatable {
 
     /// Says what is lost because one of the assumptions in README.md does not hold.
     static func noteOnce(_ text: String) {
-        if notes.insert(text).inserted { FileHandle.standardError.write(Data("note: \(text)\n".utf8)) }
+        if notes.insert(text).inserted { writeToStandardError("note: \(text)\n") }
     }
 }

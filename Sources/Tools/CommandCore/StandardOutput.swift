@@ -1,0 +1,17 @@
+#if canImport(Glibc)
+    // Glibc declares `stdout` as a mutable global.
+    @preconcurrency import Glibc
+#else
+    import Darwin
+#endif
+
+/// Checks that all that a command has printed was written.
+/// - Throws: `CommandError` if it was not, because a script would otherwise take a part for the whole.
+func finishStandardOutput() throws {
+    guard fflush(stdout) != 0 || ferror(stdout) != 0 else { return }
+    // A reader such as `head` has seen enough. The status is that of a process which SIGPIPE has ended.
+    if lseek(STDOUT_FILENO, 0, SEEK_CUR) == -1, errno == ESPIPE { exit(128 + SIGPIPE) }
+    throw CommandError(
+        "the standard output can't be written, so it is incomplete. Check that it is open, and that its disk has space.",
+        status: 2)
+}

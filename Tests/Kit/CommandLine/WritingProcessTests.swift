@@ -1,0 +1,41 @@
+import Foundation
+import XCTest
+
+/// A command's writes succeed, or the command says why not.
+final class WritingProcessTests: ProcessTestCase {
+    private let record = "\(repository)/Tests/Project/Compatibility/record.jsonl"
+
+    private func shell(_ script: String, _ status: Int32, _ text: String = "", line: UInt = #line) throws {
+        try expect(["bash", "-c", script, labs, record], status, text, line: line)
+    }
+
+    func testAnEmptyWordIsWrongUsage() throws {
+        // Without the check, each of these commands fails in another way, and writes nothing.
+        try expect(labs: "merge", [(["Missing", "--to", ""], 2, "the value of --to is empty")])
+        try expect(labs: "replay", [([""], 2, "an argument of labs replay is empty")])
+        try expect(labs: "replay", [([record, "--seed", ""], 2, "the value of --seed is empty")])
+        try expect(labs: "report", [(["Missing", "--kit", ""], 2, "the value of --kit is empty")])
+        try write(#"{"client":1,"op":"read","output":"","call":1,"end":2}"#, to: "history.jsonl")
+        try expect(labs: "check", [(["history.jsonl", "--initial", ""], 0, "linearizable")])
+    }
+
+    func testAFailedWriteToStandardOutputFailsTheCommand() throws {
+        try shell(#""$0" replay "$1" >/dev/full"#, 2, "the standard output can't be written")
+        try shell(#""$0" help >/dev/full"#, 2, "the standard output can't be written")
+    }
+
+    func testAFullOrClosedStandardErrorKeepsTheStatus() throws {
+        try shell(#""$0" no-such-command 2>/dev/full"#, 2)
+        try shell(#""$0" replay --seed 0xZZ testBasic 2>&-"#, 2)
+    }
+
+    func testAFileIsReplacedWholeOrNotAtAll() throws {
+        try write("old", to: "run.html")
+        try shell(#"trap '' XFSZ; ulimit -f 4; "$0" replay "$1" --html run.html"#, 2, "run.html can't be written")
+        XCTAssertEqual(try contents(of: "run.html"), "old")
+        try shell(#"ln -s run.html link.html && "$0" replay "$1" --html link.html && test -L link.html"#, 0)
+        try expect(file: "run.html", contains: "</html>")
+        try shell(#""$0" replay "$1" --html /dev/stdout | cat"#, 0, "</html>")
+        try shell(#""$0" replay "$1" --html /dev/full"#, 2, "the disk is full")
+    }
+}

@@ -25,6 +25,7 @@ extension Command {
         }
         try Course.load(
             hidden: zip(arguments.words, arguments.words.dropFirst()).filter { $0.0 == "--hidden" }.map(\.1))
+        if ["checkoff", "grade", "merge", "report"].contains(name) { note(Course.origin) }
         return try body(&arguments)
     }
 

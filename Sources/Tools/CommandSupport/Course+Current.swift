@@ -5,6 +5,13 @@ extension Course {
     /// The kit's course. It is set before a command does any work.
     package nonisolated(unsafe) private(set) static var current: Course = Course()
 
+    /// Names the course file, because grades that were computed without it look just as plausible.
+    static var origin: String {
+        guard current.format != nil else { return "course: there is no course file" }
+        let named: String = ProcessInfo.processInfo.environment[variable] ?? ""
+        return "course: \(named.isEmpty ? Kit.path(fileName) : named)"
+    }
+
     /// Reads the kit's course file, never a submission's.
     /// - Parameter hidden: folders of hidden tests outside the kit, to which it may give points.
     /// - Throws: `CommandError` if it has a mistake.

@@ -13,12 +13,12 @@ func initialise(_ arguments: inout Arguments) throws {
         throw CommandError("--track chooses all its labs. Omit it, and name yours: labs init MIT2 MIT3A.", status: 2)
     }
     let variable: String = ProcessInfo.processInfo.environment[Course.variable] ?? ""
-    let isNamed: Bool = !["", "none"].contains(variable)
-    let path: String = isNamed ? variable : Kit.path(Course.fileName)
-    let catalogue = TestCatalogue(kit: Kit.root)
-    guard isNamed || !FileManager.default.fileExists(atPath: Kit.path(".checksum")) else {
-        throw CommandError("an installed kit cannot hold a course. Run labs init in your clone of Quorum.", status: 2)
+    guard variable != "none" || LaunchVariable.kitIsCached.value == nil else {
+        throw CommandError(
+            "an installed kit cannot hold a course. Unset \(Course.variable), to write one here.", status: 2)
     }
+    let path: String = ["", "none"].contains(variable) ? Kit.path(Course.fileName) : variable
+    let catalogue = TestCatalogue(kit: Kit.root)
     if FileManager.default.fileExists(atPath: path) {
         guard name == nil, track == nil, labs.isEmpty else {
             throw CommandError("\(path) already exists. Edit it, or delete it to start again.", status: 2)

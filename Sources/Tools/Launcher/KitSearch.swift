@@ -6,8 +6,9 @@ import Foundation
 struct KitSearch {
     /// The value of `--kit`.
     let option: String?
-    /// Submissions. A kit inside one is a student's copy, whose manifest and graders must not be trusted.
-    var avoiding: [String] = []
+    /// The submissions that the command reads. A kit that overlaps one may be a student's copy, whose manifest would
+    /// run outside the sandbox.
+    var submissions: [String] = []
 
     /// The path of this program.
     static let program: String = resolved(Bundle.main.executablePath ?? CommandLine.arguments[0])
@@ -31,10 +32,14 @@ struct KitSearch {
             return Self.resolved(option)
         }
         let here = Self.resolved(".")
-        let around = (0...here.count { $0 == "/" }).map { Self.ancestor($0, of: here) }.filter { folder in
-            Self.isOwn(folder) || !avoiding.contains { (folder + "/").hasPrefix(Self.resolved($0) + "/") }
+        let around: String? = (0...here.count { $0 == "/" }).map { Self.ancestor($0, of: here) }.first(
+            where: Self.isKit)
+        if let around, !Self.isOwn(around), let submission = submissions.first(where: { Self.overlaps($0, around) }) {
+            throw CommandError(
+                "the kit in \(around) overlaps \(submission), so it may be a student's copy. Name a kit that you trust "
+                    + "with --kit DIR. If this one is yours, pass --kit \(around.shellQuoted).", status: 2)
         }
-        guard let kit = around.first(where: Self.isKit) ?? Self.own else {
+        guard let kit = around ?? Self.own else {
             throw CommandError(
                 "there is no Quorum kit here: change to a checkout, or name one with --kit DIR.", status: 2)
         }
@@ -63,6 +68,23 @@ struct KitSearch {
                 status: 2)
         }
         return copy
+    }
+
+    /// Whether the current folder is a part of a submission, so that a student may have written its files.
+    var isInSubmission: Bool { submissions.contains { Self.contains(Self.resolved($0), Self.resolved(".")) } }
+
+    private static func overlaps(_ submission: String, _ kit: String) -> Bool {
+        // A class's entries may be links, and a student's repository may link to work that is outside it.
+        let entries: [String] = (try? FileManager.default.contentsOfDirectory(atPath: submission)) ?? []
+        let parent: String = URL(fileURLWithPath: submission).standardizedFileURL.deletingLastPathComponent().path
+        return contains(kit, resolved(parent))
+            || ([submission] + entries.map { "\(submission)/\($0)" }).map(resolved).contains {
+                contains($0, kit) || contains(kit, $0)
+            }
+    }
+
+    private static func contains(_ folder: String, _ path: String) -> Bool {
+        path.split(separator: "/").starts(with: folder.split(separator: "/"))
     }
 
     private static var cache: String {

@@ -13,9 +13,11 @@ exit {
     case .run(let command, var arguments, let option):
         try command.checkPlatform()
         let hasProgram: Bool = try ProgramChoice.take(from: &arguments, for: command)
-        let isGrading = command.name == "grade"
-        let kit = try KitSearch(option: option, avoiding: isGrading ? submissions(arguments) : []).kit()
+        let isGrading: Bool = ["grade", "checkoff"].contains(command.name)
+        let search = KitSearch(option: option, submissions: isGrading ? submissions(arguments) : [])
+        let kit: String = try search.kit()
         if isGrading, option == nil, !KitSearch.isOwn(kit) { note("grading with the kit in \(kit)") }
+        if KitSearch.prefix != nil, KitSearch.isOwn(kit) { try command.prepareForInstalledKit(arguments, search) }
         let buildsNothing: Bool = hasProgram && ProgramChoice.prepare(kit: kit) && command.name != "compare"
         let writable = buildsNothing ? kit : try KitSearch.writable(kit)
         if command.name == "play", writable != kit {
@@ -28,7 +30,7 @@ exit {
     return 0
 }
 
-/// The folders that `labs grade` is asked to grade.
+/// The folders that a command is asked to grade.
 func submissions(_ arguments: Arguments) -> [String] {
     var arguments = arguments
     return ["--solution", "--class"].compactMap { try? arguments.option($0) }

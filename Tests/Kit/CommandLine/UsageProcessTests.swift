@@ -22,6 +22,24 @@ final class UsageProcessTests: ProcessTestCase {
             ])
     }
 
+    func testAKitThatOverlapsASubmissionMustBeNamed() throws {
+        try write("#error(\"compiled\")", to: "Class/ada/Package.swift")
+        try write("", to: "Class/ada/Sources/Tools/Launcher/main.swift")
+        try write("// Ada's", to: "Class/ada/Labs/Lab2Raft/Raft.swift")
+        try expect(["sh", "-c", "mkdir Links && ln -s ../Class/ada Links && ln -s ../../Links Class/ada/Out"], 0)
+        let inside = ["env", "-C", "Class/ada", labs]
+        let subjects = [["--solution", "."], ["--solution", "Labs"], ["--class", ".."], ["--class", "../../Links"]]
+        for subject in subjects + [["--class", "Out"]] {
+            for command in ["grade", "checkoff"] {
+                try expect(inside + [command, "Lab2A"] + subject, 2, "may be a student's copy")
+            }
+        }
+        let trusted = ["grade", "Lab2A", "--solution", "Labs", "--dry-run", "--kit", repository]
+        try expect(inside + trusted, 0, "course: there is no course file")
+        try write("format = 3", to: "term.ini")
+        try expect(inside + trusted, 0, "/term.ini", environment: ["LAB_COURSE": "../../term.ini"])
+    }
+
     func testGradeRefusesOptionsThatDoNotFitAClass() throws {
         try write("nothing", to: "Class/bob.zip")
         try write("Name,Username\nBob B,bob\n", to: "roster.csv")

@@ -10,7 +10,7 @@ mkdir -p "$work"
 cp -R "$stored"/{Class,Grades} "$work"
 mkdir "$work/Class/zoe"
 cp -R Sources/Lab2Raft/Reference "$work/Class/zoe/Lab2Raft"
-grade=("$project_labs" grade Lab2A --class "$work/Class" --to "$work/Grades" --home "${GRADE_HOME:-$PWD/.build/grade}")
+grade=("$project_labs" grade Lab2A --kit . --class "$work/Class" --to "$work/Grades" --home "${GRADE_HOME:-$PWD/.build/grade}")
 
 expect 2 "pass --regrade" "${grade[@]}"
 expect 2 "pass --regrade" "${grade[@]}" --dry-run

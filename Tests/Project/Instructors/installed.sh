@@ -127,4 +127,17 @@ expect 0 Lab2X env -C course/Labs labs completion labs
 expect 0 Lab2X labs --kit course completion labs
 expect 2 "there is no lab 'Lab2C'" env -C course labs grade Lab2C --solution ../alice
 # A submission's own copy of the kit is never used to grade it.
-expect 2 "there is no lab 'Lab2X'" env -C course labs grade Lab2X --solution .
+expect 2 "may be a student's copy" env -C course labs grade Lab2X --solution .
+
+# --- Which course
+
+mkdir term
+cd term
+unset LAB_COURSE
+expect 0 "course: there is no course file" labs grade Lab2A --solution ../alice --dry-run
+expect 0 "Wrote course.ini" labs init Lab3
+expect 0 "course: $(pwd -P)/course.ini" labs merge ../Grades --to Merged
+expect 2 "is a part of the submission" labs grade Lab3A --solution .
+echo earlier >submission.zip
+expect 2 "has only the skeleton" labs pack Lab3
+holds "the archive is kept" grep -qx earlier submission.zip

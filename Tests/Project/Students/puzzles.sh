@@ -29,7 +29,7 @@ expect 0 "24 of $count solved" "$labs" puzzles --progress erin/puzzles.json
 grade_erin() { LAB_COURSE=$work/Stored/course.ini "$labs" grade Puzzles --solution erin; }
 expect 0 "erin: 24 of 24 points" grade_erin
 holds "grading says which code it uses" grep -q "so today's code is used" output
-holds "the old course file gets one note" test "$(grep -c 'write format = 3' output)" = 1
+holds "the old course file gets one note" test "$(grep -c "write 'format = 3'" output)" = 1
 # In this copy of the edition, puzzle 1 is today's puzzle 2, on code with other names.
 tar --extract --file "$stored/ReleasedPuzzles.tar.gz" --directory Stored
 released=$(echo Stored/ReleasedPuzzles/*/Sources/Puzzles)

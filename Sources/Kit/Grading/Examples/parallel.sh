@@ -10,6 +10,6 @@ set -eu
 machines=${1:-:}
 shards=$(tr , '\n' <<<"$machines" | wc -l)
 seq "$shards" | parallel --jobs 1 --sshlogin "$machines" --workdir "$PWD" --env PATH \
-    labs grade Lab2 --class Submissions --seeds-file exam.seeds --shard "{}/$shards" --to "Grades-{}" \
+    labs grade Lab2 --kit . --class Submissions --seeds-file exam.seeds --shard "{}/$shards" --to "Grades-{}" \
     --home /tmp/quorum-grade
 labs merge $(seq --format 'Grades-%g' "$shards") --to Grades

@@ -12,5 +12,5 @@
 
 # Keep this equal to the end of --array above. SLURM_ARRAY_TASK_COUNT would be 1 when one task runs again.
 shards=2
-exec labs grade Lab2 --class Submissions --seeds-file exam.seeds \
+exec labs grade Lab2 --kit . --class Submissions --seeds-file exam.seeds \
     --shard "$SLURM_ARRAY_TASK_ID/$shards" --to "Grades-$SLURM_ARRAY_TASK_ID" --home /tmp/quorum-grade

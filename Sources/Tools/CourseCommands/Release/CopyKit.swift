@@ -36,7 +36,7 @@ func copy(kit: String, of course: Course, to folder: String) throws {
     guard course != Course() else { return }
     note(
         "note: \(Course.fileName) is installed as students get it, without the points of hidden tests. To grade with "
-            + "yours, work in your clone or set \(Course.variable).")
+            + "yours, run labs in its folder.")
 }
 
 /// Copies a kit that came from an archive into a new repository, because a release is made from git's files.

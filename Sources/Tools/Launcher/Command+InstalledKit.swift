@@ -1,0 +1,25 @@
+import CommandCore
+import Foundation
+import GradePolicy
+
+extension Command {
+    /// An installed kit holds neither the user's course nor the user's solution, so they come from the current folder.
+    /// - Throws: `CommandError` if the command would use the skeleton, or a student's course file, in their place.
+    func prepareForInstalledKit(_ arguments: Arguments, _ search: KitSearch) throws {
+        if name == "pack", !arguments.words.contains("--solution") {
+            throw CommandError(
+                "the installed kit has only the skeleton, so nothing was packed. Change to your repository, or name "
+                    + "your folder of labs with --solution DIR.", status: 2)
+        }
+        let isNamed: Bool = ProcessInfo.processInfo.environment[Course.variable]?.isEmpty == false
+        // `attributesOfItem` also sees a dangling link, which must not pass for a missing file.
+        let isHere: Bool = (try? FileManager.default.attributesOfItem(atPath: Course.fileName)) != nil
+        guard followsCourse, !isNamed, isHere || name == "init" else { return }
+        guard !search.isInSubmission else {
+            throw CommandError(
+                "the \(Course.fileName) in this folder is a part of the submission. Change to the folder of your own, "
+                    + "or name it with \(Course.variable)=FILE.", status: 2)
+        }
+        setenv(Course.variable, Course.fileName, 1)
+    }
+}

@@ -40,8 +40,14 @@ private func syntheticHistories() throws -> [Figure] {
     let many = SyntheticHistory(clients: 100, operations: 1_000_000)
     let mixed = SyntheticHistory(clients: 100, operations: 100_000)
     let log = SyntheticHistory(clients: 10, operations: 20_000)
+    let end: Int = 1 << 40
+    let staleRead: [ClientOperation<CompareAndSetRegister.Input, CompareAndSetRegister.Output>] = [
+        ClientOperation(client: 0, input: .write(1), output: .done, call: end, end: end + 1),
+        ClientOperation(client: 0, input: .read, output: .value(2), call: end + 2, end: end + 3),
+    ]
     return [
         try checking("5 values, 5 clients, 100,000 operations", few.register(values: 5), CompareAndSetRegister()),
+        try checking("the same with a late stale read", few.register(values: 5) + staleRead, CompareAndSetRegister()),
         try checking("unique values, 1,000,000 operations", many.register(values: .max), CompareAndSetRegister()),
         try checking("put, append, get, 100 clients, 100,000 operations", mixed.texts(puts: 20), KeyValueModel()),
         try checking("the same with a fault", mixed.texts(puts: 20, isFaulty: true), KeyValueModel()),

@@ -11,6 +11,7 @@ struct CheckedFile: Encodable {
         let words: String
         let timeline: String
         let core: [Operation]
+        let isMinimal: Bool
         let stuck: Operation
         let longestPrefix: [Int]
     }
@@ -31,6 +32,17 @@ struct CheckedFile: Encodable {
         /// The names of the transactions involved, and the line on which each begins.
         let transactions: [String]
         let lines: [Int]
+
+        /// The proof for a terminal. A cycle can have any length, so a long one loses its drawing and its middle.
+        var text: String {
+            let whole: String = "Anomaly: \(name)\n\(words)\n\n\(drawing)\n"
+            let rows: Int = whole.split(separator: "\n").map { 1 + ($0.count + 3) / 100 }.reduce(0, +)
+            if rows <= 52 { return whole }
+            var steps: [String] = words.split(separator: "\n").map { shortened(String($0), to: 290) }
+            if steps.count > 16 { steps[10..<steps.count - 5] = ["… \(steps.count - 15) more lines …"] }
+            return "Anomaly: \(name)\n\(steps.joined(separator: "\n"))\n\n"
+                + "Pass --html or --format json for the whole proof and its drawing.\n"
+        }
     }
 
     let file: String
@@ -142,41 +154,48 @@ struct CheckedFile: Encodable {
         warnings = parsed.warnings
         switch parsed.content {
         case .empty:
-            // An empty history is linearizable under any model.
-            try check([], KeyValueModel(), .plain, options.budget, page)
+            try check([], KeyValueModel(), parsed, options.budget, page)
         case .registers(let history, let registers):
-            try check(history, registers, parsed.times, options.budget, page)
+            try check(history, registers, parsed, options.budget, page)
             if let evidence, let hint = registers.hint(forCore: evidence.core.map(\.place), of: history) {
                 warnings?.append(hint)
             }
         case .keyValue(let history):
-            try check(history, KeyValueModel(), parsed.times, options.budget, page)
+            try check(history, KeyValueModel(), parsed, options.budget, page)
         case .versionedRegisters(let history):
-            try check(history, VersionedRegisterModel(), parsed.times, options.budget, page)
+            try check(history, VersionedRegisterModel(), parsed, options.budget, page)
         case .locks(let history):
-            try check(history, LockModel(), parsed.times, options.budget, page)
+            try check(history, LockModel(), parsed, options.budget, page)
         }
     }
 
     private mutating func check<Object: Model>(
-        _ history: [ClientOperation<Object.Input, Object.Output>], _ object: Object, _ times: TimeUnit, _ budget: Int,
+        _ history: [ClientOperation<Object.Input, Object.Output>], _ object: Object, _ parsed: ParsedHistory,
+        _ budget: Int,
         _ page: URL?
     ) throws {
         let clock = ContinuousClock()
         let start = clock.now
         var steps = budget
-        let verdict = try Linearizability.check(history, object, steps: &steps)
+        var verdict: Verdict = try Linearizability.check(history, object, steps: &steps)
+        let byTime: Verdict? = try parsed.contentByTime?.verdict(budget: budget)
         milliseconds = (clock.now - start) / .milliseconds(1)
         self.steps = budget - steps
         operations = history.count
-        if history.allSatisfy({ $0.end == nil }) { warnings?.append("No operation succeeded, so nothing was checked.") }
         partitions = Set(history.map { object.partition(of: $0.input) }).count
-        let explanation = Explanation(of: verdict, history, object, unit: times)
-        switch verdict {
-        case .linearizable: self.verdict = "linearizable"
-        case .undecided: self.verdict = "undecided"
-        case .notLinearizable(let evidence):
-            self.verdict = "not linearizable"
+        var doubt: String?
+        if history.allSatisfy({ $0.end == nil || object.direct?.isIndefinite($0.output) == true }) {
+            doubt = "No operation is known to have completed, so nothing was checked. Record a history with answers."
+        } else if let byTime {
+            let remark: String = JepsenTimes.remark(byFile: verdict.word, byTime: byTime.word)
+            if byTime.word == verdict.word { warnings?.append(remark) } else { doubt = remark }
+        }
+        if doubt != nil { verdict = .undecided }
+        self.verdict = verdict.word
+        var explanation = Explanation(of: verdict, history, object, unit: parsed.times)
+        if let doubt { explanation.doubt = doubt }
+        if verdict == .undecided { warnings?.append(explanation.doubt) }
+        if case .notLinearizable(let evidence) = verdict {
             func operation(_ place: Int) -> Operation {
                 let entry = history[place]
                 return Operation(
@@ -185,7 +204,7 @@ struct CheckedFile: Encodable {
             }
             self.evidence = Reasons(
                 partition: evidence.partition, words: explanation.words, timeline: explanation.timeline(),
-                core: evidence.core.map(operation), stuck: operation(evidence.stuck),
+                core: evidence.core.map(operation), isMinimal: evidence.isMinimal, stuck: operation(evidence.stuck),
                 longestPrefix: evidence.longestPrefix)
         }
         if let page { try write(explanation.page(title: file), to: page) }
@@ -221,8 +240,7 @@ struct CheckedFile: Encodable {
     }
 
     private var proof: String? {
-        if let anomaly { return "Anomaly: \(anomaly.name)\n\(anomaly.words)\n\n\(anomaly.drawing)\n" }
-        return evidence.map { "\($0.words)\n\n\($0.timeline)\n" }
+        anomaly?.text ?? evidence.map { "\($0.words)\n\n\($0.timeline)\n" }
     }
 
     /// The skipped input and the warnings.

@@ -18,7 +18,7 @@ final class CheckProcessTests: ProcessTestCase {
             "bad.jsonl": [put, #"{"client":2,"op":"get","key":"x","output":"","call":3,"end":4}"#],
             "broken.jsonl": [put, #"{"client":2,"op":"get","key":"#],
             "good.log": ["INFO  jepsen.util - 1\t:invoke\t:read\tnil", "INFO  jepsen.util - 1\t:ok\t:read\tnil"],
-            "good.txt": [#"{:process 1, :type :invoke, :f :get, :key "x", :value nil}"#],
+            "open.txt": [#"{:process 1, :type :invoke, :f :get, :key "x", :value nil}"#],
             "long.jsonl": long,
             "short.jsonl": [#"{"client":1,"op":"read","output":5,"call":1,"end":2}"#],
             "skew.txt": [
@@ -42,12 +42,44 @@ final class CheckProcessTests: ProcessTestCase {
             [
                 (["good.jsonl"], 0, "good.jsonl: linearizable"),
                 (["good.log"], 0, "good.log: linearizable"),
-                (["good.txt"], 0, "good.txt: linearizable"),
-                (["good.txt"], 0, "nothing was checked"),
                 (["bad.jsonl"], 1, "it must see everything"),
-                (["--budget", "3", "long.jsonl"], 4, "undecided"),
-                (["empty"], 0, "empty: linearizable (no model needed, 0 operations"),
-                (["--model", "key-value", "empty"], 0, "empty: linearizable (no model needed"),
+                (["--budget", "3", "long.jsonl"], 4, "A larger budget"),
+            ])
+    }
+
+    func testAHistoryWithoutACompletedOperationIsUndecided() throws {
+        try write("0 :invoke :write 1\n0 :fail :write 1\n", to: "refused.txt")
+        try write(
+            #"{"client":1,"op":"versioned-put","value":"a","version":0,"output":"maybe","call":1,"end":2}"#,
+            to: "maybe.jsonl")
+        try expect(
+            labs: "check",
+            [
+                (["empty"], 4, "empty: undecided (no model needed, 0 operations"),
+                (["--model", "key-value", "empty"], 4, "nothing was checked"),
+                (["refused.txt"], 4, "nothing was checked"),
+                (["maybe.jsonl"], 4, "nothing was checked"),
+                (["open.txt", "--html", "open.html"], 4, "nothing was checked"),
+            ])
+        try expect(file: "open.html", contains: "nothing was checked")
+    }
+
+    func testTimesThatContradictTheFileMustGiveTheSameVerdict() throws {
+        for read in ["nil", "1", "2"] {
+            try write(
+                """
+                {:process 0 :type :invoke :f :write :value 1 :time 1}
+                {:process 1 :type :invoke :f :read :value nil :time 5}
+                {:process 0 :type :ok :f :write :value 1 :time 2}
+                {:process 1 :type :ok :f :read :value \(read) :time 6}
+                """, to: "\(read).edn")
+        }
+        try expect(
+            labs: "check",
+            [
+                (["nil.edn"], 4, "the order of the times gives 'not linearizable'. Sort the events"),
+                (["1.edn"], 0, "give the same verdict"),
+                (["2.edn"], 1, "The time on line 3 is earlier than the time on line 2."),
             ])
     }
 
@@ -66,8 +98,8 @@ final class CheckProcessTests: ProcessTestCase {
             [
                 (["--format", "json", "bad.jsonl"], 1, #""verdict":"not linearizable""#),
                 (["--format", "json", "broken.jsonl"], 2, #""line":2"#),
-                (["--format", "json", "empty"], 0, #""verdict":"linearizable""#),
-                (["--format", "json", "good.log", "empty"], 0, #""peakBytes":"#),
+                (["--format", "json", "good.log"], 0, #""verdict":"linearizable""#),
+                (["--format", "json", "good.log", "empty"], 4, #""peakBytes":"#),
             ])
     }
 
@@ -102,6 +134,14 @@ final class CheckProcessTests: ProcessTestCase {
                 (["skew.txt"], 2, "pass --isolation"),
             ])
         try expect(file: "skew.html", contains: "<svg")
+    }
+
+    func testALongCycleIsAbridged() throws {
+        let cycle = (0..<500).map { "\($0) :ok :txn [[:r \($0) nil] [:append \(($0 + 1) % 500) 1]]\n" }
+        try write(cycle.joined(), to: "cycle.txt")
+        let output = try expect([labs, "check", "--isolation", "serializable", "cycle.txt"], 1, "486 more lines")
+        XCTAssertLessThan(output.split(separator: "\n").count, 30)
+        XCTAssert(output.contains("must come before itself"), output)
     }
 
     func testWrongUsageExitsWithStatus2() throws {

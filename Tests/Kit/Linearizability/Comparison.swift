@@ -32,6 +32,7 @@ extension XCTestCase {
             case .notLinearizable(let evidence):
                 bad += 1
                 XCTAssertFalse(isLinearizable, "seed \(seed)", line: line)
+                XCTAssertTrue(evidence.isMinimal, "seed \(seed)", line: line)
                 XCTAssertTrue(
                     isMinimal(evidence.core, of: history, evidence.partition, model), "seed \(seed)", line: line)
                 XCTAssertTrue(hasValidPrefix(evidence, of: history, model), "seed \(seed)", line: line)

@@ -153,6 +153,7 @@ final class DirectModelTests: XCTestCase {
                 refuted += 1
                 XCTAssertFalse(isLinearizable(keeping: Array(history.indices)), "seed \(seed)")
                 XCTAssertTrue(hasValidPrefix(evidence, of: history, model), "seed \(seed)")
+                XCTAssertEqual(evidence.isMinimal, hasMinimalCores, "seed \(seed)")
                 guard hasMinimalCores, refuted < 500 else { continue }
                 XCTAssertFalse(isLinearizable(keeping: evidence.core), "seed \(seed)")
                 for place in evidence.core {

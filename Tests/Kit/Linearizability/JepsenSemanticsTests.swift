@@ -52,14 +52,45 @@ final class JepsenSemanticsTests: XCTestCase {
         XCTAssertNil(try hint(done("write", "1") + read("1") + read("2")))
     }
 
-    func testTimesThatContradictTheOrderGetAWarning() throws {
-        func warnings(lastTime: Int) throws -> [String] {
-            let events = [("invoke", 1), ("ok", 5), ("invoke", lastTime)]
-            let maps = events.map { "{:process 0 :type :\($0) :f :read :value nil :time \($1)}\n" }
-            return try ParsedHistory(text: maps.joined()).warnings
+    /// A write by process 0, and a read of nil by process 1. Each event is its process, its type and its time.
+    private func timed(_ events: (process: Int, type: String, time: String)...) -> String {
+        events.map { process, type, time in
+            "{:process \(process) :type :\(type) :f \(process == 0 ? ":write :value 1" : ":read :value nil") :time \(time)}\n"
+        }.joined()
+    }
+
+    func testTimesThatContradictTheFileGiveASecondOrder() throws {
+        func verdicts(_ text: String) throws -> [String] {
+            let parsed = try ParsedHistory(text: text)
+            XCTAssertEqual(parsed.warnings, ["The time on line 3 is earlier than the time on line 2."])
+            return try [parsed.content, XCTUnwrap(parsed.contentByTime)].map { try $0.verdict(budget: 100).word }
         }
-        XCTAssertEqual(try warnings(lastTime: 5), [])
-        XCTAssertEqual(try warnings(lastTime: 4).first?.hasPrefix("The time on line 3 is earlier"), true)
+        for (early, late) in [("2", "5"), ("2.25", "2.5"), ("2", "2.5"), ("2.5", "3.0")] {
+            XCTAssertEqual(
+                try verdicts(timed((0, "invoke", "1"), (1, "invoke", late), (0, "ok", early), (1, "ok", "6"))),
+                ["linearizable", "not linearizable"])
+            XCTAssertEqual(
+                try verdicts(timed((0, "invoke", "1"), (0, "ok", late), (1, "invoke", early), (1, "ok", "6"))),
+                ["not linearizable", "linearizable"])
+        }
+    }
+
+    func testTimesThatCannotChangeAVerdictGiveNoSecondOrder() throws {
+        for text in [
+            timed((0, "invoke", "1"), (0, "ok", "2"), (1, "invoke", "2.0"), (1, "ok", "2")),
+            timed((0, "invoke", "2"), (1, "invoke", "1"), (0, "ok", "4"), (1, "ok", "3")),
+            timed((0, "invoke", "1"), (0, "info", "9"), (1, "invoke", "2"), (1, "ok", "nil")),
+        ] {
+            let parsed = try ParsedHistory(text: text)
+            XCTAssertEqual(parsed.warnings, [], text)
+            XCTAssertNil(parsed.contentByTime, text)
+        }
+    }
+
+    func testTimesThatGiveNoOrderAreRefused() {
+        assertRefused(timed((0, "invoke", "2"), (0, "ok", "1")), at: 2, "has gone back since line 1")
+        assertRefused(timed((0, "invoke", "nil"), (1, "invoke", "5"), (0, "ok", "2")), at: 1, "has no time")
+        assertRefused(timed((0, "invoke", "1"), (0, "ok", "\"noon\"")), at: 2, "is not a number")
     }
 
     func testDamagedEventsAreRefusedAndNotSkipped() {

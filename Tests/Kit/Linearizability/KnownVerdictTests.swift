@@ -69,7 +69,7 @@ final class KnownVerdictTests: XCTestCase {
             }
         case .notLinearizable(let evidence):
             XCTAssertFalse(isLinearizable, name)
-            XCTAssertLessThanOrEqual(evidence.core.count, 12, name)
+            XCTAssertTrue(evidence.isMinimal, name)
             try checkCore(of: evidence, history, model, name)
         case .undecided: XCTFail("\(name) is undecided")
         }

@@ -10,15 +10,7 @@ extension ParsedHistory {
 
     /// - Returns: nil if it is undecided.
     func isLinearizable() throws -> Bool? {
-        let verdict: Verdict =
-            switch content {
-            case .empty: .linearizable([:])
-            case .registers(let history, let model): try check(history, model)
-            case .keyValue(let history): try check(history, KeyValueModel())
-            case .versionedRegisters(let history): try check(history, VersionedRegisterModel())
-            case .locks(let history): try check(history, LockModel())
-            }
-        return switch verdict {
+        switch try content.verdict(budget: 10_000_000) {
         case .linearizable: true
         case .notLinearizable: false
         case .undecided: nil

@@ -74,6 +74,21 @@ final class TransactionFileTests: XCTestCase {
         XCTAssertThrowsError(try history.verdict(at: .strictSerializable, budget: 1))
     }
 
+    func testTimesThatContradictTheFileMustGiveTheSameVerdict() throws {
+        func verdict(reading list: String, at level: IsolationLevel) throws -> String {
+            try file([
+                "{:process 0 :type :invoke :value [[:append :x 1]] :time 1}",
+                "{:process 1 :type :invoke :value [[:r :x nil]] :time 5}",
+                "{:process 0 :type :ok :value [[:append :x 1]] :time 2}",
+                "{:process 1 :type :ok :value [[:r :x \(list)]] :time 6}",
+            ]).verdict(at: level, budget: 100).word
+        }
+        XCTAssertEqual(try verdict(reading: "[]", at: .strictSerializable), "undecided")
+        XCTAssertEqual(try verdict(reading: "[]", at: .serializable), "satisfied")
+        XCTAssertEqual(try verdict(reading: "[1]", at: .strictSerializable), "satisfied")
+        XCTAssertEqual(try verdict(reading: "[2]", at: .strictSerializable), "violated")
+    }
+
     func testAMalformedHistoryHasOneErrorWithItsLine() {
         let invoke = "0 :invoke :txn [[:append 1 1]]"
         let examples: [([String], Int, String)] = [

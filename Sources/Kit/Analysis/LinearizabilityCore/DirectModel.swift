@@ -13,7 +13,7 @@ package protocol DirectModel<Input, Output>: Model {
 /// The verdict on one partition, as indexes into it. `Evidence` describes the parts of a refutation.
 package enum Decision {
     case order([Int])
-    case refuted(longestPrefix: [Int], stuck: Int, core: [Int])
+    case refuted(longestPrefix: [Int], stuck: Int, core: [Int], isMinimal: Bool)
 }
 
 extension DirectModel {

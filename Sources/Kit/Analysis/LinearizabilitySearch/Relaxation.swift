@@ -36,8 +36,13 @@ package struct Relaxation {
 
     /// The repeatable effects that an order uses more often than the history's operations allow.
     package func overused(in path: [Int], of history: NumberedHistory) -> [Int] {
-        // For each effect, the index in `optional` from which to look for its next unused operation.
-        var spent = Array(repeating: 0, count: isRepeatable.count)
+        // For each effect, a linked list of its unused operations, in call order. -1 ends a list.
+        var first: [Int] = Array(repeating: -1, count: isRepeatable.count)
+        var next: [Int] = Array(repeating: -1, count: isCertain.count)
+        for operation in optional.reversed() {
+            next[operation] = first[effectOf[operation]]
+            first[effectOf[operation]] = operation
+        }
         var limits = Array(repeating: Int.max, count: path.count + 1)
         for place in path.indices.reversed() {
             let end = isCertain[path[place]] ? history.ends[path[place]]! : .max
@@ -46,10 +51,11 @@ package struct Relaxation {
         return path.indices.compactMap { place in
             let effect = effectOf[path[place]]
             guard !isCertain[path[place]], isRepeatable[effect] else { return nil }
-            let next = optional[spent[effect]...].firstIndex { effectOf[$0] == effect }
-            spent[effect] = (next ?? optional.count - 1) + 1
+            let operation: Int = first[effect]
+            guard operation >= 0 else { return effect }
+            first[effect] = next[operation]
             // The operation must have been called before any later operation in the order returned.
-            return next.map { history.calls[optional[$0]] <= limits[place] } ?? false ? nil : effect
+            return history.calls[operation] <= limits[place] ? nil : effect
         }
     }
 }

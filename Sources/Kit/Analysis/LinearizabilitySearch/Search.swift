@@ -10,6 +10,9 @@
 /// * A pending read that fits the state is linearized immediately.
 /// * Among pending operations with the same effect, only the first to return is tried.
 /// * If two configurations differ only in their optional operations, one that used a subset subsumes the other.
+///
+/// Backtracking from a late violation would visit every configuration of the history before it. So a search that makes
+/// no progress tries to show that no configuration at all, a few ranks earlier, gets any further.
 package struct Search {
     private let window: Window
     private let effectOf: [Int]
@@ -40,6 +43,15 @@ package struct Search {
     private var masks: [UInt64]
     /// The linearized operations, in order. Entries beyond the current depth are stale.
     private var path: [Int] = []
+    /// Whether the model is known to have few states, so that no repeatable effect is endless.
+    private var hasFewStates: Bool = false
+    /// After this many steps without reaching a new rank, the search asks whether it is at a dead end.
+    package var patience: Int = 20_000
+
+    /// Roughly how many ordinary steps take as long as creating this search.
+    package var setupCost: Int { (effectOf.count + window.size) / 2 }
+    /// The same for one of its steps, which may scan all optional operations.
+    package var stepCost: Int { 1 + window.optional.count / 32 }
 
     package enum Result {
         case found([Int])
@@ -83,33 +95,102 @@ package struct Search {
         var longest: [Int] = []
         var longestRank = 0
         var common = 0
+        var stepsAtProgress: Int = steps
         var frames = [Frame()]
         takeReads(&frames[0], &transitions, &steps)
         while let frame = frames.last {
             if frame.rank >= longestRank, frame.depth > longest.count || frame.rank > longestRank {
                 longest.replaceSubrange(common..., with: path[common..<frame.depth])
+                if frame.rank > longestRank { stepsAtProgress = steps }
                 longestRank = frame.rank
                 common = frame.depth
             }
             guard frame.rank < window.ranked.count else { return .found(Array(path[..<frame.depth])) }
             guard steps > 0 else { return .exhausted }
-            guard let (operation, state) = nextCandidate(of: &frames[frames.count - 1], &transitions, &steps) else {
-                frames.removeLast()
-                common = min(common, frames.last?.depth ?? 0)
-                continue
+            if stepsAtProgress - steps > patience {
+                if isDeadEnd(longestRank, reachedBy: frames, &transitions) { break }
+                patience *= 2
             }
-            let effect = effectOf[operation]
-            if bitOf[operation] < 0, transitions.step(state, effect) != state {
-                return .endless(effect: effect)
-            }
-            var child = Frame(rank: frame.rank, state: state, mask: frame.mask + words, depth: frame.depth)
-            if masks.count < child.mask + words { masks.append(contentsOf: repeatElement(0, count: words)) }
-            for word in 0..<words { masks[child.mask + word] = masks[frame.mask + word] }
-            linearize(operation, in: &child)
-            takeReads(&child, &transitions, &steps)
-            if seen.insert(rank: child.rank, state: state, masks, from: child.mask) { frames.append(child) }
+            if let effect = advance(&frames, &seen, &transitions, &steps) { return .endless(effect: effect) }
+            common = min(common, frames.last?.depth ?? 0)
         }
         return .none(longest: longest, rank: longestRank)
+    }
+
+    /// Tries the top frame's next candidate, or removes the frame if it has none.
+    /// - Returns: a repeatable effect that changes the state each time, if the candidate has one.
+    @inline(__always)
+    private mutating func advance(
+        _ frames: inout [Frame], _ seen: inout SeenConfigurations, _ transitions: inout Transitions, _ steps: inout Int
+    ) -> Int? {
+        let frame: Frame = frames[frames.count - 1]
+        guard let (operation, state) = nextCandidate(of: &frames[frames.count - 1], &transitions, &steps) else {
+            frames.removeLast()
+            return nil
+        }
+        let effect = effectOf[operation]
+        if bitOf[operation] < 0, !hasFewStates, transitions.step(state, effect) != state { return effect }
+        var child = Frame(rank: frame.rank, state: state, mask: frame.mask + words, depth: frame.depth)
+        if masks.count < child.mask + words { masks.append(contentsOf: repeatElement(0, count: words)) }
+        for word in 0..<words { masks[child.mask + word] = masks[frame.mask + word] }
+        linearize(operation, in: &child)
+        takeReads(&child, &transitions, &steps)
+        if seen.insert(rank: child.rank, state: state, masks, from: child.mask) { frames.append(child) }
+        return nil
+    }
+
+    /// Returns true only if no order gets past this rank. All calls together take at most as many steps as the longest
+    /// wait for progress.
+    private func isDeadEnd(_ rank: Int, reachedBy frames: [Frame], _ transitions: inout Transitions) -> Bool {
+        var steps: Int = patience / 2
+        let updates: [Int] = effectOf.indices.filter { !isEager[$0] }.map { effectOf[$0] }
+        guard let states = transitions.closure(of: frames.map(\.state), under: updates, steps: &steps) else {
+            return false
+        }
+        var probe: Search = self
+        probe.masks = Array(repeating: 0, count: words)
+        probe.path = []
+        probe.hasFewStates = true
+        // The subsets of many optional operations take long to try, and matter little within a few ranks.
+        var twins: [Int: Int] = [:]
+        for operation in window.optional { twins[effectOf[operation], default: 0] += 1 }
+        for operation in window.optional where twins[effectOf[operation]]! > 2 { probe.bitOf[operation] = -1 }
+        var distance: Int = 1
+        while distance < rank, steps > 0 {
+            if !probe.mayPass(rank, from: rank - distance, in: states, &transitions, &steps) { return true }
+            distance *= 2
+        }
+        return false
+    }
+
+    /// Searches from every configuration of the rank `start`: each state, with each subset of the pending updates. It
+    /// never hurts to have all pending reads behind, and all optional operations ahead.
+    /// - Returns: true if one of them gets past `goal`, or if the steps run out.
+    private mutating func mayPass(
+        _ goal: Int, from start: Int, in states: [Int], _ transitions: inout Transitions, _ steps: inout Int
+    ) -> Bool {
+        let pending: [Int] = (0..<window.pendingCount(at: start)).compactMap { window.candidate($0, at: start) }
+        let reads: [Int] = pending.filter { isEager[$0] }
+        let updates: [Int] = pending.filter { !isEager[$0] }
+        guard updates.count < 32 else { return true }
+        var seen = SeenConfigurations(returnedWords: returnedWords, openWords: openWords)
+        for subset in 0..<1 << updates.count {
+            let done: [Int] = reads + updates.indices.filter { subset >> $0 & 1 == 1 }.map { updates[$0] }
+            for state in states {
+                steps -= 1
+                var frames: [Frame] = [Frame(rank: start, state: state)]
+                for word in 0..<words { masks[word] = 0 }
+                for operation in done { linearize(operation, in: &frames[0]) }
+                takeReads(&frames[0], &transitions, &steps)
+                guard steps > 0 else { return true }
+                guard seen.insert(rank: frames[0].rank, state: state, masks, from: 0) else { continue }
+                while let frame = frames.last {
+                    guard frame.rank <= goal, steps > 0 else { return true }
+                    _ = advance(&frames, &seen, &transitions, &steps)
+                }
+            }
+        }
+        return false
     }
 
     /// Returns the next candidate that is not yet linearized and that the model accepts, with the resulting state.

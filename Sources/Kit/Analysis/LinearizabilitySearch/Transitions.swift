@@ -27,4 +27,27 @@ package struct Transitions {
         }
         return answers[place].next < 0 ? nil : Int(answers[place].next)
     }
+
+    /// The given states, and all that any sequence of these effects leads to.
+    /// - Returns: nil if there are many, if some are far from the given ones, or if the steps run out.
+    mutating func closure(of states: [Int], under effects: [Int], steps: inout Int) -> [Int]? {
+        let effects: [Int] = Set(effects).sorted()
+        var found: Set<Int> = Set(states)
+        var newest: [Int] = found.sorted()
+        // A model such as a counter has no end of states, and may overflow far from those of its history.
+        for _ in 0..<3 {
+            guard newest.count * effects.count < steps else { return nil }
+            steps -= newest.count * effects.count
+            var next: [Int] = []
+            for state in newest {
+                for effect in effects {
+                    guard found.count <= 4096 else { return nil }
+                    if let new = step(state, effect), found.insert(new).inserted { next.append(new) }
+                }
+            }
+            if next.isEmpty { return found.sorted() }
+            newest = next
+        }
+        return nil
+    }
 }

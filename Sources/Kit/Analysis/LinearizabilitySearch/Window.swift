@@ -16,6 +16,9 @@ struct Window {
     /// For each rank, the number of optional operations called by the time that `ranked[rank]` returns.
     private var optionalCounts: [Int] = []
 
+    /// The total length of the lists of pending operations.
+    var size: Int { pending.count }
+
     init(_ history: NumberedHistory, isCertain: [Bool], optional: [Int]) {
         ranked = history.returned.filter { isCertain[$0] }
         rankOf = Array(repeating: .max, count: isCertain.count)

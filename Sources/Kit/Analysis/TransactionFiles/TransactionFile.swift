@@ -24,6 +24,23 @@ package struct TransactionFile: JepsenEventReader {
     }
 
     package func verdict(at level: IsolationLevel, budget: Int) throws(HistoryFileError) -> IsolationVerdict {
+        let byFile: IsolationVerdict = try verdict(of: transactions, at: level, budget: budget)
+        guard level == .strictSerializable, firstUninvoked == nil, let positions = try times.positions() else {
+            return byFile
+        }
+        var sorted: [RecordedTransaction] = transactions
+        for index in sorted.indices {
+            sorted[index].start = positions[sorted[index].start - 1]
+            sorted[index].end = sorted[index].end.map { positions[$0 - 1] }
+        }
+        let byTime: IsolationVerdict = try verdict(of: sorted, at: level, budget: budget)
+        if byFile.word == byTime.word { return byFile }
+        return .undecided(advice: JepsenTimes.remark(byFile: byFile.word, byTime: byTime.word))
+    }
+
+    private func verdict(
+        of transactions: [RecordedTransaction], at level: IsolationLevel, budget: Int
+    ) throws(HistoryFileError) -> IsolationVerdict {
         do {
             if let anomaly = try findAnomaly(in: transactions, at: level, budget: budget) { return .violated(anomaly) }
         } catch {

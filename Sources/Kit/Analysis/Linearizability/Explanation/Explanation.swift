@@ -19,6 +19,10 @@ package struct Explanation<Object: Model>: Sendable {
     let unit: TimeUnit
     /// Names for the words and the text timeline, by the clients' numbers.
     package var clientNames: [Int: String] = [:]
+    /// The words for the verdict `undecided`.
+    package var doubt: String =
+        "The checker used up its budget of steps before it found or ruled out a valid order. "
+        + "A larger budget may decide it."
 
     /// - Parameters:
     ///   - verdict: the checker's verdict.
@@ -41,9 +45,7 @@ package struct Explanation<Object: Model>: Sendable {
         switch verdict {
         case .linearizable(let orders): describeSuccess(orders)
         case .notLinearizable(let evidence): contradiction(evidence) + wordsOfRefusedPut + "\n" + deadEnd(evidence)
-        case .undecided:
-            "The checker used up its budget of steps before it found or ruled out a valid order. "
-                + "A larger budget may decide it."
+        case .undecided: doubt
         }
     }
 
@@ -76,6 +78,23 @@ package struct Explanation<Object: Model>: Sendable {
     func at(_ time: Int) -> String { "at \(unit.describe(time))" }
 
     func isReadOnly(_ place: Int) -> Bool { model.isReadOnly(history[place].input, history[place].output) }
+
+    /// The state after a valid order of one partition.
+    func state(after order: some Sequence<Int>) -> Object.State {
+        // A step copies a key's whole value, which would take quadratic time for many appends.
+        if model is KeyValueModel, let state = text(after: order) as? Object.State { return state }
+        return order.reduce(model.initialState) { model.step($0, history[$1].input, history[$1].output) ?? $0 }
+    }
+
+    private func text(after order: some Sequence<Int>) -> String {
+        order.reduce(into: "") { text, place in
+            switch model.textOperation(history[place].input, history[place].output) {
+            case .write(let value): text = value
+            case .append(let value): text += value
+            case .read, nil: break
+            }
+        }
+    }
 }
 
 /// Explanations of a history that is not linearizable.
@@ -98,22 +117,30 @@ extension Explanation {
 
     /// Explains why the core is not linearizable, starting from its last operation to return.
     private func contradiction(_ evidence: Evidence) -> String {
+        guard evidence.isMinimal || model is LockModel else {
+            return "\(interval(evidence.stuck)). The answers before it have a valid order, but no order also explains "
+                + "this one. No short proof was found, so only the nearest updates are shown."
+        }
         let last = evidence.core.max { (end($0), $0) < (end($1), $1) } ?? evidence.stuck
         let others = evidence.core.filter { $0 != last }.sorted { (end($0), $0) < (end($1), $1) }
         let earlier = others.filter { end($0) < history[last].call }
         if others.isEmpty { return impossibleAnswer(last, in: evidence.partition) }
         let brokenRule = model.direct?.brokenRule(in: evidence.core.map { history[$0] })
-        if earlier.count < others.count {
-            return contradiction(last, others) + (brokenRule.map { " " + sentence($0) } ?? "")
-        }
-        let called = "\(sentence(name(last))) was called \(at(history[last].call)) and returned \(at(end(last)))"
+        let called: String = interval(last)
         guard others.count <= 3 else {
             return "\(called), when \(others.count) other operations of the core had returned, the last of them "
                 + "\(name(others[others.count - 1])) (\(at(end(others[others.count - 1])))). "
                 + "No order explains all their answers, but an order exists if any one of them is left out."
         }
+        if earlier.count < others.count {
+            return contradiction(last, others) + (brokenRule.map { " " + sentence($0) } ?? "")
+        }
         return "\(called), although " + list(others.map { "\(name($0)) had returned \(at(end($0)))" })
             + ": \(brokenRule ?? rule(last, earlier))"
+    }
+
+    private func interval(_ place: Int) -> String {
+        "\(sentence(name(place))) was called \(at(history[place].call)) and returned \(at(end(place)))"
     }
 
     private func rule(_ last: Int, _ earlier: [Int]) -> String {
@@ -139,9 +166,10 @@ extension Explanation {
     /// Explains a response that no order of the other operations can produce.
     private func impossibleAnswer(_ last: Int, in partition: String) -> String {
         let end = end(last)
-        if let cause = laterCause(of: last, in: partition) {
+        if let (cause, isOnly) = laterCause(of: last, in: partition) {
+            let source: String = (isOnly ? "" : "a later operation such as ") + name(cause)
             return
-                "\(sentence(name(last))) returned \(at(end)), but only \(name(cause)) could produce that answer, and "
+                "\(sentence(name(last))) returned \(at(end)), but only \(source) could produce that answer, and "
                 + "it was called \(at(history[cause].call)): an operation cannot take effect before it is called."
         }
         return
@@ -149,44 +177,34 @@ extension Explanation {
             + "answer."
     }
 
-    /// Finds the first update that was called after the operation returned, but would otherwise explain its result.
-    private func laterCause(of last: Int, in partition: String) -> Int? {
-        let updates = history.indices.filter { place in
-            model.partition(of: history[place].input) == partition && !isReadOnly(place) && place != last
-        }.sorted { (history[$0].call, $0) < (history[$1].call, $1) }
-        let limit = end(last)
-        let later = updates.filter { history[$0].call > limit }
-        func isExplained(by count: Int) -> Bool {
-            // A client can have only one open operation, so each update gets its own client.
-            let possible = updates.filter { history[$0].call <= limit } + later.prefix(count)
-            let relaxed = possible.enumerated().map { client, place in
-                Entry(client: client, input: history[place].input, output: nil, call: limit, end: nil)
+    /// Finds an update that was called after the operation returned, but would otherwise explain its result.
+    /// - Returns: that update, and whether the result is known to be impossible without it.
+    private func laterCause(of last: Int, in partition: String) -> (place: Int, isOnly: Bool)? {
+        let updates: [Int] = history.indices.filter { place in
+            place != last && !isReadOnly(place) && model.partition(of: history[place].input) == partition
+        }
+        func isLater(_ place: Int) -> Bool { history[place].call > end(last) }
+        var steps: Int = explanationBudget(for: updates.count)
+        func explain(by updates: [Int]) -> Attempt {
+            let optional: [Entry] = updates.map {
+                Entry(client: 0, input: history[$0].input, output: nil, call: history[$0].call, end: nil)
             }
-            var alone = history[last]
-            alone.client = possible.count
-            alone.call = limit
-            alone.end = limit
-            guard case .linearizable = try? check(relaxed + [alone], model, budget: 100_000) else { return false }
-            return true
+            let answer = Entry(
+                client: 0, input: history[last].input, output: history[last].output, call: .max, end: .max)
+            return attempt(optional + [answer], model, steps: &steps)
         }
-        var low = 0
-        var high = later.count
-        guard isExplained(by: high) else { return nil }
-        while low < high {
-            let middle = (low + high) / 2
-            if isExplained(by: middle) { high = middle } else { low = middle + 1 }
-        }
-        return low == 0 ? nil : later[low - 1]
+        guard updates.contains(where: isLater), case .explained(let order) = explain(by: updates),
+            let used = order.filter({ $0 < updates.count }).map({ updates[$0] }).last(where: isLater)
+        else { return nil }
+        let twins: [Int] = updates.filter { isLater($0) && history[$0].input == history[used].input }
+        let cause: Int = twins.min { history[$0].call < history[$1].call } ?? used
+        return (cause, explain(by: updates.filter { $0 != cause }).isUnexplained == true)
     }
 
     /// Describes the end of the longest valid prefix, and the operation that cannot follow it.
     private func deadEnd(_ evidence: Evidence) -> String {
         let stuck = history[evidence.stuck]
-        var state = model.initialState
-        for place in evidence.longestPrefix {
-            guard let next = model.step(state, history[place].input, history[place].output) else { break }
-            state = next
-        }
+        let state: Object.State = state(after: evidence.longestPrefix)
         let count = evidence.longestPrefix.count
         let last = evidence.longestPrefix.last.map { ", the last of them \(name($0))" } ?? ""
         let beginning =
@@ -197,7 +215,7 @@ extension Explanation {
         guard model.step(state, stuck.input, stuck.output) == nil else {
             return "\(beginning) with \(place), no valid order exists for the remaining operations."
         }
-        let objection = printable(model.objection(in: state, to: stuck.input, stuck.output))
+        let objection = printable(shortened(model.objection(in: state, to: stuck.input, stuck.output), to: 240))
         return "\(beginning) at that point \(objection), so \(place), doesn't fit."
     }
 

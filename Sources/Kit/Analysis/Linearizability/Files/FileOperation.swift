@@ -53,6 +53,8 @@ struct FileOperation {
 struct FileOperations {
     private(set) var model: FileModel?
     var operations: [FileOperation] = []
+    /// If the events' times contradict their order, each operation's call and end in the order of those times.
+    var intervalsByTime: [(call: Int, end: Int?)] = []
     var times: TimeUnit = .plain
     var skipped: ParsedHistory.Skipped = ParsedHistory.Skipped()
     var warnings: [String] = []

@@ -44,6 +44,8 @@ public struct ParsedHistory: Sendable {
 
     /// The operations that took effect or may have.
     public let content: Content
+    /// The same in the order of the events' times, if those contradict the order of the file.
+    public let contentByTime: Content?
     /// The history's model, or nil if the history is empty.
     public let model: FileModel?
     /// The unit of the operations' times.
@@ -58,11 +60,29 @@ public struct ParsedHistory: Sendable {
     ///   - options: settings that cannot be inferred from the file.
     /// - Throws: `HistoryFileError` with the line that is malformed, ambiguous or beyond a limit.
     public init(_ bytes: [UInt8], options: ReadingOptions = ReadingOptions()) throws(HistoryFileError) {
-        let file = try FileOperations(reading: bytes, options)
+        var file = try FileOperations(reading: bytes, options)
         content = try file.content()
+        for (index, interval) in file.intervalsByTime.enumerated() {
+            file.operations[index].call = interval.call
+            file.operations[index].end = interval.end
+        }
+        contentByTime = file.intervalsByTime.isEmpty ? nil : try file.content()
         model = file.model
         times = file.times
         skipped = file.skipped
         warnings = file.warnings
+    }
+}
+
+extension ParsedHistory.Content {
+    /// Checks the operations against their model.
+    package func verdict(budget: Int) throws -> Verdict {
+        switch self {
+        case .empty: .linearizable([:])
+        case .registers(let history, let model): try check(history, model, budget: budget)
+        case .keyValue(let history): try check(history, KeyValueModel(), budget: budget)
+        case .versionedRegisters(let history): try check(history, VersionedRegisterModel(), budget: budget)
+        case .locks(let history): try check(history, LockModel(), budget: budget)
+        }
     }
 }

@@ -71,7 +71,8 @@ extension LockModel: DirectModel {
         for (end, place) in returns(of: operations) {
             while !isPlaced[place] {
                 guard let next = waiting[order.count % 2].takeMostUrgent(calledBy: end) else {
-                    return .refuted(longestPrefix: order, stuck: place, core: (order.suffix(1) + [place]).sorted())
+                    let core: [Int] = (order.suffix(1) + [place]).sorted()
+                    return .refuted(longestPrefix: order, stuck: place, core: core, isMinimal: false)
                 }
                 order.append(next)
                 isPlaced[next] = true

@@ -9,9 +9,9 @@ extension VersionedRegisterModel: DirectModel {
         func order(keeping kept: some Sequence<Int>) -> [Int]? { Versions(operations, certain: Array(kept)).order() }
         if let order = order(keeping: returned) { return .order(order) }
         let first = partitionPoint(in: returned.indices) { order(keeping: returned[...$0]) == nil }
-        return .refuted(
-            longestPrefix: order(keeping: returned[..<first]) ?? [], stuck: returned[first],
-            core: minimalCore(of: Array(returned[...first])) { order(keeping: $0) == nil })
+        return Decision(
+            refuting: operations, self, longestPrefix: order(keeping: returned[..<first]) ?? [], stuck: returned[first],
+            minimalCore: minimalCore(of: Array(returned[...first])) { order(keeping: $0) == nil })
     }
 
     package func brokenRule(in core: [Entry]) -> String? {

@@ -40,7 +40,7 @@ private func firstRefutation(_ history: TextHistory, _ epochs: Epochs, _ suspect
 private func refutation(_ history: TextHistory, longest: [Int], stuck: Int, suspects: [Int]) -> Refutation {
     // Keep the initial empty writes. If they were optional, they could take effect later and hide the violation.
     let contradiction = Contradiction(suspects: suspects + history.emptyWrites, context: history.updates(in: suspects))
-    return Refutation(longest: longest, stuck: history.ranked[stuck], contradiction: contradiction)
+    return Refutation(longest: longest, stuck: history.ranked[stuck], source: .sorting(contradiction))
 }
 
 /// The operations on one string, where each update writes a unique token.

@@ -32,7 +32,7 @@ extension Explanation {
             </head>
             <body>
             <header>
-            <h1>\(escapedHTML(title)) <span class="verdict \(badge.style)">\(badge.text)</span></h1>
+            <h1>\(escapedHTML(title)) <span class="verdict \(badgeStyle)">\(verdict.word)</span></h1>
             \(paragraphs)
             \(plain)
             </header>
@@ -47,11 +47,11 @@ extension Explanation {
             """
     }
 
-    private var badge: (text: String, style: String) {
+    private var badgeStyle: String {
         switch verdict {
-        case .linearizable: ("linearizable", "good")
-        case .notLinearizable: ("not linearizable", "bad")
-        case .undecided: ("undecided", "open")
+        case .linearizable: "good"
+        case .notLinearizable: "bad"
+        case .undecided: "open"
         }
     }
 }
@@ -140,11 +140,10 @@ private struct PageData: Encodable {
             failing = nil
         }
         after = orders.flatMap { order in
-            var state = model.initialState
-            return order.enumerated().compactMap { number, place -> After? in
+            // States can be long, and only the last ones help to explain a violation.
+            var state: Object.State = explanation.state(after: order.dropLast(100))
+            return order.suffix(100).map { place -> After in
                 state = model.step(state, history[place].input, history[place].output) ?? state
-                // States can be long, and only the last ones help to explain a violation.
-                guard number >= order.count - 100 else { return nil }
                 return After(place: place, text: shortened(model.describe(state: state), to: 500))
             }
         }

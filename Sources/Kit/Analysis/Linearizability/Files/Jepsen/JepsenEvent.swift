@@ -17,7 +17,7 @@ package struct JepsenEvent {
     package let function: Datum
     package var value: Datum = .null
     var key: Datum?
-    var time: Int?
+    var time: Datum?
 
     /// - Returns: nil for an event of the nemesis, the process that injects faults.
     init?(line: Int, process: Datum, type: Datum, function: Datum) throws(HistoryFileError) {
@@ -55,7 +55,7 @@ package struct JepsenEvent {
         }
         value = try needsValue == true ? record.required("value") : record.field("value") ?? .null
         key = try record.field("key").flatMap { $0.isNull ? nil : $0 }
-        if case .integer(let time) = try record.field("time") { self.time = time }
+        time = try record.field("time").flatMap { $0.isNull ? nil : $0 }
     }
 
     package func error(_ reason: String) -> HistoryFileError { HistoryFileError(line: line, reason: reason) }

@@ -100,6 +100,7 @@ struct JepsenHistory: JepsenEventReader {
     /// The operations that took effect or may have.
     consuming func finish() throws(HistoryFileError) -> FileOperations {
         if let warning = times.warning { file.warnings.append(warning) }
+        let positions: [Int]? = try times.positions()
         try separateKeys(&file.operations, as: file.options.keys)
         // An operation of unknown outcome stays open for ever, so its process continues as a client with a new number.
         let newNumbers = Array((0...).lazy.filter { [processes] in processes[$0] == nil }.prefix(crashes))
@@ -110,6 +111,9 @@ struct JepsenHistory: JepsenEventReader {
         for (index, outcome) in outcomes.enumerated() where !outcome.hasFailed {
             var operation = file.operations[index]
             if let crash = outcome.crash { operation.client = newNumbers[crash] }
+            if let positions {
+                file.intervalsByTime.append((positions[operation.call - 1], operation.end.map { positions[$0 - 1] }))
+            }
             if hasOwnLines {
                 operation.call = operation.line
                 operation.end = operation.end.map { lines[$0 - 1] }

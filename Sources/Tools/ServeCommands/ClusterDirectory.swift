@@ -38,7 +38,7 @@ final class ClusterDirectory {
             guard entry.hasPrefix("S"), Int(entry.dropFirst()) != nil else {
                 return entry == "lost+found" || (entry == "cluster" && isClusterFileOrEmpty("\(path)/cluster"))
             }
-            return entries("\(path)/\(entry)")?.allSatisfy { $0 == ServerSettings.unfinishedJournal } ?? false
+            return entries("\(path)/\(entry)")?.allSatisfy { $0 == DataFiles.unfinishedJournal } ?? false
         } ?? false
     }
 
@@ -76,7 +76,7 @@ final class ClusterDirectory {
             for id in 0..<servers {
                 try makeDirectory("\(path)/S\(id)")
                 // This file distinguishes a server that has yet to start from one whose data was deleted.
-                try Data().write(to: URL(fileURLWithPath: "\(path)/S\(id)/\(ServerSettings.unfinishedJournal)"))
+                try Data().write(to: URL(fileURLWithPath: "\(path)/S\(id)/\(DataFiles.unfinishedJournal)"))
             }
             let file = URL(fileURLWithPath: "\(path)/cluster")
             try Data("\(servers) \(name)\n".utf8).write(to: file)

@@ -66,6 +66,7 @@ final class LocalCluster {
         settings.gateway = address
         settings.timeout = timeout
         settings.dataDirectory += "/gateway"
+        settings.isFirstStart = true
         let process = try spawn(with: settings)
         try withExtendedLifetime(reservation) { try Self.wait(for: process, toListenOn: address) }
         return (process, address)
@@ -92,7 +93,6 @@ final class LocalCluster {
     private func spawn(_ id: Int) throws -> ServerChild {
         var settings = settings
         settings.id = id
-        settings.needsExistingDirectory = true
         settings.dataDirectory += "/S\(id)"
         return try spawn(with: settings)
     }

@@ -15,7 +15,7 @@ struct ServeOptions {
     /// Maps each mode-specific option to a description of how to select its mode.
     private static let modeOptions: [String: String] = [
         "--minutes": "--check", "--cluster": "--id and --peers", "--secret-file": "--id and --peers",
-        "--password-file": "--id and --peers",
+        "--password-file": "--id and --peers", "--first-start": "--id and --peers",
     ]
 
     let lab: ServedLab
@@ -37,6 +37,7 @@ struct ServeOptions {
             mode = .member
             try takeMember(from: &arguments)
             settings.dataDirectory = absolute(try arguments.option("--data") ?? "\(home)-S\(settings.id)")
+            settings.isFirstStart = arguments.flag("--first-start")
         } else {
             let servers = try Self.servers(&arguments)
             let port = try arguments.number("--port", in: 0...65536 - servers) ?? 7400
@@ -47,6 +48,20 @@ struct ServeOptions {
             throw CommandError("\(word) applies only together with \(needed).", status: 2)
         }
         try arguments.finish()
+        if case .member = mode { try checkDirectoryOfMember() }
+    }
+
+    /// A later start refuses `--first-start`, so that it cannot stay in a script until the day when the data is gone.
+    private func checkDirectoryOfMember() throws {
+        let path: String = settings.dataDirectory
+        if settings.isFirstStart, DataFiles.haveState(in: path) {
+            throw CommandError("a server has already started in \(path); leave out --first-start.", status: 2)
+        }
+        guard !settings.isFirstStart, DataFiles.areMissing(in: path) else { return }
+        throw CommandError(
+            "\(path) is missing or empty. If S\(settings.id) has never run, add --first-start. Otherwise name its "
+                + "directory with --data, or leave it stopped: a server that forgets its votes and entries can lose "
+                + "acknowledged writes.", status: 2)
     }
 
     private static func restart(_ arguments: inout Arguments) throws -> Duration? {

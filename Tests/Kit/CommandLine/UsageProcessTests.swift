@@ -67,6 +67,7 @@ final class UsageProcessTests: ProcessTestCase {
                 (["Lab3", "--reads", "log"], 2, "'--reads' is not expected"),
                 (["Lab3", "--id", "0"], 2, "--id and --peers go together"),
                 (["Lab3", "--id", "0", "--peers", "127.0.0.1"], 2, "is not an address"),
+                (["Lab3", "--first-start"], 2, "applies only together with --id and --peers"),
             ])
         try expect(["LAB_SOLUTION=nowhere", labs, "serve", "Lab3"], 2, "nowhere/Lab3KVRaft. Unset LAB_SOLUTION")
     }

@@ -138,7 +138,7 @@ final class JournalTests: XCTestCase {
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString).path
         defer { try? FileManager.default.removeItem(atPath: folder) }
         do {
-            let journal = try open(DataDirectory("\(folder)/S0"))
+            let journal = try open(DataDirectory("\(folder)/S0", isFirstStart: true))
             XCTAssertThrowsError(try DataDirectory("\(folder)/S0")) { XCTAssert("\($0)".contains("is in use")) }
             try Self.states.forEach(journal.commit)
         }
@@ -161,11 +161,13 @@ final class JournalTests: XCTestCase {
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString).path
         defer { try? FileManager.default.removeItem(atPath: folder) }
         for _ in ["missing", "empty"] {
-            XCTAssertThrowsError(try DataDirectory(folder, mustExist: true)) { XCTAssert("\($0)".contains("or empty")) }
-            _ = try DataDirectory(folder)
+            XCTAssertThrowsError(try DataDirectory(folder)) { XCTAssert("\($0)".contains("or empty")) }
+            _ = try DataDirectory(folder, isFirstStart: true)
         }
-        try DataDirectory(folder).create(ServerSettings.unfinishedJournal)
-        XCTAssertEqual(try open(DataDirectory(folder, mustExist: true)).blocks, Self.empty)
+        try DataDirectory(folder, isFirstStart: true).create(DataFiles.unfinishedJournal)
+        XCTAssertFalse(DataFiles.haveState(in: folder))
+        XCTAssertEqual(try open(DataDirectory(folder)).blocks, Self.empty)
+        XCTAssertTrue(DataFiles.haveState(in: folder))
     }
 
     func testTheChecksumIsCRC32C() {

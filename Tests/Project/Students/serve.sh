@@ -93,6 +93,28 @@ expect 2 "needs --secret-file for peers and --password-file" "$labs" serve Lab3 
 expect 2 "--password-file for clients" "$labs" serve Lab3 --id 0 --peers "$peers" --secret-file "$work/secret"
 expect 2 "must hold 16 to 1024 bytes" "$labs" serve Lab3 --id 0 --peers "$peers" --secret-file "$work/short"
 
+# --- A member starts empty only at its first start
+
+port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
+ports=("$port")
+alone=("$labs" serve Lab3 --id 0 --peers "127.0.0.1:$port" --timeout 60s --data "$work/alone")
+# run_alone COMMAND ANSWER OPTION...: starts the member, sends it one command, and kills it.
+run_alone() {
+    "${alone[@]}" "${@:3}" >"$work/alone.log" 2>&1 &
+    local pid=$!
+    patience=900 eventually "the member answers $1" says "$2" ask 0 "$1"
+    { kill -9 "$pid" && wait "$pid"; } 2>/dev/null || true
+}
+expect 2 "If S0 has never run, add --first-start" "${alone[@]}"
+holds "a refused start creates nothing" test ! -e "$work/alone"
+run_alone "SET a kept" +OK --first-start
+expect 2 "leave out --first-start" "${alone[@]}" --first-start
+mv "$work/alone" "$work/moved"
+mkdir "$work/alone"
+expect 2 "is missing or empty" "${alone[@]}"
+mv -T "$work/moved" "$work/alone"
+run_alone "GET a" kept
+
 # --- A killed leader, and a value that survives
 
 data=$work/data
@@ -307,10 +329,10 @@ find_member() {
     done
     return 1
 }
-# start_member ID SECRET
+# start_member ID SECRET OPTION...
 start_member() {
     ip netns exec "${namespaces[$1]}" "$labs" serve Lab3 --id "$1" --peers "$peers" --data "$work/member$1" \
-        --timeout 2s --secret-file "$2" --password-file "$work/password" >"$work/member$1.log" 2>&1 &
+        --timeout 2s --secret-file "$2" --password-file "$work/password" "${@:3}" >"$work/member$1.log" 2>&1 &
     started[$1]=$!
 }
 if ip netns add "quorum-$$-switch" 2>/dev/null; then
@@ -324,9 +346,9 @@ if ip netns add "quorum-$$-switch" 2>/dev/null; then
         inside "$id" sh -c "ip address add 192.0.2.$((id + 1))/24 dev eth0; ip link set eth0 up; ip link set lo up"
     done
     head -c 24 /dev/urandom | base64 >"$work/wrong"
-    start_member 0 "$work/secret"
-    start_member 1 "$work/secret"
-    start_member 2 "$work/wrong"
+    start_member 0 "$work/secret" --first-start
+    start_member 1 "$work/secret" --first-start
+    start_member 2 "$work/wrong" --first-start
     eventually "a member with another secret is refused" grep "the secrets differ" "$work/member2.log"
     holds "it warns that traffic is not encrypted" grep -q "traffic is not encrypted" "$work/member2.log"
     kill "${started[2]}"

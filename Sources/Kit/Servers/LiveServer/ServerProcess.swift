@@ -86,7 +86,7 @@ extension Service {
         do {
             let loop = EventLoop()
             loop.executor.replaceGlobalExecutor()
-            let files = try DataDirectory(settings.dataDirectory, mustExist: settings.needsExistingDirectory)
+            let files = try DataDirectory(settings.dataDirectory, isFirstStart: settings.isFirstStart)
             let process = try ServerProcess(self, settings: settings, files: files, loop: loop)
             while true { try process.turn() }
         } catch {

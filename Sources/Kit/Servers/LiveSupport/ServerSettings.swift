@@ -4,8 +4,6 @@ import Wire
 package struct ServerSettings: Codable, Sendable {
     /// The environment variable that carries the settings. Other users can read arguments, but not the environment.
     package static let variable: String = "QUORUM_SERVER"
-    /// The name under which a journal is written before it is complete.
-    package static let unfinishedJournal: String = "journal.new"
 
     package var lab: String
     /// The name that all members of the cluster share.
@@ -13,8 +11,8 @@ package struct ServerSettings: Codable, Sendable {
     package var id: Int = 0
     package var addresses: [Address] = []
     package var dataDirectory: String = ""
-    /// Whether a missing or empty data directory is an error, and not a new disk.
-    package var needsExistingDirectory: Bool = false
+    /// Whether a missing or empty data directory is a new disk. Otherwise it is an error.
+    package var isFirstStart: Bool = false
     /// The lab's own options, by name.
     package var options: [String: String]
     /// The shared secret with which peers authenticate.

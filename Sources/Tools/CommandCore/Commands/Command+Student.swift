@@ -235,6 +235,7 @@ extension Command {
             Option("--restart TIME", "Restart a killed server after this time (default 10s)."),
             Option("--no-restart", "Leave a killed server down."),
             Option("--id N", "Run this member, counted from 0."),
+            Option("--first-start", "Create this member's data. Only its first start takes this option."),
             Option("--peers HOST:PORT,...", "The addresses of all members."),
             Option("--cluster NAME", "The cluster's name (default: the list of peers)."),
             Option("--secret-file FILE", "The secret that the members share."),

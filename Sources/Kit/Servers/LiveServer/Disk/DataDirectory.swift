@@ -11,10 +11,10 @@ final class DataDirectory: FileLayer {
 
     /// - Parameters:
     ///   - path: an absolute path.
-    ///   - mustExist: whether to throw if there are no journal files. If false, a missing directory is created.
-    init(_ path: String, mustExist: Bool = false) throws {
+    ///   - isFirstStart: whether a missing directory is created. Otherwise it must hold a server's files.
+    init(_ path: String, isFirstStart: Bool = false) throws {
         self.path = path
-        if mustExist, Journal.fileNames.allSatisfy({ access("\(path)/\($0)", F_OK) != 0 && errno == ENOENT }) {
+        if !isFirstStart, DataFiles.areMissing(in: path) {
             throw LiveError(
                 "\(path) is missing or empty, and a server that forgets its votes and entries can lose acknowledged "
                     + "writes. If it was moved, move it back, but never restore an older copy. Otherwise leave this "

@@ -5,10 +5,9 @@ final class Journal {
     private static let magic: [UInt8] = Array("QUORUMDB".utf8)
     private static let version: Int = 1
     private static let emptyBlocks: [[UInt8]] = [[], [], []]
-    private static let name: String = "journal"
-    private static let ownerName: String = "owner"
-    private static let newName: String = ServerSettings.unfinishedJournal
-    static let fileNames: [String] = [name, ownerName, newName]
+    private static let name: String = DataFiles.journal
+    private static let ownerName: String = DataFiles.owner
+    private static let newName: String = DataFiles.unfinishedJournal
 
     private let files: any FileLayer
     private let owner: String

@@ -211,11 +211,7 @@ struct CheckedFile: Encodable {
     }
 
     private func write(_ text: String, to page: URL) throws {
-        do {
-            try Data(text.utf8).write(to: page)
-        } catch {
-            throw CommandError("its page \(page.path) can't be written. Choose another path with --html.", status: 2)
-        }
+        do { try Data(text.utf8).save(to: page.path) } catch { throw CommandError("its page \(error)", status: 2) }
     }
 
     /// Prints the result. In text format, the error of a malformed file goes to standard error.
@@ -228,7 +224,7 @@ struct CheckedFile: Encodable {
             Swift.print(String(decoding: try! encoder.encode(self), as: UTF8.self))
         case .text where status == 2:
             let place = line.map { "\(file):\($0)" } ?? file
-            FileHandle.standardError.write(Data("error: \(place): \(reason ?? "")\n".utf8))
+            note("error: \(place): \(reason ?? "")")
         case .text:
             Swift.print("\(file): \(isolation.map { "\($0) " } ?? "")\(verdict) (\(figures))")
             for remark in remarks { Swift.print("    \(remark)") }

@@ -12,6 +12,6 @@ func finishStandardOutput() throws {
     // A reader such as `head` has seen enough. The status is that of a process which SIGPIPE has ended.
     if lseek(STDOUT_FILENO, 0, SEEK_CUR) == -1, errno == ESPIPE { exit(128 + SIGPIPE) }
     throw CommandError(
-        "the standard output can't be written, so it is incomplete. Check that it is open, and that its disk has space.",
+        "the standard output can't be written, so it is incomplete. Check that it is open, and its disk has space.",
         status: 2)
 }

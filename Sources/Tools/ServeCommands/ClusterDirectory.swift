@@ -79,7 +79,7 @@ final class ClusterDirectory {
                 try Data().write(to: URL(fileURLWithPath: "\(path)/S\(id)/\(DataFiles.unfinishedJournal)"))
             }
             let file = URL(fileURLWithPath: "\(path)/cluster")
-            try Data("\(servers) \(name)\n".utf8).write(to: file)
+            try Data("\(servers) \(name)\n".utf8).write(to: file, options: .atomic)
             try FileHandle(forWritingTo: file).synchronize()
         } catch {
             throw unwritable(path)

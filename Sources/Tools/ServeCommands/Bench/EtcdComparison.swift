@@ -47,7 +47,7 @@ struct EtcdComparison {
             return "\(fixed(times[0], 2)) to \(fixed(times[rounds - 1], 2)) s"
         }
         report("\nWrites resume after kill -9 of the leader: Quorum \(ranges[0]), etcd \(ranges[1]).")
-        if let plot { try Data(BarChart(groups: bars).svg.utf8).write(to: URL(fileURLWithPath: plot)) }
+        if let plot { try Data(BarChart(groups: bars).svg.utf8).save(to: plot) }
     }
 
     private func compare(_ clusters: [any BenchedCluster], in scenario: Scenario) throws -> [BarChart.Group] {

@@ -27,7 +27,7 @@ struct LiveCheck {
                 try exercise($0, clients: &clients)
             }
         }
-        try Data(clients.flatMap(\.lines).map { $0 + "\n" }.joined().utf8).write(to: URL(fileURLWithPath: history))
+        try Data(clients.flatMap(\.lines).map { $0 + "\n" }.joined().utf8).save(to: history)
         let acknowledged = clients.map(\.acknowledgedWrites).reduce(0, +)
         if case .failure(let error) = outcome {
             guard let error = error as? CommandError, acknowledged > 0 else { throw error }

@@ -2,7 +2,7 @@
     // Glibc declares `stdout` as a mutable global.
     @preconcurrency import Glibc
 #else
-    import Darwin
+    import Foundation
 #endif
 
 /// Checks that all that a command has printed was written.

@@ -15,8 +15,6 @@ final class WritingProcessTests: ProcessTestCase {
         try expect(labs: "replay", [([""], 2, "an argument of labs replay is empty")])
         try expect(labs: "replay", [([record, "--seed", ""], 2, "the value of --seed is empty")])
         try expect(labs: "report", [(["Missing", "--kit", ""], 2, "the value of --kit is empty")])
-        try write(#"{"client":1,"op":"read","output":"","call":1,"end":2}"#, to: "history.jsonl")
-        try expect(labs: "check", [(["history.jsonl", "--initial", ""], 0, "linearizable")])
     }
 
     func testAFailedWriteToStandardOutputFailsTheCommand() throws {
@@ -26,7 +24,7 @@ final class WritingProcessTests: ProcessTestCase {
 
     func testAFullOrClosedStandardErrorKeepsTheStatus() throws {
         try shell(#""$0" no-such-command 2>/dev/full"#, 2)
-        try shell(#""$0" replay --seed 0xZZ testBasic 2>&-"#, 2)
+        try shell(#""$0" check missing.edn 2>&-"#, 2)
     }
 
     func testAFileIsReplacedWholeOrNotAtAll() throws {

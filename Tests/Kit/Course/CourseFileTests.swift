@@ -104,8 +104,8 @@ final class CourseFileTests: XCTestCase {
             try read("format = 2\nprofile = mit 4").upgradeNote,
             "course.ini has format 2, and means the tests of mit 4, which commit 2e2deecd was the last to have. This "
                 + "kit uses its own tests, with a safety cap of 75 %. To update the file, write 'format = 3' and "
-                + "'profile = mit'. The cap then becomes 85 %. 'safety-cap = 75' keeps it, but also applies to work that "
-                + "was graded with another cap.")
+                + "'profile = mit'. The cap then becomes 85 %. 'safety-cap = 75' keeps it, but also applies to work "
+                + "that was graded with another cap.")
     }
 
     func testStoredCourseFilesOpen() throws {

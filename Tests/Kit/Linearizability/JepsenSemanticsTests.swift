@@ -55,7 +55,8 @@ final class JepsenSemanticsTests: XCTestCase {
     /// A write by process 0, and a read of nil by process 1. Each event is its process, its type and its time.
     private func timed(_ events: (process: Int, type: String, time: String)...) -> String {
         events.map { process, type, time in
-            "{:process \(process) :type :\(type) :f \(process == 0 ? ":write :value 1" : ":read :value nil") :time \(time)}\n"
+            let call = process == 0 ? ":write :value 1" : ":read :value nil"
+            return "{:process \(process) :type :\(type) :f \(call) :time \(time)}\n"
         }.joined()
     }
 

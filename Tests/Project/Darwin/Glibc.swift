@@ -16,6 +16,7 @@ public var TIOCGWINSZ: UInt { 0 }
 public var SIG_DFL: sig_t? { nil }
 public var SIG_IGN: sig_t { fatalError() }
 public var environ: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?> { fatalError() }
+public var stdout: UnsafeMutablePointer<FILE> { fatalError() }
 public var S_IFMT: mode_t { 0 }
 public var S_IFIFO: mode_t { 0 }
 public var S_IFDIR: mode_t { 0 }

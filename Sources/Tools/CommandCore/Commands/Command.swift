@@ -67,8 +67,6 @@ package struct Command: Sendable {
     func checkNoneIsEmpty(_ words: [String]) throws {
         for (previous, word) in zip([name] + words, words) where word.isEmpty {
             let option: Option? = (options + Self.common).first { $0.name == previous }
-            // The initial value of a register may be the empty string.
-            guard option?.value != "VALUE" else { continue }
             let subject: String = option?.value == nil ? "an argument of labs \(name)" : "the value of \(previous)"
             throw CommandError("\(subject) is empty. If it comes from a shell variable, set that variable.", status: 2)
         }

@@ -53,6 +53,16 @@ final class KitChangeTests: ClassTestCase {
         assertProblem("Tests/Lab2Raft/2A") { try grade() }
     }
 
+    func testWhatANewHiddenTestImportsIsNoChangeOfTheGraders() throws {
+        try useKit("old")
+        try grade(work)
+        try put("kit/Sources/More/More.swift", "more")
+        let graders = Graders(folders: ["Sources/Rules", "Sources/More"], in: "\(folder)/kit")
+        basis = .init(submission: "", tests: "2", graders: graders, kit: "old", seeds: "1", limits: "1", rules: "1")
+        try grade()
+        assertSaid("graded again, because the tests changed")
+    }
+
     func testAnExportedGradeThatAnotherKitLowersNeedsACheck() throws {
         try useRoster(canvas())
         try useKit("old")

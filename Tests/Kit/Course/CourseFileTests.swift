@@ -102,10 +102,9 @@ final class CourseFileTests: XCTestCase {
         }
         XCTAssertEqual(
             try read("format = 2\nprofile = mit 4").upgradeNote,
-            "course.ini has format 2, and means the tests of mit 4, which commit 2e2deecd was the last to have. This "
-                + "kit uses its own tests, with a safety cap of 75 %. To update the file, write 'format = 3' and "
-                + "'profile = mit'. The cap then becomes 85 %. 'safety-cap = 75' keeps it, but also applies to work "
-                + "that was graded with another cap.")
+            "course.ini has format 2. Until commit 2e2deecd, it chose older tests (mit 4). It now gets this kit's "
+                + "tests. To update the file, write 'format = 3' and 'profile = mit'.")
+        XCTAssertEqual(try read("seeds = 2").upgradeNote?.contains("from 75 % to 85 %"), true)
     }
 
     func testStoredCourseFilesOpen() throws {

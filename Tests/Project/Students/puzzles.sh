@@ -91,4 +91,4 @@ cp -R "$top"/Tests/Project/Compatibility/Facts/* Capped
 sed -i 's/"safetyCap" : 75/"safetyCap" : 50/' Capped/records/*.json
 holds "the first assignment has another cap" grep -q '"safetyCap" : 50' Capped/records/al.json
 expect 0 "4 graded" "$labs" grade Puzzles --class Class --to Capped
-holds "the next one does not inherit it" grep -q '"safetyCap" : 75' Capped/records/Puzzles/bob.json
+holds "the next one does not inherit it" grep -q '"safetyCap" : 85' Capped/records/Puzzles/bob.json

@@ -36,7 +36,7 @@ package enum UserText {
         return String(text)
     }
 
-    static let wrongEncoding = Problem("is not UTF-8 text: save it as UTF-8, which spreadsheets call \"CSV UTF-8\".")
+    package static let wrongEncoding = Problem("is not UTF-8 text: save it as UTF-8.")
 
     private static let documents: [(start: [UInt8], kind: String)] = [
         (Array("PK\u{3}\u{4}".utf8), "a zip archive, such as an .xlsx, .ods or .docx file"),

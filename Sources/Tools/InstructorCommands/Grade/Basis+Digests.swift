@@ -15,25 +15,17 @@ extension GradeRecord.Basis {
             (name.hasPrefix("Hidden/") || name.split(separator: "/").count > 3)
                 && !unused.contains("\(kit)/Tests/\(name)")
         }
-        let hiddenText: String = String(decoding: hidden.joined(), as: UTF8.self)
-        let catalogue = TestCatalogue(kit: kit)
-        let all: [CourseLab] = try CourseLab.all()
-        let named: [CourseLab] = all.filter { lab in
-            parts.contains { catalogue.folders[$0] == lab.name } || hiddenText.contains("import \(lab.name)")
-        }
-        let labs: [CourseLab] = CourseLab.closure(of: named, in: all).sorted { $0.name < $1.name }
-        let tests: [String] =
-            catalogue.parts.filter(parts.contains).map(catalogue.graders) + labs.map { "Tests/\($0.name)/MIT" }
-        let own: [String] =
-            Graders.folders(of: labs, plays: hiddenText.contains("import LabPlay")) + tests
-            + (options.isolatedLab.map(Self.isolationFolders) ?? [])
-        let graders = Graders(folders: own + Graders.modules(importedBy: own, and: hiddenText, in: kit), in: kit)
-        let others: [String] = ["Sources/Kit/Grading/Grading"] + labs.map { "Labs/\($0.name)" }
+        let withHidden = try Graders(
+            of: parts, isolating: options.isolatedLab, and: String(decoding: hidden.joined(), as: UTF8.self), in: kit)
+        // What only hidden tests import must not count for the kit, or a new hidden test would look like a new kit.
+        let graders = try Graders(of: parts, isolating: options.isolatedLab, and: "", in: kit)
+        let others: [String] =
+            try ["Sources/Kit/Grading/Grading"] + Graders.labs(of: parts, and: "", in: kit).map { "Labs/\($0.name)" }
         let manifest: Data = try Data(contentsOf: URL(fileURLWithPath: "\(kit)/Package.swift"))
         let rules =
             [options.profile.rawValue, options.scoring.rawValue] + (options.isolatedLab == nil ? [] : ["isolated"])
         self.init(
-            submission: "", tests: Self.digest(hidden), graders: graders,
+            submission: "", tests: Self.digest(hidden), graders: withHidden,
             kit: Self.digest(
                 try [JSONSheet.encode(graders), manifest, Data(compiler.utf8)] + Self.code(in: kit, others)),
             seeds: Self.digest(options.seeds.map { Data("\($0)".utf8) }),
@@ -43,11 +35,6 @@ extension GradeRecord.Basis {
 
     static func digest(of intake: Submission.Intake) -> String {
         ((try? intake.get()) == nil ? GradeRecord.unread : "") + digest(intake.contents)
-    }
-
-    private static func isolationFolders(of lab: String) -> [String] {
-        ["CGuest", "IsolationGuest", "IsolationHost"].map { "Sources/Kit/Grading/\($0)" }
-            + ["Guest", "Isolation", "StandIn"].map { "Sources/\(lab)/\($0)" }
     }
 
     /// The names and contents of the source files in some folders. Documentation and editor backups are skipped,

@@ -1,7 +1,36 @@
 import Bookkeeping
 import Foundation
+import GradePolicy
 
 extension Graders {
+    /// The graders of some parts.
+    /// - Parameter hidden: the code of their hidden tests, which can import more of the kit.
+    init(of parts: Set<String>, isolating isolated: String?, and hidden: String, in kit: String) throws {
+        let catalogue = TestCatalogue(kit: kit)
+        let labs: [CourseLab] = try Self.labs(of: parts, and: hidden, in: kit)
+        let tests: [String] =
+            catalogue.parts.filter(parts.contains).map(catalogue.graders) + labs.map { "Tests/\($0.name)/MIT" }
+        let own: [String] =
+            Self.folders(of: labs, plays: hidden.contains("import LabPlay")) + tests
+            + (isolated.map(Self.isolationFolders) ?? [])
+        self.init(folders: own + Self.modules(importedBy: own, and: hidden, in: kit), in: kit)
+    }
+
+    /// The labs that some parts and their hidden tests need.
+    static func labs(of parts: Set<String>, and hidden: String, in kit: String) throws -> [CourseLab] {
+        let catalogue = TestCatalogue(kit: kit)
+        let all: [CourseLab] = try CourseLab.all()
+        let named: [CourseLab] = all.filter { lab in
+            parts.contains { catalogue.folders[$0] == lab.name } || hidden.contains("import \(lab.name)")
+        }
+        return CourseLab.closure(of: named, in: all).sorted { $0.name < $1.name }
+    }
+
+    private static func isolationFolders(of lab: String) -> [String] {
+        ["CGuest", "IsolationGuest", "IsolationHost"].map { "Sources/Kit/Grading/\($0)" }
+            + ["Guest", "Isolation", "StandIn"].map { "Sources/\(lab)/\($0)" }
+    }
+
     /// The labs' own folders that judge a solution, apart from their tests.
     /// - Parameter plays: whether saved moves are replayed.
     static func folders(of labs: [CourseLab], plays: Bool) -> [String] {

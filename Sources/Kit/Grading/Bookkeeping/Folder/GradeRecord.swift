@@ -79,7 +79,9 @@ package struct GradeRecord: Codable, Equatable, Sendable {
     /// Why the tests must run again; nil if the verdicts still hold.
     /// - Parameter blank: an empty sheet of the current exam.
     func reasonToGrade(on current: Basis, blank: ScoreSheet) -> String? {
-        guard let basis, basis.graders == current.graders else { return "the graders changed" }
+        guard let basis, let old = basis.graders, current.graders?.agree(with: old) == true else {
+            return "the graders changed"
+        }
         let differences = basis.differences(from: current)
         guard differences.isEmpty else { return differences.joined(separator: " and ") + " changed" }
         guard sheet.isComplete else { return "grading was interrupted" }

@@ -11,6 +11,9 @@ package struct Graders: Codable, Hashable, Sendable {
         digests = folders.reduce(into: [:]) { $0[$1] = Self.digest(of: $1, in: kit) }
     }
 
+    /// Whether the folders that both have are the same. Hidden tests decide which other folders there are.
+    func agree(with other: Graders) -> Bool { digests.allSatisfy { other.digests[$0.key] ?? $0.value == $0.value } }
+
     /// The folders whose sources are different in this kit.
     func changedFolders(in kit: String) -> [String] {
         digests.filter { Self.digest(of: $0.key, in: kit) != $0.value }.keys.sorted()

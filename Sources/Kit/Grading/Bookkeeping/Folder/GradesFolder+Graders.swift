@@ -27,12 +27,19 @@ extension GradesFolder {
         let commit: String? = outdated.sorted { $0.checked ?? 0 > $1.checked ?? 0 }.compactMap(\.sheet.kit?.commit)
             .first
         let cause: String = folders.isEmpty ? "a kit before 2.0 graded it" : "see \(folders)"
-        let earlierKit: String = commit.map { ", which is commit \($0.prefix(12))" } ?? ""
+        let remedy: String =
+            if let commit, commit == KitVersion(ofKit: kit).commit {
+                "The kit was at this same commit, so its uncommitted changes differ: to keep the grades, put them back "
+                    + "as they were."
+            } else {
+                "To keep the grades, use the kit that gave them"
+                    + (commit.map { ", which is commit \(String($0.prefix(12)).capped)" } ?? "")
+                    + ", with the course file of that time."
+            }
         throw Problem(
             "the graders have changed since \(assignment.title) was graded (\(cause)), so its grades could change. "
                 .capped
-                + "Nothing was run or written. To keep the grades, use the kit that gave them\(earlierKit). ".capped
-                + "To grade every submission with this kit, pass --regrade.")
+                + "Nothing was run or written. \(remedy) To grade every submission with this kit, pass --regrade.")
     }
 
     /// A shard's folder keeps the records of submissions that have moved to another shard, and never updates them.

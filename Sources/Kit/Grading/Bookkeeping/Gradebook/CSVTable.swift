@@ -24,7 +24,10 @@ struct CSVTable: Codable, Equatable {
             throw Problem("\(kind) \(path) cannot be read: check the path.")
         }
         let text: String
-        do { text = try UserText.text(of: data) } catch { throw Problem("\(path) \(error)") }
+        do { text = try UserText.text(of: data) } catch {
+            let isEncoding: Bool = error.description == UserText.wrongEncoding.description
+            throw Problem("\(path) \(error)" + (isEncoding ? " Spreadsheets call that format \"CSV UTF-8\"." : ""))
+        }
         var best: (count: Int, rows: ArraySlice<CSV.Row>) = (0, [])
         for separator in CSV.separators {
             let table = CSV.rows(of: text, separator: separator).filter { $0.cells.contains { !$0.trimmed.isEmpty } }

@@ -12,16 +12,19 @@ extension Course {
             safetyCap = old.defaultSafetyCap
             impliesSafetyCap = true
         }
-        let tests: String =
-            old.isRetired
-            ? ", and means the tests of \(old.label), which commit 2e2deecd was the last to have. This kit uses its "
-                + "own tests, with a safety cap of \(safetyCap ?? Profile.defaultSafetyCap) %" : ""
         let steps: [String] = ["write " + settings.map { "'\($0)'" }.joined(separator: " and ")] + otherSteps
-        let cap: String =
-            " The cap then becomes \(Profile.defaultSafetyCap) %. 'safety-cap = \(old.defaultSafetyCap)' keeps it, but "
-            + "also applies to work that was graded with another cap."
-        upgradeNote =
-            "\(file) has format \(format ?? 1)\(tests). To update the file, \(steps.joined(separator: ", and "))."
-            + (impliesSafetyCap ? cap : "")
+        var sentences: [String] = ["\(file) has format \(format ?? 1)."]
+        if old.isRetired {
+            sentences.append(
+                "Until commit 2e2deecd, it chose older tests (\(old.label)). It now gets this kit's tests.")
+        }
+        sentences.append("To update the file, \(steps.joined(separator: ", and ")).")
+        if impliesSafetyCap, old.profile == .standard {
+            sentences.append(
+                "The update raises the safety cap of future grading from \(old.defaultSafetyCap) % to "
+                    + "\(Profile.defaultSafetyCap) %. If you add 'safety-cap = \(old.defaultSafetyCap)' to prevent "
+                    + "that, the setting also applies to work that you have already graded.")
+        }
+        upgradeNote = sentences.joined(separator: " ")
     }
 }

@@ -21,6 +21,7 @@ tar --extract --strip-components=1 --directory "$work/prefix" --file "$(tail -n 
 holds "the installed kit has no solutions" \
     test -z "$(find "$work/prefix" -type d -name 'Reference*' -o -name '*.edit' -o -name '*.patch' -o -name MUTANTS.md \
         -o -name Puzzles -o -name puzzles.json)"
+Tests/Project/Programs/c-library.sh "$work"/prefix/{bin/labs,libexec/quorum/*}
 PATH=$work/prefix/bin:$PATH
 cd "$work"
 

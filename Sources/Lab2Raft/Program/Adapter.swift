@@ -53,7 +53,7 @@ final class Adapter: EffectHandler, @unchecked Sendable {
             guard isSubmitting, acceptedIndex == nil else {
                 throw effect.fault("accepts a command twice, or outside the event command")
             }
-            acceptedIndex = try effect.integer("index")
+            acceptedIndex = try effect.integer("index", in: ReportedLog.indexes)
         default: try log.perform(effect)
         }
     }
@@ -66,8 +66,8 @@ final class Adapter: EffectHandler, @unchecked Sendable {
         state = RaftState(
             role: role, term: try done.integer("term"),
             votedFor: done.has("votedFor") ? try done.integer("votedFor", in: 0..<size) : nil, lastIndex: log.lastIndex,
-            lastTerm: log.term(at: log.lastIndex) ?? 0, commitIndex: try done.integer("commitIndex"),
-            snapshotIndex: log.snapshotIndex)
+            lastTerm: log.term(at: log.lastIndex) ?? 0,
+            commitIndex: try done.integer("commitIndex", in: ReportedLog.indexes), snapshotIndex: log.snapshotIndex)
     }
 
     // MARK: - The disk
@@ -97,7 +97,8 @@ final class Adapter: EffectHandler, @unchecked Sendable {
             throw effect.fault(
                 "needs either \"command\" or \"snapshot\"", remedy: "Do not apply an entry that has no command.")
         }
-        let (index, term): (Int, Int) = (try effect.integer("index"), try effect.integer("term"))
+        let index: Int = try effect.integer("index", in: ReportedLog.indexes)
+        let term: Int = try effect.integer("term")
         unapplied.append(
             effect.has("command")
                 ? .command(index: index, term: term, bytes: try effect.bytes("command"))

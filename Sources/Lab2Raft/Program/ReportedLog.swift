@@ -3,6 +3,9 @@ import ProgramHost
 
 /// A server's log and snapshot, as the program's effects have described them.
 struct ReportedLog {
+    /// No run comes near the upper bound. The invariants need memory for every index up to the highest that they see.
+    static let indexes: Range<Int> = 0..<1_000_001
+
     private(set) var snapshotIndex: Int = 0
     private var snapshotTerm: Int = 0
     private var snapshot: Block
@@ -42,7 +45,7 @@ struct ReportedLog {
 
     /// Carries out `append`, `truncate` or `compact`.
     mutating func perform(_ effect: Effect) throws(ProgramFault) {
-        let index: Int = try effect.integer("index", in: 1..<Int.max)
+        let index: Int = try effect.integer("index", in: Self.indexes.dropFirst())
         switch effect.name {
         case "append":
             guard index == lastIndex + 1 else {
@@ -50,8 +53,12 @@ struct ReportedLog {
                     "appends at index \(index), although the log ends at index \(lastIndex)",
                     remedy: "Report every change of the log. To replace entries, truncate first.")
             }
+            // Go writes an empty slice as null, here and for the bytes of a snapshot.
             entries += try effect.get("entries", as: "a list of objects with an integer \"term\"") { value in
-                value.list.flatMap { $0.allSatisfy { $0["term"]?.integer != nil } ? $0 : nil }
+                value.isNull ? [] : value.list.flatMap { $0.allSatisfy { $0["term"]?.integer != nil } ? $0 : nil }
+            }
+            guard Self.indexes.contains(lastIndex) else {
+                throw effect.fault("makes the log longer than \(Self.indexes.upperBound - 1) entries")
             }
         case "truncate":
             guard index > snapshotIndex else {

@@ -40,6 +40,30 @@ final class JSONTests: XCTestCase {
             try parse(Array("[\(text.joined(separator: ","))]".utf8)).wire, try WireEncoder().encode(entries))
     }
 
+    func testSpellingsOfOneValueAreEqual() throws {
+        let spellings = [
+            "[100000.0,1.0E8,-2e0,250e-1,-0.0]": "[100000,100000000,-2,25,0]",
+            #""a\ud83d""#: "\"a\u{fffd}\"", #""\ude00\ud83d\n""#: "\"\u{fffd}\u{fffd}\\n\"",
+            #""\ud83d\ud83d\ude00\ud83d\u0041""#: "\"\u{fffd}😀\u{fffd}A\"",
+        ]
+        for (text, usual) in spellings {
+            XCTAssertEqual(try parse(Array(text.utf8)).wire, try parse(Array(usual.utf8)).wire, text)
+        }
+        for text in ["1.5", "9007199254740993.0", "1e300"] { XCTAssertNil(try parse(Array(text.utf8)).integer, text) }
+    }
+
+    func testARepeatedKeyIsRefusedInAnObjectOfAnySize() throws {
+        for count in [1, 15, 16, 17, 1000] {
+            let fields = (0..<count).map { #""k\#($0)":{"k0":0}"# }.joined(separator: ",")
+            XCTAssertNoThrow(try parse(Array(#"{\#(fields),"\u00e9":1,"e\u0301":2}"#.utf8)))
+            for key in [0, count - 1] {
+                XCTAssertThrowsError(try parse(Array(#"{"a":[1,{\#(fields),"\u006b\#(key)":1}]}"#.utf8))) {
+                    XCTAssertEqual(($0 as? ProgramDialect.Mistake)?.clause, #"repeats the key "k\#(key)""#)
+                }
+            }
+        }
+    }
+
     func testAMistakeIsReportedWithItsColumn() throws {
         let nested = String(repeating: "[", count: 33) + String(repeating: "]", count: 33)
         XCTAssertNoThrow(try parse(Array(nested.utf8)))
@@ -59,7 +83,8 @@ final class JSONTests: XCTestCase {
 
     func testDamagedLinesAreRefusedWithoutATrap() throws {
         let wrong = [
-            "", "hello", "{", #"{"a":1,}"#, "[1 2]", "{} {}", #"{'a':1}"#, #""\x""#, #""\ud83d""#, "NaN", "1e999", "-",
+            "", "hello", "{", #"{"a":1,}"#, "[1 2]", "{} {}", #"{'a':1}"#, #""\x""#, #""\ud83d\u12""#, "NaN", "1e999",
+            "-",
             "9007199254740993", "18446744073709551616", String(repeating: "[", count: 100_000), "\"a\tb\"",
         ]
         for line in wrong.map({ Array($0.utf8) }) + [[0x22, 0xff, 0x22]] {

@@ -28,6 +28,13 @@ fails "has an unknown effect" "$(answering '{"effect":"sned"}')"
 fails 'has the unknown field "voted_for"' "$(answering "${done%\}},\"voted_for\":1}")"
 fails 'needs an integer from 0 to 2 in "to"' "$(answering '{"effect":"send","to":3,"message":{"type":"A"}}'$'\n'"$done")"
 fails "appends at index 2, although the log ends at index 0" "$(answering '{"effect":"append","index":2,"entries":[]}'$'\n'"$done")"
+fails 'repeats the key "term"' "$(answering "${done%\}},\"term\":-5}")"
+for effect in '"compact","term":1,"data":""' '"apply","term":1,"command":""'; do
+    fails 'to 1000000 in "index"' "$(answering "{\"index\":10000000,\"effect\":$effect}"$'\n'"$done")"
+done
+fails 'to 1000000 in "commitIndex"' "$(answering "${done%0\}}10000000}")"
+fails "makes the log longer than" "$(answering '{"effect":"compact","index":999999,"term":1,"data":""}
+{"effect":"append","index":1000000,"entries":[{"term":1},{"term":1}]}'$'\n'"$done")"
 fails "names another handle" "$(answering "${done/1/0}")"
 fails "beyond the limit of 64" "$(answering "$(printf '{"effect":"send","to":0,"message":{"type":"%s"}}\n' {1..65})"$'\n'"$done")"
 fails "follows done" "$(answering "$done"$'\n'"$done")"
@@ -38,6 +45,47 @@ fails 'The event: {"event":"start"' "read -r event; kill -9 \$\$"
 fails "over 100,000 effects" "read -r event; yes '{\"effect\":\"log\",\"text\":\"again\"}'"
 fails "is longer than 16 MB" "read -r event; yes | tr -d '\\n'"
 LAB_WATCHDOG=1 fails "wrote no done within 1 s" "yes >&2"
+LAB_WATCHDOG=1 fails "wrote no done within 1 s" "sleep 600"
+LAB_WATCHDOG=1 fails "wrote no done within 1 s" "while :; do /bin/true; done"
+
+# --- Programs that keep the protocol, and only elect nobody
+
+# idle [COMMAND]: a program that runs the command for each event, and then ends the step.
+idle() { echo "while read -r event; do ${1:-:}; h=\${event#*handle\\\":}; echo '${done/1/\'\$\{h%%,*\}\'}'; done"; }
+printf '%s\n' '{"effect":"log","text":"\ud83d"}' '{"effect":"timer","name":"t","after":1.0E8}' \
+    '{"effect":"append","index":1.0,"entries":null}' >spellings
+expect 1 noLeader labs test testInitialElection --program "$(idle 'cat spellings')"
+expect 1 noLeader labs test testInitialElection --program "[ \$(ulimit -d) = $(ulimit -H -d) ] && $(idle)"
+
+# This program takes two seconds to start, but spends most of them waiting for a processor.
+processor=$(taskset -cp $$ | grep -oE '[0-9]+$')
+neighbours=()
+for _ in 1 2 3 4; do
+    setsid taskset -c "$processor" timeout 20 sh -c 'while :; do :; done' &
+    neighbours+=($!)
+done
+LAB_WATCHDOG=1 expect 1 noLeader labs test testInitialElection --program \
+    "timeout 2 taskset -c $processor sh -c 'while :; do :; done'; $(idle)"
+kill "${neighbours[@]}" || true
+
+# --- A program's text stays text
+
+# is_text: the last command of `expect` printed no escape, bell or C1 control.
+is_text() { ! LC_ALL=C grep -aP '\x1b|\x07|\xc2[\x80-\x9f]' "$work/output"; }
+code='\u001b[2J\u0007\u009b'
+printf '%s\n' "{\"effect\":\"log\",\"text\":\"$code\"}" \
+    "{\"effect\":\"send\",\"to\":1,\"message\":{\"type\":\"T$code\",\"f$code\":\"$code\"}}" >codes
+printf 'panic: \033[2J\007\nmain.main()\n' >errors
+crashing=$(idle "case \$event in *start*) cat codes ;; *) cat errors >&2; exit 2 ;; esac")
+for tool in test "replay --seed 1" "shrink --seed 1" "why --seed 1 --seconds 1" "soak --seeds 2"; do
+    read -ra words <<<"$tool"
+    status=1
+    if [[ $tool == shrink* || $tool == why* ]]; then status=0; fi
+    expect "$status" crashed labs "${words[@]}" testInitialElection --program "$crashing"
+    holds "labs $tool prints only text" is_text
+done
+expect 1 "main.main()" labs replay testInitialElection --seed 1 --program "$crashing"
+rm -r .labs
 
 # A program that ignores its input, and its child, end with the tests.
 is_gone() { ! pgrep -f "^sleep 86399.$$" >/dev/null; }

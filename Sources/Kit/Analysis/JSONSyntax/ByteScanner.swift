@@ -179,10 +179,13 @@ package struct ByteScanner<Syntax: Dialect> {
         guard take("u") else { throw unexpected(#"one of " \ / b f n r t u after a backslash"#) }
         let first: UInt16 = try codeUnit()
         if let scalar = Unicode.Scalar(first) { return scalar }
+        let end: Int = position
         if UTF16.isLeadSurrogate(first), take("\\"), take("u") {
             let second: UInt16 = try codeUnit()
             if UTF16.isTrailSurrogate(second) { return UTF16.decode(UTF16.EncodedScalar([first, second])) }
         }
+        position = end
+        if Syntax.replacesLoneSurrogates { return "\u{fffd}" }
         throw error("a \\u escape is half of a surrogate pair; add the other half or remove it.")
     }
 

@@ -14,6 +14,8 @@ package protocol Dialect {
     static var numberLimit: Int { get }
     /// Whether a string may hold a tab or a line break that is not escaped.
     static var allowsControlCharacters: Bool { get }
+    /// Whether half of a surrogate pair, which a `String` cannot hold, is read as U+FFFD. Otherwise it is refused.
+    static var replacesLoneSurrogates: Bool { get }
 
     /// - Parameter offset: the index of the byte at which the mistake was found.
     static func failure(_ reason: String, line: Int, offset: Int) -> Failure

@@ -40,7 +40,7 @@ package struct Effect {
     }
 
     /// Whether an optional field has a value.
-    package func has(_ field: String) -> Bool { if case .null = value[field] ?? .null { false } else { true } }
+    package func has(_ field: String) -> Bool { value[field]?.isNull == false }
 
     /// - Parameter kind: what `read` accepts, such as "an integer".
     package func get<Value>(_ field: String, as kind: @autoclosure () -> String, _ read: (JSON) -> Value?)
@@ -61,6 +61,6 @@ package struct Effect {
     package func text(_ field: String) throws(ProgramFault) -> String { try get(field, as: "a string") { $0.text } }
 
     package func bytes(_ field: String) throws(ProgramFault) -> [UInt8] {
-        try get(field, as: "a string in base64, with padding,") { $0.bytes }
+        try get(field, as: "a string in base64, with padding,") { $0.isNull ? [] : $0.bytes }
     }
 }

@@ -61,7 +61,7 @@ final class Program {
     }
 
     /// Ends the program after a fault.
-    /// - Returns: the fault, with the end of the program's standard error.
+    /// - Returns: the fault, with the program's standard error.
     func stop(after fault: ProgramFault) -> ProgramFault {
         var fault: ProgramFault = fault
         if let process { fault.errors = process.kill() }
@@ -90,8 +90,7 @@ final class Program {
     private func readEffects(of process: ProgramProcess, isWaiting: () -> Void) throws(ProgramFault) -> [Effect] {
         var effects: [Effect] = []
         var (start, scanned): (Int, Int) = (0, 0)
-        var waited: Duration = .zero
-        var time: ContinuousClock.Instant = .now
+        var clock: StepClock = StepClock()
         // A loop that spins in one test usually spins in all of them.
         let limit: Int = Patience.ofProgram(isAfterHang: Self.hasAnyHung && hasAnswered)
         var rest: String { String(decoding: process.received[start...].prefix(1000), as: UTF8.self) }
@@ -115,11 +114,8 @@ final class Program {
             if scanned - start > Self.longestLine { throw ProgramFault(in: rest, "is longer than 16 MB") }
             if scanned > Self.longestStep { throw flood("64 MB in one step", effects.last) }
             if reading == .end { throw ending(of: process, rest: rest) }
-            // The cap leaves out the time for which this process was suspended.
-            let now: ContinuousClock.Instant = .now
-            waited += min(now - time, .milliseconds(200))
-            time = now
-            if waited >= .seconds(limit) { throw hang(for: limit, rest: rest) }
+            clock.advance { StepClock.Sample(of: process.session) }
+            if clock.charged >= .seconds(limit) { throw hang(for: limit, rest: rest) }
             isWaiting()
         }
     }
@@ -133,7 +129,7 @@ final class Program {
     private func ending(of process: ProgramProcess, rest: String) -> ProgramFault {
         let remedy: String =
             hasAnswered
-            ? "Read its standard error, above. The program must run until its input ends."
+            ? "Read its standard error. The program must run until its input ends."
             : "Does the command work in a shell, in this folder? It must keep reading events until its input ends."
         var fault: ProgramFault = ProgramFault(.crashed, process.ending(), remedy: remedy)
         if !rest.isEmpty { fault.line = rest }
@@ -147,7 +143,7 @@ final class Program {
             ? "Does a loop never end? Does every path end with done and a flush?"
             : "Does it read one line at a time, and answer with done, a line break and a flush? If it compiles or "
                 + "starts slowly, build it first, or raise LAB_WATCHDOG."
-        let clause: String = "wrote no done within \(seconds) s of real time"
+        let clause: String = "wrote no done within \(seconds) s of computing or sleeping"
         var fault: ProgramFault = ProgramFault(
             .blocked, rest.isEmpty ? clause : clause + ", and left a line unfinished", remedy: remedy)
         if !rest.isEmpty { fault.line = rest }

@@ -1,5 +1,6 @@
 import Harness
 import KitSupport
+import RunRecord
 
 /// A program has ended, hung or broken the protocol.
 package struct ProgramFault: Error {
@@ -9,8 +10,7 @@ package struct ProgramFault: Error {
     let remedy: String
     /// The output that is at fault.
     var line: String?
-    /// The last lines of its standard error.
-    var errors: [String] = []
+    var errors: ErrorOutput = ErrorOutput()
 
     /// - Parameter problem: completes the sentence "The line …".
     init(in line: String, _ problem: String, remedy: String = "") {
@@ -32,21 +32,15 @@ package struct ProgramFault: Error {
         let what: String = subject.isEmpty ? name : "\(name) (\(Self.clipped(subject, to: 40)))"
         var message: String = "while \(machine.name) was handling the event \(what), the program \(clause)"
         if let line { message += ": \(Self.clipped(line, to: 100))" } else { message += "." }
-        if kind == .crashed, let last = errors.last {
-            // Go and Java begin a backtrace with the cause, Python ends with it, and Node.js has it in the middle.
-            let cause: String =
-                errors.first { $0.hasPrefix("panic: ") || $0.hasPrefix("Exception in ") }
-                ?? errors.last { $0.prefix { $0 != " " }.hasSuffix("Error:") } ?? last
-            message += " It printed: \(Self.clipped(cause, to: 160))"
-        }
+        if kind == .crashed, let cause = errors.cause { message += " It printed: \(Self.clipped(cause, to: 160))" }
         let sections: [(heading: String, lines: [String])] = [
             ("The event:", [event.description]), ("The program's line:", line.map { [$0] } ?? []),
-            ("The end of its standard error:", errors),
+            ("Its standard error:", errors.lines),
         ]
         return LabFailure(
-            kind, nodes: [machine.number], message: message, question: remedy,
+            kind, nodes: [machine.number], message: message.escaped, question: remedy,
             picture: sections.filter { !$0.lines.isEmpty }.flatMap { heading, lines in
-                [heading] + lines.map { "  " + Self.clipped($0, to: 400) }
+                [heading] + lines.map { "  " + Self.clipped($0, to: 400).escaped }
             })
     }
 

@@ -12,10 +12,15 @@ final class ProgramProcess {
 
     /// A watcher waits for descriptor 3 to close, which it does however this process ends, and then kills the
     /// program's process group. The subshell keeps the watcher from being a child of the program.
+    ///
+    /// The tests lower their own limit on memory, which would stop a runtime or a sanitizer that reserves much of it.
     private static let script: String = """
-        ( (read -r line <&3; kill -s KILL -- -$$ $$) >/dev/null 2>&1 & ); exec sh -c "$1" 3<&-
+        ( (read -r line <&3; kill -s KILL -- -$$ $$) >/dev/null 2>&1 & )
+        ulimit -S -d "$(ulimit -H -d)"
+        exec sh -c "$1" 3<&-
         """
-    private static let keptErrorBytes: Int = 8192
+    /// Enough for the 1,024 frames that Java prints after the cause of a crash.
+    private static let keptErrorBytes: Int = 1 << 18
 
     private let child: ChildProcess
     private let input, output, errors: Int32
@@ -23,6 +28,8 @@ final class ProgramProcess {
     private let descriptors: [Int32]
     private var areErrorsOpen: Bool = true
     private var errorBytes: [UInt8] = []
+    /// How many bytes of standard error have arrived since the latest event.
+    private var recentErrorCount: Int = 0
     private var unsent: ArraySlice<UInt8> = []
     private let chunk: UnsafeMutableBufferPointer<UInt8> = .allocate(capacity: 1 << 16)
     /// What the program has written to its standard output. The caller removes what it has read.
@@ -53,9 +60,13 @@ final class ProgramProcess {
         chunk.deallocate()
     }
 
+    /// The program's processes.
+    var session: [pid_t] { child.session }
+
     /// Writes as much as fits. `read` writes the rest.
     func send(_ bytes: [UInt8]) {
         unsent = bytes[...]
+        recentErrorCount = 0
         flush()
     }
 
@@ -84,7 +95,10 @@ final class ProgramProcess {
     private func readErrors() {
         let count: Int = Foundation.read(errors, chunk.baseAddress, chunk.count)
         if count == 0 { areErrorsOpen = false }
-        if count > 0 { errorBytes = Array((errorBytes + chunk[..<count]).suffix(Self.keptErrorBytes)) }
+        guard count > 0 else { return }
+        errorBytes += chunk[..<count]
+        recentErrorCount += count
+        if errorBytes.count > 2 * Self.keptErrorBytes { errorBytes = Array(errorBytes.suffix(Self.keptErrorBytes)) }
     }
 
     /// How the program has ended, to complete the sentence "The program …". It gets a moment to do so.
@@ -102,11 +116,11 @@ final class ProgramProcess {
     }
 
     /// Kills the program.
-    /// - Returns: the last lines of its standard error.
-    func kill() -> [String] {
+    func kill() -> ErrorOutput {
         child.kill()
         readErrors()
-        return String(decoding: errorBytes, as: UTF8.self).replacingOccurrences(of: "\t", with: "  ")
-            .split(whereSeparator: \.isNewline).suffix(30).map(String.init)
+        return ErrorOutput(
+            earlier: String(decoding: errorBytes.dropLast(recentErrorCount), as: UTF8.self),
+            recent: String(decoding: errorBytes.suffix(recentErrorCount), as: UTF8.self))
     }
 }

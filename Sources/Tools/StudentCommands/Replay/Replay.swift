@@ -121,8 +121,11 @@ private func words(for failure: RecordValue, isWarning: Bool = false) -> [String
     let time = failure["t"]?.number.map { seconds(UInt64(clamping: $0)) } ?? ""
     let cited = [failure["severity"]?.text, failure["requirement"]?.text].compactMap(\.self).joined(separator: ", ")
     let kind = (isWarning ? "warning: " : "") + (failure["kind"]?.text ?? "")
+    // The events do not show why a process crashed.
+    let output: [String] = kind == "crashed" ? (failure["picture"]?.list ?? []).compactMap(\.text) : []
     return ["", "\(time)  \(kind)\(cited.isEmpty ? "" : " (\(cited))")"]
         + [failure["message"]?.text, failure["question"]?.text, section].compactMap(\.self).flatMap(Terminal.paragraph)
+        + output.map { "  " + $0.escaped }
 }
 
 private func runRecorded(_ options: ReplayOptions) throws -> Data {

@@ -23,9 +23,10 @@ enum Terminal {
         return indent + parts.joined(separator: "\n\(indent)    ")
     }
 
-    /// The lines of an indented paragraph of readable width.
+    /// The lines of an indented paragraph of readable width. The text can be a solution's, so it is escaped.
     static func paragraph(_ text: String) -> [String] {
-        ColumnText.wrapped(text.replacing("\n", with: " "), to: max(20, min(width, 100) - 2)).map { "  \($0)" }
+        ColumnText.wrapped(text.replacing("\n", with: " ").escaped, to: max(20, min(width, 100) - 2))
+            .map { "  \($0)" }
     }
 
     private static func measure(_ variable: String, _ side: KeyPath<winsize, UInt16>) -> Int? {

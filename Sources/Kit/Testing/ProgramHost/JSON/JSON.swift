@@ -20,6 +20,7 @@ package enum JSON: Sendable {
         return fields.first { $0.name == name }?.value
     }
 
+    package var isNull: Bool { if case .null = self { true } else { false } }
     package var integer: Int? { if case .integer(let number) = self { number } else { nil } }
     package var list: [JSON]? { if case .list(let values) = self { values } else { nil } }
     package var fields: [Field]? { if case .object(let fields) = self { fields } else { nil } }

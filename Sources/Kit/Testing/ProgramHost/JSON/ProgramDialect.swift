@@ -10,6 +10,8 @@ enum ProgramDialect: Dialect {
     static var depthLimit: Int { 32 }
     static var numberLimit: Int { .max }
     static var allowsControlCharacters: Bool { false }
+    /// JavaScript writes one for a string that was cut within an emoji.
+    static var replacesLoneSurrogates: Bool { true }
     /// A string of this length is taken for bytes if it is valid base64, whatever its field is called.
     private static let shortestUnnamedBytes: Int = 64
 
@@ -17,7 +19,23 @@ enum ProgramDialect: Dialect {
         var parser = JSONParser(ByteScanner<Self>(Array(line), range: line.indices, line: 1, operationLimit: .max))
         let value: JSON = try parser.value(depth: 0)
         guard parser.isAtEnd() else { throw parser.scanner.unexpected("the end of the line") }
+        if let key = repeatedKey(in: value) { throw Mistake(clause: "repeats the key \(quotation(of: key))") }
         return value
+    }
+
+    private static func repeatedKey(in value: JSON) -> String? {
+        for element in value.list ?? [] { if let key = repeatedKey(in: element) { return key } }
+        guard let fields = value.fields else { return nil }
+        var names: Set<[UInt8]> = []
+        for (index, field) in fields.enumerated() {
+            // A set is slower for the usual few fields. Both compare bytes, as `==` equates spellings of an accent.
+            let isRepeated: Bool =
+                fields.count > 16
+                ? !names.insert(Array(field.name.utf8)).inserted
+                : fields[..<index].contains { $0.name == field.name && $0.name.utf8.elementsEqual(field.name.utf8) }
+            if let key = isRepeated ? field.name : repeatedKey(in: field.value) { return key }
+        }
+        return nil
     }
 
     static func failure(_ reason: String, line: Int, offset: Int) -> Mistake {
@@ -38,7 +56,9 @@ enum ProgramDialect: Dialect {
     static func number(_ text: String) -> JSON? {
         // `Double` also reads hexadecimal numbers.
         guard !isInteger(text), text.utf8.allSatisfy({ $0.isDigit || "+-.eE".utf8.contains($0) }) else { return nil }
-        return Double(text).flatMap { $0.isFinite ? .fraction($0) : nil }
+        guard let number = Double(text), number.isFinite else { return nil }
+        // JSON has one kind of number, and many libraries write 1 as 1.0. From 2^53 on, digits may be lost.
+        return number == number.rounded() && number.magnitude < 0x1p53 ? .integer(Int(number)) : .fraction(number)
     }
 
     static func objection(toToken text: String) -> String {

@@ -10,6 +10,8 @@ enum HistoryDialect: Dialect {
     static var numberLimit: Int { HistoryLimits.numberLength }
     /// A string of EDN may span lines.
     static var allowsControlCharacters: Bool { true }
+    /// Replacing them would make different values equal.
+    static var replacesLoneSurrogates: Bool { false }
 
     static func failure(_ reason: String, line: Int, offset: Int) -> HistoryFileError {
         HistoryFileError(line: line, reason: reason)

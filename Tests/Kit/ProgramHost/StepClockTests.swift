@@ -1,0 +1,39 @@
+import XCTest
+
+@testable import ProgramHost
+
+final class StepClockTests: XCTestCase {
+    /// What is charged after 101 samples, which are `interval` milliseconds apart.
+    private func charge(interval: Int = 100, using used: Int, isBusy: Bool) -> Duration {
+        let start = ContinuousClock.now
+        var clock = StepClock(at: start)
+        for count in 1...101 {
+            clock.advance(to: start + .milliseconds(count * interval)) {
+                StepClock.Sample(processorTime: .seconds(500) + .milliseconds(count * used), isBusy: isBusy)
+            }
+        }
+        return clock.charged
+    }
+
+    func testWaitingForAProcessorIsFree() {
+        XCTAssertEqual(charge(using: 0, isBusy: true), .zero)
+        XCTAssertEqual(charge(using: 10, isBusy: true), .seconds(1))
+    }
+
+    func testSeveralThreadsCountAsOne() { XCTAssertEqual(charge(using: 400, isBusy: true), .seconds(10)) }
+
+    func testSleepCountsUnlessTheTestsWereSuspended() {
+        XCTAssertEqual(charge(using: 0, isBusy: false), .milliseconds(10_100))
+        XCTAssertEqual(charge(interval: 60_000, using: 0, isBusy: false), .milliseconds(20_200))
+    }
+
+    func testASampleSeesThisProcessCompute() throws {
+        try XCTSkipUnless(FileManager.default.fileExists(atPath: "/proc/self/stat"), "needs /proc")
+        let before = StepClock.Sample(of: [getpid()])
+        let start = clock()
+        while clock() - start < 100_000 {}
+        let after = StepClock.Sample(of: [getpid()])
+        XCTAssert(after.isBusy)
+        XCTAssertGreaterThanOrEqual(after.processorTime - before.processorTime, .milliseconds(50))
+    }
+}

@@ -62,7 +62,8 @@ struct Variable {
         Variable("LAB_TRACE=DIR", "Writes the record of each run into this folder."),
         Variable("LAB_RESULTS=FILE", "Appends one JSON object for each run to this file."),
         Variable(
-            "LAB_WATCHDOG=30", "Sets the seconds for which a task may keep the thread. The default is 10."),
+            "LAB_WATCHDOG=30",
+            "Sets the seconds for which a task may keep the thread, or a program's step may take. The default is 10."),
         Variable("LAB_PORTABLE=1", "Selects the code for systems other than Linux."),
         Variable("LAB_AUDIT=FILE", "Appends the bounds that the tests enforce, for labs requirements."),
     ]

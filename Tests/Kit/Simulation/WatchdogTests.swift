@@ -90,6 +90,7 @@ final class WatchdogTests: XCTestCase {
         staller.arguments = ["-c", "for n in 1 2 3 4 5 6 7 8; do \(stall); done"]
         try staller.run()
         try simulate { _, _ in
+            StandardClocks.restore()
             let start = ContinuousClock.now
             let used = clock()
             while ContinuousClock.now - start < .seconds(3), clock() - used < CLOCKS_PER_SEC / 5 {}
@@ -105,6 +106,7 @@ final class WatchdogTests: XCTestCase {
         Thread.sleep(forTimeInterval: 2.2)
         let start = ContinuousClock.now
         try simulate { _, machine in
+            StandardClocks.restore()
             while ContinuousClock.now - start < .milliseconds(2200) { try await machine.sleep(for: .milliseconds(1)) }
         }
         print("<went on>")

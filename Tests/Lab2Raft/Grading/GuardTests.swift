@@ -126,7 +126,10 @@ private actor UsesDispatch: Stub {
         guard site.me == 0 else { return }
         await withCheckedContinuation { continuation in
             // Resume only after the task has suspended. Otherwise the other thread would enqueue no job.
-            DispatchQueue.global().asyncAfter(deadline: .now() + .milliseconds(5)) { continuation.resume() }
+            DispatchQueue.global().async {
+                usleep(5000)
+                continuation.resume()
+            }
         }
     }
 }

@@ -55,7 +55,7 @@ public final class Node: Sendable {
     /// Adds a line to the events that a failure report and the timeline show.
     ///
     /// Logging takes no virtual time and does not change what the servers do. The text is part of the run's digest, so
-    /// it must not contain anything that differs between runs, such as a date or a memory address.
+    /// it must not contain anything that differs between runs, such as a UUID or a memory address.
     public func log(_ line: String) {
         platform.log(line)
     }

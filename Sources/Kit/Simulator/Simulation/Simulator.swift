@@ -48,6 +48,12 @@ public final class Simulator: @unchecked Sendable {
     package var probeTime: VirtualTime = VirtualTime(nanoseconds: .max)
     /// Called after every few hundred steps, to show progress. It must not affect the run.
     package var didProgress: (() -> Void)?
+    /// True during `didProgress`, which needs the real time.
+    private(set) var isShowingProgress: Bool = false
+    /// Whether `Date()` and the standard clocks show virtual time during the run. Set it before the run.
+    package var takesOverClocks: Bool = true
+    /// Called when the run's code reads a standard clock on a system where that clock stays real.
+    package var didReadRealClock: (() -> Void)?
     /// Lets `labs play` drive the run. While this is set, no event fires by itself, and the run outlasts its body. The
     /// closure is called whenever no job is ready, and must eventually stop the run or clear this property.
     package var director: (() -> Void)?
@@ -201,8 +207,10 @@ public final class Simulator: @unchecked Sendable {
         guard RunThread.begin() else { throw failure(.nestedRun, machine: nil) }
         GlobalExecutorHook.simulator = self
         Watchdog.runDidBegin()
+        StandardClocks.follow(self)
         defer {
             shutDown()
+            StandardClocks.restore()
             Watchdog.runDidEnd()
             GlobalExecutorHook.simulator = nil
             RunThread.end()
@@ -337,7 +345,13 @@ public final class Simulator: @unchecked Sendable {
         run(next.work, on: machine, isIsolated: next.isIsolated)
         running = nil
         if isAlive, ending == nil { didStep?(machine) }
-        if steps & 255 == 0, ending == nil { didProgress?() }
+        if steps & 255 == 0, ending == nil { showProgress() }
+    }
+
+    private func showProgress() {
+        isShowingProgress = true
+        didProgress?()
+        isShowingProgress = false
     }
 
     func run(_ work: Work, on machine: Machine, isIsolated: Bool) {
@@ -422,6 +436,7 @@ public final class Simulator: @unchecked Sendable {
         didStep = nil
         didRunOut = nil
         didProgress = nil
+        didReadRealClock = nil
         director = nil
     }
 

@@ -52,8 +52,11 @@ public enum Watchdog {
     }
 
     /// Stops watching a run that has crashed. Its thread then waits for the backtrace, which can take longer than
-    /// `patience`. A signal handler may call this.
-    package static func runDidCrash() { isWatching.store(false, ordering: .relaxed) }
+    /// `patience`, and needs the real time. A signal handler may call this.
+    package static func runDidCrash() {
+        isWatching.store(false, ordering: .relaxed)
+        StandardClocks.restore()
+    }
 
     /// Starts the watchdog's thread on first use.
     private static let startOnce: Void = Thread.detachNewThread { watch() }

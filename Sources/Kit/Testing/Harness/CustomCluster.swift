@@ -29,6 +29,16 @@ public final class CustomCluster: @unchecked Sendable {
 
     package init(_ setup: Void, in world: World) {
         self.world = world
+        world.simulator.didReadRealClock = { [unowned world] in
+            let reader: Machine? = world.simulator.currentMachine
+            world.fail(
+                LabFailure(
+                    .misuse, nodes: reader.map { [$0.number] } ?? [],
+                    message: """
+                        \(reader?.name ?? "the test") read a real clock, such as Date() or ContinuousClock. On this \
+                        system, such a clock cannot follow virtual time. Use node.clock, or world.now in a scenario.
+                        """))
+        }
     }
 
     /// Starts a group of servers.

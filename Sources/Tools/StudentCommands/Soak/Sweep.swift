@@ -34,7 +34,7 @@ struct Tally: Sendable {
                 rule: "nondeterminism",
                 message:
                     "two runs with the same seed behaved differently. Check for sources of nondeterminism, such as "
-                    + "Int.random without 'using: &node.random', Date(), or static variables.")
+                    + "Int.random without 'using: &node.random', UUID(), or static variables.")
         } else {
             share.runs += 1
             seconds += outcome.processorTime ?? 0

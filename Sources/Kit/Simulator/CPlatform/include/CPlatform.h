@@ -26,6 +26,15 @@ double quorum_watched_thread_seconds(void);
 /// or a disk. -1 if that is not known.
 int quorum_watched_thread_is_asleep(void);
 
+/// Gives the nanoseconds since the start of a run, or returns false to leave a reading to the system.
+typedef bool (*quorum_clock_source)(uint64_t *_Nonnull nanoseconds);
+
+/// Makes every reading of a standard clock on the calling thread ask `source`. NULL ends that.
+void quorum_set_clock_source(quorum_clock_source _Nullable source);
+
+/// Whether the clocks show the source's answer. On the portable path, they ask it but show the real time.
+bool quorum_has_virtual_clocks(void);
+
 /// Prepares the next two functions, which then allocate no memory. Call it on the thread that runs the tests.
 void quorum_prepare_stacks(void);
 

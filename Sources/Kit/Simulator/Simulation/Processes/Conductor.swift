@@ -17,6 +17,7 @@ extension Simulator {
         precondition(GlobalExecutorHook.isInstalled && RunThread.begin(), "a process follows one conductor")
         self.conductor = conductor
         GlobalExecutorHook.simulator = self
+        StandardClocks.follow(self)
     }
 
     /// Sets the clock of the machine.

@@ -36,7 +36,7 @@ struct Explainer {
     private static let unrepeatable: String =
         "The same seed gave another run, so a replay may not fail. Look for "
         + (TestedProgram.command == nil
-            ? "Int.random without 'using: &node.random', Date() and other real clocks."
+            ? "Int.random without 'using: &node.random', UUID(), and real clocks on macOS."
             : "\(RunResult.causesInPrograms).")
     private static let undiagnosed: String = "The replay that follows your variables crashed or took too long."
 

@@ -94,7 +94,7 @@ extension RunResult {
         let causes: String =
             TestedProgram.command == nil
             ? """
-            SystemRandomNumberGenerator (Int.random without 'using: &node.random'), Date() and other real clocks, \
+            SystemRandomNumberGenerator (Int.random without 'using: &node.random'), UUID(), real clocks on macOS, \
             static variables that keep state between runs
             """
             : Self.causesInPrograms

@@ -1,3 +1,4 @@
+import KitSupport
 import RunRecord
 import Simulation
 
@@ -88,6 +89,8 @@ package struct Scenario<Subject: Cluster>: Sendable {
             isUnreliable: isUnreliable, hasOwnService: Subject.hasOwnService, isRecorded: isRecorded, choices: choices,
             checks: checks)
         world.crashPoint = crashPoint
+        // A program has its own process. This one holds only the kit, which must notice when the program hangs.
+        world.simulator.takesOverClocks = TestedProgram.command == nil
         return world
     }
 

@@ -18,16 +18,12 @@ private struct Damaged: Error {}
 final class FailingServerTests: XCTestCase {
     private func run(
         seed: UInt64 = 1, syncFailure: Double = 0, faults: [FileFault] = [], judge: Judge = .strict,
-        servesInInit: Bool = false,
         server: @escaping @Sendable (Node) async throws -> Void,
         scenario: @escaping @Sendable (CustomCluster, ReplicaGroup<Script>) async throws -> Void
     ) -> RunResult {
         runCells(seed: seed, judge: judge) { cluster, _, _ in
             cluster.world.allowFiles(syncFailure: syncFailure, faults: faults)
-            let group = cluster.addServers(["W0"]) { node, _, _ in
-                if servesInInit { node.serve(Store.self) { _ in nil } }
-                return Script(node: node, body: server)
-            }
+            let group = cluster.addServers(["W0"]) { node, _, _ in Script(node: node, body: server) }
             try await cluster.world.sleep(for: .seconds(2))
             try await scenario(cluster, group)
         }
@@ -42,10 +38,6 @@ final class FailingServerTests: XCTestCase {
                 XCTAssertEqual(group.runningServers, [])
                 try await cluster.search(group, client: CellClient.init, crashes: false, steps: 1, write: { _ in }) {
                     _ in
-                    XCTAssertEqual(group.runningServers, [0])
-                    group.look(at: 0) { $0.node }?.stop("once more")
-                    XCTAssertEqual(group.runningServers, [])
-                    try await cluster.world.sleep(for: .seconds(1))
                     XCTAssertEqual(group.runningServers, [0])
                 }
             }
@@ -70,33 +62,44 @@ final class FailingServerTests: XCTestCase {
                     if throwsError { throw Damaged() } else { node.stop("Damaged()") }
                 } scenario: { cluster, group in
                     group.cutPower(0)
-                    for _ in 0..<3 {
-                        group.start(0)
-                        try await cluster.world.sleep(for: .seconds(1))
-                    }
+                    group.start(0)
+                    try await cluster.world.sleep(for: .seconds(1))
                 }.failure
             }
-            XCTAssertEqual(Set(failures.map(\.kind.rawValue)), ["recoveryFailed"])
+            XCTAssertEqual(Set(failures.map(\.kind.rawValue)), [first.isEmpty ? "recoveryFailed" : "needlessStop"])
             for text in ["Damaged()", "W0 lost power, and with it"] {
                 XCTAssert(failures.allSatisfy { $0.message.contains(text) }, text)
             }
         }
     }
 
-    func testAServerThatHasServedForASecondHasRecovered() {
-        for servesInInit in [false, true] {
-            let result = run(servesInInit: servesInInit) { node in
-                if !servesInInit { node.serve(Store.self) { _ in nil } }
-                try await node.clock.sleep(for: .seconds(1))
+    func testAStopWithoutAFailedSyncFailsHoweverLate() {
+        for (seconds, searches) in [(0, false), (3, true), (100, false)] {
+            let result = run { node in
+                node.serve(Store.self) { _ in nil }
+                try await node.clock.sleep(for: .seconds(seconds))
                 node.stop("nobody calls")
             } scenario: { cluster, group in
-                for _ in 0..<5 {
-                    group.start(0)
-                    try await cluster.world.sleep(for: .seconds(2))
+                if searches {
+                    try await cluster.search(group, client: CellClient.init, crashes: false, write: { _ in }) { _ in }
                 }
+                try await cluster.world.sleep(for: .seconds(110))
             }
-            XCTAssertNil(result.failure)
+            XCTAssertEqual(result.failure?.kind, .needlessStop)
+            XCTAssert(result.failure?.message.contains("W0 stopped itself (nobody calls)") == true)
         }
+    }
+
+    func testAFailedSyncDoesNotExcuseTheNextLife() {
+        let result = run(syncFailure: 1) { node in
+            guard node.files.list().isEmpty else { return node.stop("a log exists") }
+            node.files.append([1], to: "log")
+            try await node.files.sync("log")
+        } scenario: { cluster, group in
+            group.start(0)
+            try await cluster.world.sleep(for: .seconds(1))
+        }
+        XCTAssertEqual(result.failure?.kind, .recoveryFailed)
     }
 
     func testOnlyTheFaultsThatATestAsksForChangeWhatAFailedSyncLeaves() {

@@ -62,7 +62,8 @@ public final class Node: Sendable {
 
     /// Stops the server's process, as a real server does when it cannot sync its log. It is for protocols of your own.
     ///
-    /// The call returns, but the node has crashed: nothing that it does afterwards has an effect.
+    /// The call returns, but the node has crashed: nothing that it does afterwards has an effect. The test fails
+    /// unless a sync has failed since the server started.
     /// - Parameter reason: what reports show.
     public func stop(_ reason: String) {
         platform.stop(because: reason)

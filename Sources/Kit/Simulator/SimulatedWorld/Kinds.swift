@@ -41,6 +41,8 @@ extension LabFailure.Kind {
     public static let runThrew = Self(rawValue: "runThrew")
     /// A server that was restarted refused to recover from its files.
     package static let recoveryFailed: Self = Self(rawValue: "recoveryFailed")
+    /// A server stopped itself although no sync had failed.
+    package static let needlessStop: Self = Self(rawValue: "needlessStop")
     /// The code used the kit incorrectly.
     public static let misuse = Self(rawValue: "misuse")
     /// The code blocked the simulator's thread in real time.

@@ -124,8 +124,8 @@ public struct LabFailure: Error, Sendable, Equatable {
         return failure
     }
 
-    /// Whether a server's `run()` gave up. Unlike a trap, that leaves a run that can be shrunk and drawn.
-    package var isOfRun: Bool { kind == .runThrew || kind == .recoveryFailed }
+    /// Whether a server gave up. Unlike a trap, that leaves a run that can be shrunk and drawn.
+    package var isOfRun: Bool { kind == .runThrew || kind == .recoveryFailed || kind == .needlessStop }
 
     /// Whether the code crashed, blocked or misused the kit. An unfinished lab does not explain such a failure.
     package var isMisbehaviour: Bool {

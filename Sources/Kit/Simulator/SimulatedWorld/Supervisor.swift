@@ -4,23 +4,14 @@ import Simulation
 
 /// Deals with the servers of a group that end by themselves, with `node.stop` or with an error from `run()`.
 package final class Supervisor: LifecycleObserver, StepObserver {
-    /// A server may rightly stop once or twice while it recovers, for example after it has converted its files.
-    private static let mostRefusals: Int = 3
-    /// A server may serve or send before it has read its files, so only staying up shows that it has recovered.
-    private static let leastUptime: Duration = .seconds(1)
-
     private let numbers: [Int]
     private unowned let world: World
     /// The servers whose current life is a restart.
     private var restarted: Set<Int> = []
-    /// When each server first served or sent in its current life, and how many losses of data it had then.
-    private var working: [Int: (since: VirtualTime, losses: Int?)] = [:]
-    /// How many times in a row each server has stopped itself while it recovered.
-    private var refusals: [Int: Int] = [:]
+    /// The servers that have served or sent in their current life, which ends a recovery.
+    private var working: Set<Int> = []
     /// How many losses of data each server had when it last recovered.
     private var survivedLosses: [Int: Int] = [:]
-    /// The servers that have stopped themselves without a failed sync. If the run stalls, that may be why.
-    private var unexplained: Set<Int> = []
     private var lastStops: [Int: VirtualTime] = [:]
 
     package init(of numbers: [Int], in world: World) {
@@ -29,7 +20,7 @@ package final class Supervisor: LifecycleObserver, StepObserver {
         for number in numbers { world.supervisors[number] = self }
     }
 
-    package func serverWillStart(_ server: Int) { working[numbers[server]] = nil }
+    package func serverWillStart(_ server: Int) { working.remove(numbers[server]) }
 
     package func serverDidStart(_ server: Int, isRestart: Bool) {
         if isRestart { restarted.insert(numbers[server]) } else { restarted.remove(numbers[server]) }
@@ -40,45 +31,23 @@ package final class Supervisor: LifecycleObserver, StepObserver {
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) { serverIsAtWork(on: numbers[server]) }
 
     func serverIsAtWork(on machine: Int) {
-        if working[machine] == nil { working[machine] = (world.now, world.files?.losses(of: machine).count) }
-    }
-
-    private func hasStayedUp(_ machine: Int) -> Bool {
-        working[machine].map { world.now - $0.since >= Self.leastUptime } ?? false
+        if working.insert(machine).inserted { survivedLosses[machine] = world.files?.losses(of: machine).count }
     }
 
     package func serverDidCrash(_ server: Int) {
-        let machine: Int = numbers[server]
-        if hasStayedUp(machine) { survivedLosses[machine] = working[machine]?.losses }
-        if working[machine] != nil { lastStops[machine] = world.now }
-        refusals[machine] = nil
+        if working.contains(numbers[server]) { lastStops[numbers[server]] = world.now }
     }
 
     package func diskWasReplaced(of server: Int) { survivedLosses[numbers[server]] = nil }
 
-    /// Stops a server at its own request. A search starts it again.
+    /// Stops a server at its own request, which only a failed sync excuses. A search starts it again.
     func stop(_ machine: Int, because reason: String) {
         world.note("stops itself: \(reason)", by: machine)
-        let isRecovering: Bool = restarted.contains(machine) && !hasStayedUp(machine)
-        let hasFailedSync: Bool = world.files?.hasFailedSync(on: machine) == true
-        let refuses: Bool = isRecovering && world.files != nil && !hasFailedSync
-        let count: Int = refuses ? refusals[machine, default: 0] + 1 : 0
-        guard count < Self.mostRefusals else {
-            return reportRefusal(
-                by: machine,
-                "it stopped itself after \(count) restarts in a row (\(reason)), "
-                    + "each time before it had served for one second")
-        }
-        // A refusal is not the crash that caused it.
-        if refuses { working[machine] = nil }
+        guard world.files?.hasFailedSync(on: machine) == true else { return reportStop(of: machine, because: reason) }
         world.setRunning(machine, false)
-        refusals[machine] = count
         guard world.searchSteps > 0 else {
             return world.hint(
                 "\(world.names[machine]) stopped itself (\(reason)). It stays down until the test starts it again.")
-        }
-        if !hasFailedSync, unexplained.insert(machine).inserted {
-            world.hint("\(world.names[machine]) stopped itself at \(world.now) although no sync had failed: \(reason)")
         }
         world.after(.milliseconds(10) + world.nemesis.drawOutage()) { [world] in world.setRunning(machine, true) }
     }
@@ -87,15 +56,32 @@ package final class Supervisor: LifecycleObserver, StepObserver {
         if error is NodeFiles.SyncError { return stop(machine, because: "run() threw the error of a failed sync") }
         // A step that sends and saves nothing would have no line to mark. This one stays out of the run's digest.
         world.simulator.trace.notifyListener(.note, subject: machine, text: "run() throws \(error)")
-        if restarted.contains(machine), working[machine] == nil, world.files != nil {
+        if isRecovering(machine) {
             return reportRefusal(by: machine, "after a restart, its run() threw \(error) before it began to serve")
         }
+        report(
+            .runThrew, on: machine, "\(world.names[machine])'s run() threw an error: \(error).",
+            question: "Does the error show a bug? If it is expected, catch it and keep the server running.")
+    }
+
+    private func isRecovering(_ machine: Int) -> Bool {
+        restarted.contains(machine) && !working.contains(machine) && world.files != nil
+    }
+
+    private func reportStop(of machine: Int, because reason: String) {
+        if isRecovering(machine) {
+            return reportRefusal(by: machine, "after a restart, it stopped itself (\(reason)) before it began to serve")
+        }
+        report(
+            .needlessStop, on: machine,
+            "\(world.names[machine]) stopped itself (\(reason)), although no sync had failed since it started.",
+            question: "Does the reason show a bug? If the test wants this server down, let the scenario crash it.")
+    }
+
+    private func report(_ kind: LabFailure.Kind, on machine: Int, _ fact: String, question: String) {
         let losses: [String] = world.files?.losses(of: machine).suffix(2) ?? []
-        let fact: String = "\(world.names[machine])'s run() threw an error: \(error)."
         world.fail(
-            LabFailure(
-                .runThrew, nodes: [machine], message: ([fact] + losses).joined(separator: " "),
-                question: "Does the error show a bug? If it is expected, call node.stop instead of throwing it."))
+            LabFailure(kind, nodes: [machine], message: ([fact] + losses).joined(separator: " "), question: question))
     }
 
     private func reportRefusal(by machine: Int, _ fact: String) {

@@ -17,7 +17,7 @@ private struct Damaged: Error {}
 
 final class FailingServerTests: XCTestCase {
     private func run(
-        seed: UInt64 = 1, syncFailure: Double = 0, faults: [FileFault] = [], judge: Judge = .strict,
+        seed: UInt64 = 1, syncFailure: Double? = 0, faults: [FileFault]? = [], judge: Judge = .strict,
         server: @escaping @Sendable (Node) async throws -> Void,
         scenario: @escaping @Sendable (CustomCluster, ReplicaGroup<Script>) async throws -> Void
     ) -> RunResult {
@@ -100,6 +100,42 @@ final class FailingServerTests: XCTestCase {
             try await cluster.world.sleep(for: .seconds(1))
         }
         XCTAssertEqual(result.failure?.kind, .recoveryFailed)
+    }
+
+    func testByDefaultFilesHaveEveryFaultAndAServerThatStopsIsRestarted() {
+        var reached: Set<String> = []
+        nonisolated(unsafe) var starts = 0
+        for seed: UInt64 in 1...5 {
+            let result = runCells(seed: seed) { cluster, _, _ in
+                cluster.world.allowFiles()
+                let group = cluster.addServers(["W0"]) { node, _, _ in
+                    Script(node: node) { node in
+                        starts += 1
+                        while true {
+                            node.files.append([1, 2, 3], to: "log")
+                            _ = node.files.read("log")
+                            try await node.files.sync("log")
+                        }
+                    }
+                }
+                try await cluster.world.sleep(for: .seconds(20))
+                XCTAssertEqual(group.runningServers, [0])
+            }
+            XCTAssertNil(result.failure)
+            reached.formUnion(result.marks.filter(\.value).keys)
+        }
+        XCTAssertEqual(reached.count, FileFault.allCases.count)
+        XCTAssertGreaterThan(starts, 25)
+    }
+
+    func testAnArgumentOfAllowFilesLeavesTheOtherDefault() {
+        func result(syncFailure: Double?, faults: [FileFault]?) -> RunResult {
+            run(syncFailure: syncFailure, faults: faults, server: { _ in }, scenario: { _, _ in })
+        }
+        XCTAssertEqual(result(syncFailure: 0.5, faults: nil).marks.count, 3)
+        XCTAssertEqual(result(syncFailure: 0, faults: nil).marks.count, 2)
+        XCTAssertEqual(result(syncFailure: nil, faults: [.eviction]).marks.count, 1)
+        XCTAssertEqual(result(syncFailure: 0, faults: [.eviction]).failure?.kind, .testError)
     }
 
     func testOnlyTheFaultsThatATestAsksForChangeWhatAFailedSyncLeaves() {

@@ -36,7 +36,7 @@ final class NodeFilesTests: XCTestCase {
         let found = Found()
         for seed in 1...seeds {
             let result = runCells(seed: seed) { cluster, _, _ in
-                cluster.world.allowFiles()
+                cluster.world.allowFiles(syncFailure: 0, faults: [])
                 let writers = cluster.addServers(["W0"]) { node, _, _ in Writer(node: node) }
                 try await stop(cluster.world, writers)
                 writers.start(0)

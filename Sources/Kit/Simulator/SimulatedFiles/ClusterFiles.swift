@@ -11,6 +11,7 @@ final class ClusterFiles: FileSimulation {
 
     /// Nil unless a search is crashing servers.
     private(set) var aim: CrashAim?
+    let isSyncFailureChosen: Bool
     private let faults: [FileFault]
     private unowned let world: World
     private var directories: [Int: CachedDirectory] = [:]
@@ -28,7 +29,8 @@ final class ClusterFiles: FileSimulation {
     /// The latest random choice between a kill and a power loss. Machines that stop together share it.
     private var lastStop: (time: VirtualTime, cutsPower: Bool)?
 
-    init(in world: World, syncFailure: Double, faults: [FileFault]) {
+    init(in world: World, syncFailure: Double, isSyncFailureChosen: Bool, faults: [FileFault]) {
+        self.isSyncFailureChosen = isSyncFailureChosen
         self.faults = faults
         self.world = world
         self.syncFailure = syncFailure
@@ -162,7 +164,7 @@ final class ClusterFiles: FileSimulation {
 }
 
 extension FileFault {
-    /// The mark that shows how often a test got the fault that it asked for.
+    /// The mark that shows how often a test got the fault.
     fileprivate var situation: String {
         switch self {
         case .eviction: "the bytes of a failed sync vanish"

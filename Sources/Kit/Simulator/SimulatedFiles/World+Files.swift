@@ -1,6 +1,6 @@
 import SimulatedWorld
 
-/// Something that real file systems do, and that the simulated one does only if a test asks for it.
+/// Something that real file systems do. The simulated one does all of these, unless a test lists fewer.
 public enum FileFault: Sendable, CaseIterable {
     /// The bytes of a failed sync can vanish at any time, without a power loss.
     case eviction
@@ -12,18 +12,20 @@ public enum FileFault: Sendable, CaseIterable {
 
 extension World {
     /// Lets the nodes use `node.files`. Call it before any server starts.
-    /// - Parameter syncFailure: the probability that the sync of a file fails.
-    public func allowFiles(syncFailure: Double = 0) { allowFiles(syncFailure: syncFailure, faults: []) }
-
-    /// The same, with faults that the files otherwise do not have.
-    public func allowFiles(syncFailure: Double = 0, faults: [FileFault]) {
-        guard accepts((0...1).contains(syncFailure), "\(syncFailure) is not a probability from 0 to 1."),
+    /// - Parameters:
+    ///   - syncFailure: the probability that the sync of a file fails. If you omit it, one sync in a hundred fails, and
+    ///     a server that stops itself for that reason is restarted in any scenario.
+    ///   - faults: the other faults of the files. If you omit them, the files have all that can occur.
+    public func allowFiles(syncFailure: Double? = nil, faults: [FileFault]? = nil) {
+        let chance: Double = syncFailure ?? 0.01
+        let faults: [FileFault] = faults ?? FileFault.allCases.filter { chance > 0 || $0 != .eviction }
+        guard accepts((0...1).contains(chance), "\(chance) is not a probability from 0 to 1."),
             accepts(
-                syncFailure > 0 || !faults.contains(.eviction),
+                chance > 0 || !faults.contains(.eviction),
                 ".eviction affects only failed syncs. Pass a syncFailure above 0."),
             accepts(files == nil, "call it only once.")
         else { return }
-        files = ClusterFiles(in: self, syncFailure: syncFailure, faults: faults)
+        files = ClusterFiles(in: self, syncFailure: chance, isSyncFailureChosen: syncFailure != nil, faults: faults)
     }
 }
 

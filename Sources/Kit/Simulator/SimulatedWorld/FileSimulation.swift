@@ -11,6 +11,8 @@ package protocol FileSimulation: AnyObject {
     func losses(of machine: Int) -> [String]
     /// Whether a sync has failed since the machine's server started.
     func hasFailedSync(on machine: Int) -> Bool
+    /// Whether the test has said how often syncs fail, and so is prepared for a server that stops.
+    var isSyncFailureChosen: Bool { get }
     func diskWasReplaced(on machine: Int)
     /// An adversary that may crash servers is about to make its moves.
     func searchWillBegin()

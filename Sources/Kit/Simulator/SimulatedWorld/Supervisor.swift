@@ -40,16 +40,20 @@ package final class Supervisor: LifecycleObserver, StepObserver {
 
     package func diskWasReplaced(of server: Int) { survivedLosses[numbers[server]] = nil }
 
-    /// Stops a server at its own request, which only a failed sync excuses. A search starts it again.
+    /// Stops a server at its own request, which only a failed sync excuses.
     func stop(_ machine: Int, because reason: String) {
         world.note("stops itself: \(reason)", by: machine)
         guard world.files?.hasFailedSync(on: machine) == true else { return reportStop(of: machine, because: reason) }
         world.setRunning(machine, false)
-        guard world.searchSteps > 0 else {
-            return world.hint(
+        if world.searchSteps > 0 {
+            world.after(.milliseconds(10) + world.nemesis.drawOutage()) { [world] in world.setRunning(machine, true) }
+        } else if world.files?.isSyncFailureChosen == true {
+            world.hint(
                 "\(world.names[machine]) stopped itself (\(reason)). It stays down until the test starts it again.")
+        } else {
+            // After an outage, the restart could undo a crash that the scenario has caused meanwhile.
+            world.after(.zero) { [world] in world.setRunning(machine, true) }
         }
-        world.after(.milliseconds(10) + world.nemesis.drawOutage()) { [world] in world.setRunning(machine, true) }
     }
 
     func runDidThrow(_ error: any Error, on machine: Int) {

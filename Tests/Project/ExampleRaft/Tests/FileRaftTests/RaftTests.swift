@@ -29,7 +29,7 @@ final class RaftTests: LabTestCase {
     func testSearch() {
         simulate { cluster in
             let world = cluster.world
-            world.allowFiles(syncFailure: 0.005, faults: [.eviction, .garbage, .slowSync])
+            world.allowFiles(syncFailure: 0.005)
             let names = (0..<[3, 3, 3, 5][world.random(below: 4)]).map { "S\($0)" }
             let servers = cluster.addServers(names, make: Server.init)
             addInvariants(of: servers, to: cluster)

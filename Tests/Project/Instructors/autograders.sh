@@ -18,7 +18,7 @@ read -r points _ < <(worth Lab2A)
 cp -R Sources/Kit/Grading/Examples "$work/examples"
 find "$work/examples" -type f -exec sed -i -E "s#\bLab2\b#Lab2A#; s#\"--solution\"#\"--seeds\", \"1\", \"--home\", \"@HOME@\", &#; s# --solution # --home @HOME@&#
     s#(/opt/quorum|/autograder/quorum|\{KIT\})/\.build/debug/labs#@LABS@#; s#/autograder/quorum/exam#@WORK@/exam#
-    s#/opt/quorum|/autograder/quorum#@KIT@#; s#/(autograder|grade)/#@WORK@/\1/#g; s#/tmp/quorum-grade#@HOME@#
+    s#/opt/quorum|/autograder/quorum#@KIT@#; s#--kit \. #--kit @KIT@ #; s#/(autograder|grade)/#@WORK@/\1/#g; s#/tmp/quorum-grade#@HOME@#
     s#@LABS@#$labs#; s#@KIT@#$kit#; s#@WORK@#$work#g; s#@HOME@#${GRADE_HOME:-$kit/.build/grade}#" {} +
 echo 42 >"$work/exam.seeds"
 mkdir -p "$work"/{correct,refused,broken}/Labs/Lab2Raft

@@ -143,7 +143,7 @@ final class ChangeWorkload<
         guard !adversary.isOver, !message.isReply, busy.contains(where: { $0.machineNumber == message.sender }),
             dice.chance(message.receiver == cluster.storeMachine ? lateness / 4 : lateness)
         else { return }
-        lateRequests.append(message)
+        lateRequests.append(message.kept())
         loss = world.messages.drop(.requests(from: [message.sender], to: [message.receiver]))
     }
 

@@ -1,6 +1,7 @@
-import LabRPC
 import Simulation
 import XCTest
+
+@testable import LabRPC
 
 /// Calls, requests and bytes, counted as MIT's labrpc counts.
 final class TrafficTests: XCTestCase {
@@ -48,29 +49,95 @@ final class TrafficTests: XCTestCase {
     }
 
     func testOnlyCallsThatWaitOrBeginTogetherAreAStorm() throws {
-        let large = [UInt8](repeating: 0, count: 10_000_000)
-        func send(_ count: Int, _ arguments: [UInt8] = [], isWaiting: Bool, pausesAfter: Int = .max) throws {
+        func send(_ count: Int, isWaiting: Bool, pausesAfter: Int = .max) throws {
             try Fixture.run { fixture in
                 fixture.network.backlog = Backlog(in: fixture.simulator)
                 for number in 1...count {
                     let call = fixture.network.callFromElsewhere(
-                        fixture.client, to: 1, method: Ask.self, arguments: arguments, timeout: nil
+                        fixture.client, to: 1, method: Ask.self, arguments: [], timeout: nil
                     ) { _ in }
                     if !isWaiting { call?.cancel() }
                     if number == pausesAfter { try await fixture.sleep(for: .milliseconds(100)) }
                 }
             }
         }
-        func assertStops(_ text: String, _ body: () throws -> Void) {
-            XCTAssertThrowsError(try body()) {
-                XCTAssert(($0 as? SimulationFailure)?.message.contains(text) == true, "\($0)")
-            }
-        }
-        try send(51, large, isWaiting: false)
         try send(50_001, isWaiting: false, pausesAfter: 1)
-        assertStops("over 500 MB") { try send(51, large, isWaiting: true) }
         assertStops("over 50000 calls were waiting") { try send(50_001, isWaiting: true) }
         assertStops("over 50000 calls had begun") { try send(50_001, isWaiting: false) }
+    }
+
+    private static let large = [UInt8](repeating: 0, count: 10_000_000)
+
+    private func assertStops(_ text: String, line: UInt = #line, _ body: () throws -> Void) {
+        XCTAssertThrowsError(try body(), line: line) {
+            XCTAssert(($0 as? SimulationFailure)?.message.contains(text) == true, "\($0)", line: line)
+        }
+    }
+
+    func testRequestsCountUntilTheyArriveEvenIfNobodyWaits() throws {
+        func send(_ count: Int) throws {
+            try Fixture.run { fixture in
+                fixture.network.backlog = Backlog(in: fixture.simulator)
+                fixture.boot(1, Server { _ in [] })
+                for _ in 1...count { _ = await fixture.call(1, Self.large, timeout: .microseconds(1)) }
+            }
+        }
+        try send(10)
+        assertStops("whose request had 10000000 bytes") { try send(11) }
+    }
+
+    func testRepliesCount() throws {
+        func ask(_ count: Int) throws {
+            try Fixture.run { fixture in
+                fixture.network.backlog = Backlog(in: fixture.simulator)
+                fixture.boot(1, Server { _ in Self.large })
+                _ = await fixture.calls(count, to: 1)
+            }
+        }
+        try ask(9)
+        assertStops("whose reply had 10000000 bytes") { try ask(11) }
+    }
+
+    func testMessagesThatHaveEndedCountOnlyIfTheTestKeepsThem() throws {
+        final class Archive: MessageInterceptor {
+            var messages: [Message] = []
+            func fate(of message: Message) -> MessageFate { .delivered }
+            func messageDidArrive(_ message: Message) { if !message.isReply { messages.append(message.kept()) } }
+        }
+        func send(to server: Int, isKept: Bool) throws {
+            try Fixture.run { fixture in
+                fixture.network.backlog = Backlog(in: fixture.simulator)
+                if isKept { fixture.network.interceptor = Archive() }
+                fixture.boot(1)
+                for _ in 1...11 { _ = await fixture.call(server, Self.large) }
+            }
+        }
+        try send(to: 1, isKept: false)
+        try send(to: 2, isKept: false)
+        assertStops("over 100 MB") { try send(to: 1, isKept: true) }
+    }
+
+    func testAPendingTimeoutDoesNotKeepItsCallInMemory() throws {
+        try Fixture.run { fixture in
+            fixture.boot(1)
+            weak var call: Call?
+            call =
+                fixture.network.callFromElsewhere(
+                    fixture.client, to: 1, method: Ask.self, arguments: [], timeout: .seconds(60)
+                ) { _ in }?.call
+            XCTAssertNotNil(call)
+            // These calls displace the first from the trace.
+            for _ in 0..<600 { _ = await fixture.call(1) }
+            XCTAssertNil(call)
+        }
+    }
+
+    func testTheTraceKeepsFewLargeMessages() throws {
+        let trace = try Fixture.run { fixture in
+            fixture.boot(1)
+            for _ in 0..<10 { _ = await fixture.call(1, Self.large) }
+        }.simulator.trace
+        XCTAssertEqual(trace.events.count, 6)
     }
 
     /// Nobody receives a reply that comes after the time-out.

@@ -17,6 +17,18 @@ final class TraceTests: XCTestCase {
         }
     }
 
+    func testKeepsFewerEventsIfTheyAreLarge() {
+        let trace = Trace(capacity: 8)
+        trace.firstEvents = []
+        let text = String(repeating: "x", count: 20_000_000)
+        for number in 0..<10 { trace.record(.note, subject: number, text: text) }
+        XCTAssertEqual(trace.events.map(\.subject), [7, 8, 9])
+        XCTAssertEqual(trace.firstEvents?.map(\.subject), [0, 1])
+        for number in 10..<20 { trace.record(.note, subject: number, text: "small") }
+        XCTAssertEqual(trace.events.map(\.subject), Array(12..<20))
+        XCTAssertEqual(trace.firstEvents?.count, 2)
+    }
+
     func testZeroCapacityKeepsDigestButNoEvents() {
         let trace = trace(capacity: 0, notes: 5)
         XCTAssertTrue(trace.events.isEmpty)

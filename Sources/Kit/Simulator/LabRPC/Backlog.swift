@@ -1,9 +1,11 @@
 import Simulation
 
-/// Counts the calls that are recent or have not ended, and stops a storm of messages before it uses up time or memory.
+/// Counts the calls that are recent or have not ended, and the bytes of the messages that are under way. It stops a
+/// storm of messages before that uses up time or memory.
 package final class Backlog {
     package static let mostCalls: Int = 50_000
-    package static let mostMegabytes: Int = 500
+    /// The sender and the receiver can hold a message too, so a run needs several times as much memory.
+    package static let mostMegabytes: Int = 100
     private static let window: Duration = .milliseconds(100)
 
     private unowned let simulator: Simulator
@@ -18,31 +20,34 @@ package final class Backlog {
     func add(_ call: Call) {
         call.backlog = self
         calls += 1
-        bytes += call.arguments.count
         if simulator.now >= endOfWindow { (callsInWindow, endOfWindow) = (0, simulator.now + Self.window) }
         callsInWindow += 1
-        if max(calls, callsInWindow) > Self.mostCalls || bytes > Self.mostMegabytes * 1_000_000 { stop(at: call) }
+        if calls > Self.mostCalls {
+            stop("over \(Self.mostCalls) calls were waiting for a reply", at: call)
+        } else if callsInWindow > Self.mostCalls {
+            stop("over \(Self.mostCalls) calls had begun within 100 ms", at: call)
+        }
     }
 
-    func remove(_ call: Call) {
-        calls -= 1
-        bytes -= call.arguments.count
+    func removeCall() { calls -= 1 }
+
+    /// Counts a copy of a call's request, or a reply to it.
+    func add(bytes count: Int, of call: Call, isReply: Bool) {
+        bytes += count
+        guard bytes > Self.mostMegabytes * 1_000_000 else { return }
+        stop(
+            "over \(Self.mostMegabytes) MB of requests and replies were under way", at: call,
+            size: ", whose \(isReply ? "reply" : "request") had \(count) bytes")
     }
+
+    func remove(bytes count: Int) { bytes -= count }
 
     @_optimize(none)
-    private func stop(at call: Call) {
-        let excess: String =
-            if calls > Self.mostCalls {
-                "over \(Self.mostCalls) calls were waiting for a reply"
-            } else if callsInWindow > Self.mostCalls {
-                "over \(Self.mostCalls) calls had begun within 100 ms"
-            } else {
-                "\(calls) calls with over \(Self.mostMegabytes) MB of arguments were waiting for a reply"
-            }
+    private func stop(_ excess: String, at call: Call, size: String = "") {
         let message: String = """
-            \(excess) at \(simulator.now), so the run was stopped. The last one was \
-            \(call.caller.name)'s \(call.method.name). Check for messages that multiply, such as a reply that causes \
-            several new requests.
+            \(excess) at \(simulator.now), so the run was stopped. The last call was \
+            \(call.caller.name)'s \(call.method.name)\(size). Check for messages that multiply, such as a reply that \
+            causes several new requests.
             """
         simulator.stop(
             with: SimulationFailure(

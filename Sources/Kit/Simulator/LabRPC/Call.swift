@@ -29,9 +29,7 @@ extension Network {
             return await withUnsafeContinuation { continuation in
                 guard call.begin(continuation) else { return }
                 Delivery.send(call, over: self)
-                if let timeout {
-                    simulator.schedule(call, at: caller.trueTime(ofLocal: caller.localTime + timeout))
-                }
+                if let timeout { call.end(after: timeout, in: simulator) }
             }
         } onCancel: {
             if caller.isOnRunThread() { call.end(nil) }
@@ -57,14 +55,14 @@ extension Network {
             start: simulator.now, isActorWaiting: false)
         call.begin(didEnd)
         Delivery.send(call, over: self)
-        if let timeout { simulator.schedule(call, at: caller.trueTime(ofLocal: caller.localTime + timeout)) }
+        if let timeout { call.end(after: timeout, in: simulator) }
         return CallElsewhere(call: call)
     }
 }
 
 /// The caller's side of a call: a task that waits for the reply, the time-out, its cancellation or its machine's
 /// crash, whichever comes first.
-final class Call: BoundToMachine, Event, @unchecked Sendable {
+final class Call: BoundToMachine, @unchecked Sendable {
     let caller: Machine
     let server: Int
     let method: any Method.Type
@@ -84,6 +82,7 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
     private var continuation: UnsafeContinuation<[UInt8]?, Never>?
     /// The completion handler that replaces the continuation if the caller runs in a separate process.
     private var didEnd: (([UInt8]?) -> Void)?
+    private var timeout: Timeout?
     private(set) var isOver = false
 
     init(
@@ -98,8 +97,6 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
         self.arguments = arguments
         self.isActorWaiting = isActorWaiting
     }
-
-    var machine: Machine? { caller }
 
     /// - Returns: false if the call was already cancelled, or its machine has crashed.
     func begin(_ continuation: UnsafeContinuation<[UInt8]?, Never>) -> Bool {
@@ -117,10 +114,16 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
         self.didEnd = didEnd
     }
 
+    /// Ends the call after a time on its caller's clock, unless it is over by then.
+    func end(after duration: Duration, in simulator: Simulator) {
+        let timeout = Timeout(machine: caller)
+        if !isOver { (timeout.call, self.timeout) = (self, timeout) }
+        simulator.schedule(timeout, at: caller.trueTime(ofLocal: caller.localTime + duration))
+    }
+
     /// Completes the call. Only the first completion has an effect.
     func end(_ reply: [UInt8]?) {
-        isOver = true
-        backlog.take()?.remove(self)
+        markAsOver()
         if let didEnd {
             self.didEnd = nil
             caller.release(self)
@@ -135,9 +138,14 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
     /// Ends the call without invoking its completion handler.
     func cancel() {
         didEnd = nil
-        isOver = true
-        backlog.take()?.remove(self)
+        markAsOver()
         caller.release(self)
+    }
+
+    private func markAsOver() {
+        isOver = true
+        backlog.take()?.removeCall()
+        timeout.take()?.call = nil
     }
 
     /// One more copy of the request is about to leave.
@@ -152,10 +160,18 @@ final class Call: BoundToMachine, Event, @unchecked Sendable {
         if copiesUnderWay == 0 { end(nil) }
     }
 
-    /// The call's time-out.
-    func happen() { end(nil) }
-
     override func machineDidCrash() { end(nil) }
+}
+
+/// A call's time-out. It stays scheduled after the call has ended, and must not keep the arguments in memory then.
+final class Timeout: Event {
+    let machine: Machine?
+    /// Nil once the call is over.
+    fileprivate(set) var call: Call?
+
+    init(machine: Machine) { self.machine = machine }
+
+    func happen() { call?.end(nil) }
 }
 
 /// A call made by code in a separate process.

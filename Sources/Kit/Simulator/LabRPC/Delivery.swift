@@ -40,11 +40,29 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     private var firstStep = 0
     /// This delivery's index in `HandledRequests`.
     fileprivate var handlingIndex = 0
+    /// The bytes of the request and the reply that the network's backlog counts.
+    private var countedBytes: Int = 0
+    /// Whether the test keeps the message after its delivery.
+    var isKept: Bool = false
 
     private init(call: Call, network: Network, isLost: Bool = false) {
         self.call = call
         self.network = network
         stage = isLost ? .doomedRequest : .request
+        count(call.arguments, isReply: false)
+    }
+
+    private func count(_ message: [UInt8], isReply: Bool) {
+        countedBytes += message.count
+        network.backlog?.add(bytes: message.count, of: call, isReply: isReply)
+    }
+
+    /// A message counts until here, even if its caller has stopped waiting.
+    private func end() {
+        stage = .over
+        guard !isKept else { return }
+        network.backlog?.remove(bytes: countedBytes)
+        countedBytes = 0
     }
 
     private var from: Int { call.caller.number }
@@ -87,7 +105,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
             network.conditions.requestLoss, about: ChoiceTopic("loses request", from, to))
         let first = Delivery(call: call, network: network, isLost: isLost)
         first.requestLeaves()
-        first.record(.requestSent, by: call.caller.number, fingerprint: fingerprint(call.arguments))
+        first.recordSending(.requestSent, of: call.arguments, by: from)
         let topic = ChoiceTopic("repeats request", from, to)
         guard network.choices.chance(network.conditions.duplication, about: topic) else { return }
         call.willBeRepeated()
@@ -173,7 +191,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     func close() {
         guard stage == .handling else { return }
         network.handled.remove(self)
-        stage = .over
+        end()
         call.copiesUnanswered -= 1
         call.copyFailed()
     }
@@ -191,7 +209,8 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         let isEarlier = network.conditions.losesEarlierReplies && call.copiesUnanswered > 0
         travelToCaller(isSilent: reply == nil || isEarlier)
         guard let reply else { return }
-        record(.replySent, by: to, fingerprint: Self.fingerprint(reply))
+        count(reply, isReply: true)
+        recordSending(.replySent, of: reply, by: to)
         network.messageDidLeave(
             to, LeavingMessage(call.method, arguments: call.arguments, handledSince: firstStep))
     }
@@ -227,7 +246,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     private func replyArrives() {
         let network = network
         guard canReplyArrive, let reply else { return fail(.replyLost) }
-        stage = .over
+        end()
         if !call.isOver {
             network.kitObserver?.replyDidArrive(at: from, from: to, reply, stamp: kitStamp, asked: call.start)
             network.observer?.replyDidArrive(at: from, from: to, reply, stamp: stamp, asked: call.start)
@@ -247,7 +266,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
     }
 
     private func fail(_ kind: TraceKind) {
-        stage = .over
+        end()
         record(kind, by: from)
         call.copyFailed()
     }
@@ -302,10 +321,11 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
             kind, subject: machine, object: machine == to ? from : to, fingerprint: fingerprint, detail: self)
     }
 
-    private static func fingerprint(_ bytes: [UInt8]) -> UInt64 {
+    private func recordSending(_ kind: TraceKind, of message: [UInt8], by machine: Int) {
         var digest = Digest()
-        digest.mix(bytes)
-        return digest.value
+        digest.mix(message)
+        network.simulator.trace.count(bytes: message.count)
+        record(kind, by: machine, fingerprint: digest.value)
     }
 
     func describe(_ kind: TraceKind) -> String {

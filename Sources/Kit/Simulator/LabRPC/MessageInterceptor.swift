@@ -64,6 +64,13 @@ public final class Message: @unchecked Sendable {
     /// Drops the message, if it is held.
     public func lose() { delivery.endHold(isLost: true) }
 
+    /// Returns the message for a test to store. Call this before the message's delivery ends. The message then counts
+    /// as under way for the rest of the run, because it stays in memory.
+    package func kept() -> Message {
+        delivery.isKept = true
+        return self
+    }
+
     /// Delivers another copy of the request now.
     package func repeatRequest() { delivery.repeatRequest() }
 
@@ -76,7 +83,7 @@ extension Event {
     package var arrivingMessage: Message? { (self as? Delivery)?.arriving }
 
     /// For the timeout of a call, whether the caller still waits; nil for any other event.
-    package var isCallPending: Bool? { (self as? Call).map { !$0.isOver } }
+    package var isCallPending: Bool? { (self as? Timeout).map { $0.call != nil } }
 }
 
 extension TraceEvent {

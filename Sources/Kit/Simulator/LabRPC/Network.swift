@@ -56,7 +56,7 @@ public final class Network: @unchecked Sendable {
     /// Decides about messages as they arrive. Set it to nil after the run.
     package var gate: (any ArrivalGate)?
 
-    /// Nil if there is no limit on calls.
+    /// Nil if there is no limit on calls and bytes.
     package var backlog: Backlog?
 
     /// Nil unless the test's arguments are checked.

@@ -20,5 +20,7 @@ extension World {
     /// A longer run is not repeated for a comparison.
     package static let mostComparedSteps: Int = 10_000
 
-    package var keepsProgramOutput: Bool { programOutput != nil && simulator.steps <= Self.mostComparedSteps }
+    package var keepsProgramOutput: Bool {
+        programOutput != nil && simulator.steps <= Self.mostComparedSteps && simulator.trace.isSmall
+    }
 }

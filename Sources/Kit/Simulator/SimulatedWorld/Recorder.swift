@@ -45,7 +45,11 @@ public final class Recorder: TraceListener, @unchecked Sendable {
     package var didChange: ((_ machine: Int, [(name: String, value: RecordValue)]) -> Void)?
     /// Receives every event of the trace.
     package var didRecord: ((TraceEvent) -> Void)?
-    private var descriptions: [[UInt8]: String] = [:]
+    /// By the digest of a message, which may be too large to keep.
+    private var descriptions: [Digest: String] = [:]
+    /// Unlike messages, log lines are recorded in full, and one step can write any number of them.
+    private static let megabytesOfNotes: Int = 20
+    private var roomForNotes: Int = megabytesOfNotes * 1_000_000
     /// All messages, in the order in which they were sent.
     package private(set) var sent: [SentMessage] = []
     /// The most recent replies, all of which arrived at the same instant.
@@ -210,14 +214,24 @@ public final class Recorder: TraceListener, @unchecked Sendable {
         case TraceKind.conditionsChanged.code:
             let about = [event.subject, event.object].compactMap { $0 }.map { names[$0] }.joined(separator: " to ")
             networkDidChange(about, event.text ?? "")
+        case TraceKind.note.code: note(event.text ?? "", on: machine)
         default:
             let kind = RecordKind(event.kind)
-            // For notes and applied entries, the line's kind serves as the verb.
+            // For applied entries, the line's kind serves as the verb.
             let words = [kind == .test ? "\(event.kind.verb)" : nil, event.text, event.detail?.describe(event.kind)]
             stepLine(kind, on: machine) {
                 $0.append("text", .text(words.compactMap(\.self).joined(separator: " ")))
             }
         }
+    }
+
+    private func note(_ text: String, on machine: String) {
+        guard roomForNotes >= 0 else { return }
+        // The line's other fields take about 60 bytes.
+        roomForNotes -= text.utf8.count + 60
+        let shown: String =
+            roomForNotes >= 0 ? text : "(the log exceeds \(Self.megabytesOfNotes) MB, so the record omits the rest)"
+        stepLine(.note, on: machine) { $0.append("text", .text(shown)) }
     }
 
     private func networkDidChange(_ about: String, _ text: String) {
@@ -331,8 +345,10 @@ public final class Recorder: TraceListener, @unchecked Sendable {
 
     /// A message's cached description. Describing is slow, so new messages get nil once the cache is full.
     private func description(of message: Message) -> String? {
-        let key =
-            Array(name(of: message.method).utf8) + [message.isReply ? 1 : 0] + (message.reply ?? message.arguments)
+        var key = Digest()
+        key.mix(name(of: message.method))
+        key.mix(message.isReply ? 1 : 0)
+        key.mix(message.reply ?? message.arguments)
         if descriptions[key] == nil, descriptions.count < 20_000 {
             descriptions[key] =
                 message.reply.map(message.method.describe(reply:))
@@ -347,7 +363,6 @@ extension RecordKind {
     fileprivate init(_ kind: TraceKind) {
         self =
             switch kind.code {
-            case TraceKind.note.code: .note
             case TraceKind.applied.code: .apply
             case TraceKind.disk.code: .disk
             case TraceKind.powerLoss.code: .power

@@ -74,15 +74,25 @@ public final class Trace {
     package var firstEvents: [TraceEvent]?
     private static let mostFirstEvents: Int = 30_000
 
+    /// The bytes of all messages and texts so far. Events keep those in memory, so their number alone is no bound.
+    private var bytes: Int = 0
+    /// The first events span at most this many bytes, and so do the latest.
+    private static let mostBytes: Int = 50_000_000
+    /// Whether the run has produced so little that all of it can be kept.
+    package var isSmall: Bool { bytes <= Self.mostBytes }
+
     /// The run's clock.
     var now = VirtualTime.zero
     /// Set when the run ends, so that its cleanup is not traced.
     package internal(set) var isClosed = false
 
     private let capacity: Int
-    private var ring: [TraceEvent] = []
+    /// Event number `n` is at `n % capacity`, with the value that `bytes` had then.
+    private var ring: [(event: TraceEvent?, bytes: Int)] = []
+    /// The number of the oldest stored event.
+    private var oldest: Int = 0
 
-    /// - Parameter capacity: how many events are kept in full.
+    /// - Parameter capacity: how many events are kept in full. Fewer are kept if they are large.
     init(capacity: Int) {
         self.capacity = capacity
     }
@@ -100,6 +110,7 @@ public final class Trace {
         detail: (any TraceDetail)? = nil
     ) {
         guard !isClosed else { return }
+        if let text { count(bytes: text.utf8.count) }
         if kind.isKept, end.map({ now <= $0 }) ?? true {
             keep(
                 TraceEvent(time: now, kind: kind, subject: subject, object: object, text: text, detail: detail))
@@ -121,14 +132,19 @@ public final class Trace {
             TraceEvent(time: now, kind: kind, subject: subject, object: object, text: text, detail: detail))
     }
 
+    /// Counts memory that the details of events refer to.
+    package func count(bytes: Int) { self.bytes += bytes }
+
     private func keep(_ event: TraceEvent) {
-        if count < Self.mostFirstEvents { firstEvents?.append(event) }
-        if ring.count < capacity {
-            ring.append(event)
-        } else if capacity > 0 {
-            ring[count % capacity] = event
+        defer { count += 1 }
+        if count < Self.mostFirstEvents, isSmall { firstEvents?.append(event) }
+        guard capacity > 0 else { return }
+        if ring.count < capacity { ring.append((event, bytes)) } else { ring[count % capacity] = (event, bytes) }
+        oldest = max(oldest, count + 1 - capacity)
+        while !isSmall, bytes - ring[oldest % capacity].bytes > Self.mostBytes {
+            ring[oldest % capacity].event = nil
+            oldest += 1
         }
-        count += 1
     }
 
     /// Adds one step of a machine to the digest.
@@ -139,8 +155,6 @@ public final class Trace {
 
     /// The stored events, oldest first.
     public var events: [TraceEvent] {
-        guard count > capacity, capacity > 0 else { return ring }
-        let oldest = count % capacity
-        return Array(ring[oldest...] + ring[..<oldest])
+        capacity > 0 ? (oldest..<count).compactMap { ring[$0 % capacity].event } : []
     }
 }

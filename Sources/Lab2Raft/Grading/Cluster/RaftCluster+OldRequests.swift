@@ -59,6 +59,6 @@ private final class RequestArchive: MessageWatcher {
 
     func messageDidArrive(_ message: Message) {
         guard !message.isReply, numbers.insert(message.number).inserted else { return }
-        requests[message.receiver, default: [:]][kind(message), default: []].append(message)
+        requests[message.receiver, default: [:]][kind(message), default: []].append(message.kept())
     }
 }

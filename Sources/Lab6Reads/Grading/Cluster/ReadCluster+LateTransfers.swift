@@ -68,7 +68,8 @@ private final class RequestLog: MessageWatcher {
     }
 
     func messageDidLeave(_ message: Message) {
-        if !message.isReply, message.sender == sender, message.receiver == receiver { requests.append(message) }
+        guard !message.isReply, message.sender == sender, message.receiver == receiver else { return }
+        requests.append(message.kept())
     }
 
     func messageDidArrive(_ message: Message) {}

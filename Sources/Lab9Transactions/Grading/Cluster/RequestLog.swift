@@ -10,7 +10,7 @@ final class RequestLog: MessageWatcher {
 
     func messageDidLeave(_ message: Message) {
         guard machine == nil || message.sender == machine, !message.isReply else { return }
-        requests.append(message)
+        requests.append(message.kept())
         didSend()
     }
 

@@ -22,7 +22,8 @@ extension Rubric {
                 "Kit.6",
                 """
                 Messages and timers do not multiply: a run takes at most a million steps, at most 50,000 calls begin \
-                within 100 ms, and at most 50,000 calls with 500 MB of arguments wait for a reply at once.
+                within 100 ms, at most 50,000 wait for a reply at once, and at most 100 MB of requests and replies \
+                are under way or kept by the test.
                 """,
                 kinds: [kind(.tooManySteps)], isGeneral: true),
         ])

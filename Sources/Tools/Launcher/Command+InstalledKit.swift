@@ -17,7 +17,7 @@ extension Command {
         guard followsCourse, !isNamed, isHere || name == "init" else { return }
         guard !search.isInSubmission else {
             throw CommandError(
-                "the \(Course.fileName) in this folder is a part of the submission. Change to the folder of your own, "
+                "the \(Course.fileName) in this folder may be a student's. Change to the folder of your own, "
                     + "or name it with \(Course.variable)=FILE.", status: 2)
         }
         setenv(Course.variable, Course.fileName, 1)

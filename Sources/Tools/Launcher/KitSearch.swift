@@ -70,8 +70,16 @@ struct KitSearch {
         return copy
     }
 
-    /// Whether the current folder is a part of a submission, so that a student may have written its files.
-    var isInSubmission: Bool { submissions.contains { Self.contains(Self.resolved($0), Self.resolved(".")) } }
+    /// Whether the current folder is a part of a submission or the repository around one, so that a student may have
+    /// written its files.
+    var isInSubmission: Bool {
+        let here: String = Self.resolved(".")
+        let isRepository: Bool = FileManager.default.fileExists(atPath: "Package.swift")
+        return submissions.contains {
+            Self.contains(Self.resolved($0), here) || Self.contains("\(here)/Labs", Self.resolved($0))
+                || isRepository && Self.overlaps($0, here)
+        }
+    }
 
     private static func overlaps(_ submission: String, _ kit: String) -> Bool {
         // A class's entries may be links, and a student's repository may link to work that is outside it.

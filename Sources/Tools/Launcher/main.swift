@@ -16,7 +16,13 @@ exit {
         let isGrading: Bool = ["grade", "checkoff"].contains(command.name)
         let search = KitSearch(option: option, submissions: isGrading ? submissions(arguments) : [])
         let kit: String = try search.kit()
-        if isGrading, option == nil, !KitSearch.isOwn(kit) { note("grading with the kit in \(kit)") }
+        if isGrading, option == nil, !KitSearch.isOwn(kit) {
+            // Without a submission, nothing shows whether this kit is a student's.
+            guard !search.submissions.isEmpty else {
+                throw CommandError("pass either --solution DIR or --class DIR.", status: 2)
+            }
+            note("grading with the kit in \(kit)")
+        }
         if KitSearch.prefix != nil, KitSearch.isOwn(kit) { try command.prepareForInstalledKit(arguments, search) }
         let buildsNothing: Bool = hasProgram && ProgramChoice.prepare(kit: kit) && command.name != "compare"
         let writable = buildsNothing ? kit : try KitSearch.writable(kit)

@@ -30,7 +30,8 @@ func explainingLiveErrors<Result>(status: Int32, _ body: () throws -> Result) th
 
 /// Prints at once, even into a file, so that the lines stay in order with those of the servers.
 func report(_ text: String) {
-    try? FileHandle.standardOutput.write(contentsOf: Data((text + "\n").utf8))
+    print(text)
+    fflush(nil)
 }
 
 /// Replaces this process with one member of a cluster.

@@ -34,6 +34,7 @@ final class UsageProcessTests: ProcessTestCase {
                 try expect(inside + [command, "Lab2A"] + subject, 2, "may be a student's copy")
             }
         }
+        try expect(inside + ["grade", "Lab2A"], 2, "pass either --solution DIR or --class DIR.")
         let trusted = ["grade", "Lab2A", "--solution", "Labs", "--dry-run", "--kit", repository]
         try expect(inside + trusted, 0, "course: there is no course file")
         try write("format = 3", to: "term.ini")

@@ -27,6 +27,13 @@ final class WritingProcessTests: ProcessTestCase {
         try shell(#""$0" check missing.edn 2>&-"#, 2)
     }
 
+    func testAReplacedFileKeepsItsModeAndAStreamKeepsItsText() throws {
+        try shell(#"touch a && chmod 640 a && "$0" replay "$1" --html a && stat -c 'mode %a' a"#, 0, "mode 640")
+        try shell(#"ln -s new link && "$0" replay "$1" --html link && test -L link && test -s new"#, 0)
+        try shell(#"echo before >log && "$0" replay "$1" --html /dev/stdout >>log && echo after >>log"#, 0)
+        for text in ["before", "</html>", "after"] { try expect(file: "log", contains: text) }
+    }
+
     func testAFileIsReplacedWholeOrNotAtAll() throws {
         try write("old", to: "run.html")
         try shell(#"trap '' XFSZ; ulimit -f 4; "$0" replay "$1" --html run.html"#, 2, "run.html can't be written")

@@ -138,7 +138,8 @@ unset LAB_COURSE
 expect 0 "course: there is no course file" labs grade Lab2A --solution ../alice --dry-run
 expect 0 "Wrote course.ini" labs init Lab3
 expect 0 "course: $(pwd -P)/course.ini" labs merge ../Grades --to Merged
-expect 2 "is a part of the submission" labs grade Lab3A --solution .
+mkdir Labs
+for submission in . Labs; do expect 2 "may be a student's" labs grade Lab3A --solution "$submission"; done
 echo earlier >submission.zip
 expect 2 "has only the skeleton" labs pack Lab3
 holds "the archive is kept" grep -qx earlier submission.zip

@@ -98,7 +98,7 @@ final class AdjustmentTests: ClassTestCase {
         try useCourse(course)
         try grade(["doejo_LATE_12_1_a.zip": "30", "roeal_13_2_a.zip": "30"])
         XCTAssertEqual(try results(), ["Doe": "30", "Roe": "30"])
-        assertSaid("late: Doe, Jo (12); its time is unknown", "Canvas did not mark LATE")
+        assertSaid("open: Lab2A of Doe, Jo (12): the course system marks", "Canvas did not mark LATE")
         try adjust("12,Lab2A,submitted,2027-02-09 08:00,shown in Canvas")
         try grade()
         XCTAssertEqual(try results(), ["Doe": "27", "Roe": "30"])

@@ -24,10 +24,10 @@ final class AttentionTests: ClassTestCase {
         try useCourse(course)
         try useRoster("Username\nalice\nbob\n")
         try grade(["lab_2_4711_alice.zip": "30", "bob/a": "30"])
-        assertSaid("note: the download does not say when 2 students submitted")
+        assertNeedsAttention("of alice; of bob: the time of the work is unknown")
         try useRoster("Username,submission_timestamp\nalice,2027-02-07\nbob,\n")
         try grade(["alice/a": "30", "bob/a": "30"])
-        assertNeedsAttention("with the kind submitted, for bob")
+        assertNeedsAttention("open: Lab2A of bob: the time")
         try adjust("bob,2A,submitted,2027-02-07,mail")
         try grade()
         XCTAssertEqual(attention, [])
@@ -110,8 +110,9 @@ final class AttentionTests: ClassTestCase {
         options.course.testPoints["Lab2A/testPublic"] = 42
         try merge([], to: grades, assignment: "Lab2A")
         assertNeedsAttention("of jo from 22 of 30 to 12 of 50")
-        assertNeedsAttention(
-            "of ed from 30 of 30 to 41 of 50, because the adjustments and the points and the submission")
+        // Ed had no time, so his earlier grade was never exported.
+        assertSaid("of ed: 30 of 30, open -> 50 of 50, adjusted to 41")
+        assertDidNotSay("of ed from")
     }
 
     func testARowThatHasGoneOrComeBackExplainsNothing() throws {

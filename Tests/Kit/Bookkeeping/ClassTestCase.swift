@@ -22,6 +22,12 @@ class ClassTestCase: FolderTestCase {
     var isForced = false
     /// Whether the graders fail every submission in the hidden test.
     var failsHiddenTest = false
+    /// Whether the hidden test fails the reference.
+    var failsReference = false
+    /// The submissions whose grading stops after the first test.
+    var cutOff: Set<String> = []
+    /// The tests of each submission that did not have to run again.
+    private(set) var kept: [String: [String]] = [:]
     var showsReplay = false
     var hiddenTests = HiddenTests.rule
     var format = SheetFormat.text
@@ -84,12 +90,20 @@ class ClassTestCase: FolderTestCase {
                 entry.name, exam: exam, seeds: 1, notes: [], hiddenTests: hiddenTests, profile: profile)
             blank.safetyCap = options.course.safetyCap ?? blank.safetyCap
             blank.showsReplay = showsReplay
+            blank.referenceCheck = referenceCheck
             _ = try records.update(
                 blank, by: entry.author, of: assignment, on: basis, usual: usual, format: format,
                 isForced: isForced && !haveGradersChanged
-            ) {
+            ) { known in
                 ran.append(entry.name)
-                return sheet(blank, earning: basis.submission)
+                kept[entry.name] = known.keys.sorted()
+                var result = sheet(blank, earning: basis.submission)
+                if cutOff.contains(entry.name), result.obstacle == nil {
+                    let first = result.finalVerdicts.filter { $0.key == usual.tests[0].name }
+                    result = blank
+                    result.enter(first)
+                }
+                return result
             }
         }
         guard limit == nil else { return }
@@ -125,6 +139,15 @@ class ClassTestCase: FolderTestCase {
         options.namesAssignment = assignment != nil
         try merged.adopt(options, for: chosen)
         output = try ClassGrades(merged, about: chosen, options: options).publish()
+    }
+
+    private var referenceCheck: ReferenceCheck? {
+        guard failsReference else { return nil }
+        var check = ReferenceCheck()
+        check.tests = [usual.tests[1].name]
+        let failure = Ledger.Failure(kind: "noLeader", message: "Too soon.", question: nil, section: nil)
+        check.failures[check.tests[0]] = TestResult(passes: 0, seeds: 1, failure, seed: 7)
+        return check
     }
 
     private var exam: Exam { usual.following(options.course, others: []) }

@@ -24,7 +24,9 @@ final class ClassroomExportTests: ClassTestCase {
         for export in [web, commandLine].flatMap({ [$0, $0.replacing(/https:[^,]*/, with: "")] }) {
             try shell("rm -rf Grades")
             try useRoster(export)
-            try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"])
+            let heads = ["ds-raft-ann/.git/HEAD": "a1b2c3d", "ds-raft-cy/.git/HEAD": "c1b2c3d"]
+                .mapValues { $0 + String(repeating: "0", count: 33) }
+            try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"].merging(heads) { $1 })
             XCTAssertEqual(try results(), ["ann": "27", "bob": "27", "Cy": "22"], export)
             assertSaid("3 of 4 students have a grade", "no submission: Di Dunn (di)")
             if export.contains("https") { XCTAssertEqual(attention.count, 3, "\(attention)") }

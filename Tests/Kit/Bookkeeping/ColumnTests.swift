@@ -37,7 +37,7 @@ final class ColumnTests: ClassTestCase {
         for cells in ["", "60"] {
             try use("Lab 2A (6)", cells: cells)
             try assertGoes(into: "Lab 2A (5)", isDoubted: true)
-            assertSaid("is not ready; name the column")
+            assertSaid("is not ready; do what the line")
         }
         options.column = "Lab2A"
         try assertGoes(into: "Lab 2A (6)", isDoubted: false)
@@ -75,9 +75,23 @@ final class ColumnTests: ClassTestCase {
         }
     }
 
+    func testAColumnThatWouldLoseTheNumbersGetsNone() throws {
+        let rosters = [
+            "Student,ID,Section,Lab 2A: Final Grade (5)\nPoints Possible,,,60\nJo,12,A,":
+                "which Canvas does not import",
+            "Username,Last Access\njo,": "would import as text",
+        ]
+        for (roster, warning) in rosters {
+            try shell("rm -rf Grades")
+            try useRoster(roster)
+            try grade(["jo/a": "30"])
+            assertSaid(warning, "is not ready")
+            XCTAssertNil(try? text("Grades/gradebook.csv"))
+        }
+    }
+
     func testColumnsThatCanvasDoesNotFill() throws {
         let cases = [
-            ("Lab 2A: Final Grade (5)", "60", "", "which Canvas does not import"),
             ("Lab 2A (5)", "0.00", "", "which is worth 0 points"), ("Lab 2A (5)", "60", "N/A", "until you assign"),
         ]
         for (title, worth, cell, warning) in cases {

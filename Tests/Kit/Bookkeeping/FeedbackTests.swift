@@ -49,6 +49,7 @@ final class FeedbackTests: ClassTestCase {
                 section: "5.2", requirement: "2A.1", requirementText: "Elect one.")
             sheet.enter([test.name: TestResult(passes: 0, seeds: 1, failure)])
         }
+        sheet.notes = ["Last."]
         let expected = """
                 Lab2A testA (1): noLeader: No leader.
                     Requirement 2A.1: Elect one.

@@ -79,7 +79,7 @@ final class MergeAgreementTests: FolderTestCase {
         let basis = GradeRecord.Basis(
             submission: "1", tests: "1", graders: .init(folders: [], in: ""), kit: "1", seeds: "1", limits: "1",
             rules: "1")
-        _ = try grades.update(blank, by: author, of: assignment, on: basis, usual: usual, format: .text) { sheet }
+        _ = try grades.update(blank, by: author, of: assignment, on: basis, usual: usual, format: .text) { _ in sheet }
         try grades.adopt(options, for: [assignment])
         let output = try ClassGrades(grades, about: [assignment], options: options).publish()
         XCTAssertFalse(output.contains { $0.hasPrefix("stale:") }, "\(edit): \(output)")

@@ -7,7 +7,7 @@ import XCTest
 /// The instructor is warned when an adjustment or a stored option may be outdated.
 final class OutdatedInputTests: ClassTestCase {
     private let course: String = "late-penalty = 10% per day\n[Lab2A]\ndeadline = 2027-02-08\n"
-    private var warnings: [String] { output.filter { $0.hasPrefix("check: ") } }
+    private var warnings: [String] { output.filter { $0.contains(/^(check|open):/) } }
 
     func testManualTimeWarnsWhenSubmissionChanges() throws {
         try useCourse(course)
@@ -53,7 +53,7 @@ final class OutdatedInputTests: ClassTestCase {
         assertSaid("adjustments.csv:3: the score is above the maximum of 30")
         XCTAssertEqual(warnings.count, 1)
         try grade(["al/a": "22", "ed/a": "30"])
-        assertSaid("adjustments.csv:2: the row was written for another submission")
+        assertSaid("open: Lab2A of ed: \(grades)/adjustments.csv:2: the row was written for missing work")
     }
 
     func testGradingWithoutTheCourseFileSaysThatTheDeadlineIsLost() throws {

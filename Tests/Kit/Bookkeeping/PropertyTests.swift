@@ -75,17 +75,17 @@ final class PropertyTests: ClassTestCase {
         }
     }
 
-    /// Regrading undoes each mistake, but an outdated export also needs `--reset-times`, because the correct export
-    /// looks like a resubmission of unchanged work.
+    /// Regrading undoes each mistake, but an outdated export or download also needs `--reset-times`, because the
+    /// correct one looks like a resubmission.
     func testMistakeInFirstGradingIsUndoneOrReported() throws {
         let expected = try gradebook(after: [Command()])
         for (name, mistake) in mistakes {
             var wrong = Command()
             mistake(&wrong)
             try start(with: [wrong, Command()])
-            if name == "an old export" {
-                XCTAssertEqual(try values(of: "Lab2A")["jo"], "30 of 30")
-                assertSaid("--reset-times", "the kind submitted")
+            if name == "an old export" { XCTAssertEqual(try values(of: "Lab2A")["jo"], "30 of 30") }
+            if ["an old export", "other work"].contains(name) {
+                assertSaid("--reset-times", "submitted")
                 options.resetsTimes = true
                 try run(Command())
                 options.resetsTimes = false

@@ -25,12 +25,12 @@ final class ShardTests: ClassTestCase {
         options.testOptions = nil
         assertDidNotSay("unfinished")
         try merge(2)
-        assertSaid("shard 1 of 2 of Lab2A is missing", "not graded yet: al", "not graded yet: cy", "no submission: di")
+        assertSaid("shard 1 of 2 of Lab2A is missing", "open: Lab2A of al; of cy:", "no submission: di")
         try run(1, stoppingAfter: 1)
         try merge(1, 2)
         try merge()
-        assertSaid("shard 1 of 2 of Lab2A did not finish", "not graded yet: cy", "gradebook.csv is not ready")
-        assertDidNotSay("no submission: cy", "; import", "shard 2")
+        assertSaid("shard 1 of 2 of Lab2A did not finish", "open: Lab2A of cy:", "without 1 open grade; import")
+        assertDidNotSay("no submission: cy", "shard 2")
         XCTAssert(try text("Grades/scores.csv").contains(",incomplete,"))
         XCTAssertEqual(try GradesFolder(grades).facts["Lab2A"]?.options, ["--allow": ["dump"]])
         try run(1)
@@ -43,7 +43,7 @@ final class ShardTests: ClassTestCase {
         try download(work.merging(["bo/a": "30", "di/a": "30"]) { $1 })
         try run(1)
         try merge(1, 2)
-        assertSaid("shard 2 of 2 of Lab2A ran before the class changed", "not graded yet: bo", "not graded yet: di")
+        assertSaid("shard 2 of 2 of Lab2A ran before the class changed", "open: Lab2A of bo; of di:")
         XCTAssertEqual(try lines("Grades/gradebook.csv").dropFirst(), ["al,30", "bo,", "cy,22", "di,"])
         try grade()
         try merge(1, 2)
@@ -54,7 +54,7 @@ final class ShardTests: ClassTestCase {
         try grade(to: "\(folder)/S1", stoppingAfter: 2)
         try grade(["di/a": "30"], to: "\(folder)/S2")
         try merge(1, 2)
-        assertSaid("the grading of Lab2A did not finish", "not graded yet: cy")
+        assertSaid("the grading of Lab2A did not finish", "open: Lab2A of cy:")
     }
 
     func testADamagedListIsRefusedAndFoldersWithoutOneStillMerge() throws {
@@ -78,7 +78,7 @@ final class ShardTests: ClassTestCase {
         try run(2)
         try grade(["bo/a": "30"], to: "\(folder)/S3")
         try merge(2, 3)
-        assertSaid("shard 1 of 2 of Lab2A is missing", "not graded yet: cy", "is not ready")
+        assertSaid("shard 1 of 2 of Lab2A is missing", "of cy: grading has not finished")
         try grade(["cy/a": "30"], to: "\(folder)/S4", stoppingAfter: 0)
         try merge(4)
         assertDidNotSay("duplicate")

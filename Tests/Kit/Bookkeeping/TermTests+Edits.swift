@@ -39,7 +39,7 @@ extension TermTests {
 
     func testFollowingTheLastLineEntersEveryChangeAndKeepsOtherEdits() throws {
         var lastLines: [String] = []
-        for seed: UInt64 in 1...sampleSize(8, of: 30) {
+        for seed: UInt64 in 1...sampleSize(10, of: 30) {
             state = seed
             try shell("rm -rf Grades")
             lastLines += try playEdits(in: Book(isCanvas: seed % 3 != 0), "seed \(seed)")
@@ -147,7 +147,7 @@ extension TermTests {
             }
             lastLines.append(last)
             if last.contains(" import \(grades)") {
-                let isDoubted = attention.contains { $0.contains(/^(kept|column|fell|rose|lowered):/) }
+                let isDoubted = attention.contains { $0.contains(/^(kept|column|fell|rose|lowered|old roster):/) }
                 XCTAssertEqual(last.contains("; import "), !isDoubted, last)
                 XCTAssertEqual(last.contains("undoes edits"), options.roster == nil || book.isRepeating, last)
                 book.enter(CSV.rows(in: Data(try text("Grades/gradebook.csv").utf8)))

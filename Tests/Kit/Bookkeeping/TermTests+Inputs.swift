@@ -62,7 +62,7 @@ extension TermTests {
                 let isUncollected = new.clones != old.clones && new.clones != new.collected
                 if isUncollected { try shell("cp -R Grades Before") }
                 try use(new, isForCanvas: seed % 2 == 0)
-                let isDoubted = try check(new, after: old, cause: cause, "seed \(seed), step \(step)")
+                let isDoubted = try check(new, after: history, cause: cause, "seed \(seed), step \(step)")
                 labels.formUnion(attention.map { String($0.prefix { $0 != ":" }) })
                 guard isDoubted else {
                     history.append(new)
@@ -75,7 +75,7 @@ extension TermTests {
                 assertDidNotSay("check each line")
             }
         }
-        XCTAssertEqual(Set(["fell", "rose", "commit"]).subtracting(labels), [], "No term reached these.")
+        XCTAssertEqual(Set(["fell", "rose", "open"]).subtracting(labels), [], "No term reached these.")
     }
 
     /// - Returns: the new inputs, and the name of the changed one unless it explains a grade.
@@ -139,15 +139,18 @@ extension TermTests {
     }
 
     /// - Returns: whether the instructor must check the result.
-    private func check(_ new: Inputs, after old: Inputs, cause: String?, _ place: String) throws -> Bool {
+    private func check(_ new: Inputs, after history: [Inputs], cause: String?, _ place: String) throws -> Bool {
+        let old = history[history.count - 1]
         let context = "\(place): \(output)"
         let strays = new.clones.keys.filter { new.clones[$0] != new.collected[$0] }
         for owner in new.clones.keys {
-            XCTAssertEqual(
-                attention.contains { $0.hasPrefix("commit: \"ds-\(owner)") }, strays.contains(owner), context)
+            // The folder has stored the time of any code that it has graded at its collected commit.
+            let isOpen = strays.contains(owner) && !history.contains { $0.clones[owner] == new.clones[owner] }
+            let hasGrade = owner != "dee" || new.match == "dee"
+            XCTAssertEqual(attention.contains { $0.contains(": \"ds-\(owner)\" is at") }, isOpen && hasGrade, context)
         }
         let changed = Inputs.students.filter { cause != nil && old.expected[$0] != new.expected[$0] }
-        XCTAssertEqual(output.last?.contains("; import "), strays.isEmpty && changed.isEmpty, context)
+        XCTAssertEqual(output.last?.contains("; import "), changed.isEmpty, context)
         guard strays.isEmpty else { return true }
         XCTAssertEqual(try byStudent(), new.expected, context)
         for name in Inputs.students {

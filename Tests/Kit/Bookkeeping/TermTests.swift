@@ -85,29 +85,31 @@ final class TermTests: ClassTestCase {
                 real += students.filter { old[$0] != expected[$0] }.map { "\(lab) \($0)" }
             }
             let rows = CSV.rows(in: FileManager.default.contents(atPath: "\(grades)/changes.csv") ?? Data())
-            let new = rows.dropFirst(1 + listed).map { "\($0[1]) \($0[6])" }.sorted()
+            let new = rows.dropFirst(1 + listed).filter { $0[5] != "it is settled" }.map { "\($0[1]) \($0[6])" }
+                .sorted()
             guard new == real, output.count(where: { $0.hasPrefix("changed: ") }) == real.count else {
                 throw Mismatch(description: "changes: \(new), not \(real)")
             }
             try checkLastLine(after: rows.dropFirst(1 + listed))
-            listed += new.count
+            listed = max(0, rows.count - 1)
             before = after
         }
         return listed
     }
 
-    /// An import is advised exactly if the file holds every change.
+    /// An import is advised exactly if the file holds every change that is settled.
     /// - Parameter changes: the new rows of `changes.csv`.
     private func checkLastLine(after changes: ArraySlice<[String]>) throws {
         let file = CSV.rows(in: FileManager.default.contents(atPath: "\(grades)/gradebook.csv") ?? Data())
-        let isComplete: Bool = changes.allSatisfy { change in
+        let isComplete: Bool = changes.filter { !$0[4].hasSuffix(", open") }.allSatisfy { change in
             let cell: String? = file[0].firstIndex(of: change[1]).flatMap { column in
                 file.first { $0[0] == change[6] }?[column]
             }
             return (cell ?? "") == (change[8] == "no grade" ? "" : change[8])
         }
         let last: String = output.last ?? ""
-        let isDisputed: Bool = attention.contains { $0.hasPrefix("duplicate:") }
+        if last.contains("settle each line \"open\""), last.hasPrefix("0 of") { return }
+        let isDisputed: Bool = attention.contains { $0.hasPrefix("duplicate:") && $0.contains("different grades") }
         guard last.contains("is not ready") == isDisputed else { throw Mismatch(description: "\(output)") }
         guard
             isDisputed

@@ -11,7 +11,12 @@ final class ConversationTests: XCTestCase {
         var conversation = try Conversation(
             ["sh", "-c", script], environment: ["PATH": "/usr/bin:/bin"], order: Data(order.utf8))
         var lines: [String] = []
-        let outcome = conversation.finish(patience: patience, deadline: .now + limit, isGivenUp: { false }) { data in
+        var left = limit
+        func spend(_ time: Duration) -> Bool {
+            left -= time
+            return left > .zero
+        }
+        let outcome = conversation.finish(patience: patience, isGivenUp: { false }, spend: spend) { data in
             lines.append(data.map { String(decoding: $0, as: UTF8.self) } ?? "too long")
             return true
         }
@@ -42,9 +47,15 @@ final class ConversationTests: XCTestCase {
         XCTAssertEqual(try talk("kill -STOP $$", patience: .seconds(1)).0.reason, .silent)
     }
 
-    func testEndlessChildHitsDeadline() throws {
+    func testOnlyAnOutsideKillCutsAChildOff() throws {
+        XCTAssert(try talk("kill -KILL $$").0.isCutOff)
+        XCTAssertFalse(try talk("kill -SEGV $$").0.isCutOff)
+        XCTAssertFalse(try talk("sleep 100", patience: .seconds(1)).0.isCutOff)
+    }
+
+    func testSleepingChildUsesUpItsTime() throws {
         let (outcome, _) = try talk("while :; do echo line >&4; sleep 0.1; done", limit: .seconds(1))
-        XCTAssertEqual(outcome.reason, .late)
+        XCTAssertEqual(outcome.reason, .exhausted)
     }
 
     func testGrandchildHoldingPipesDoesNotBlockCompletion() throws {
@@ -57,7 +68,7 @@ final class ConversationTests: XCTestCase {
     func testEndlessOutputIsCutOff() throws {
         XCTAssertEqual(try talk("yes >&4").0.reason, .flooded)
         XCTAssertEqual(try talk("head -c 200000 /dev/zero >&4; echo >&4; echo after >&4").lines, ["too long", "after"])
-        XCTAssertEqual(try talk("yes >&2", limit: .seconds(1)).0.reason, .late)
+        XCTAssertEqual(try talk("yes >&2", limit: .seconds(1)).0.reason, .exhausted)
     }
 
     func testChildMayCloseInputWithoutReading() throws {

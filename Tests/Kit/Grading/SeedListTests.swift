@@ -37,7 +37,8 @@ final class SeedListTests: XCTestCase {
 
     func testMoreSeedsAreAddedAfterTheOldOnes() throws {
         try Data("# ours\n1\n2".utf8).write(to: URL(fileURLWithPath: path))
-        let seeds = try SeedList.extend(path, to: 10)
+        let seeds = SeedList.drawn(10, keeping: [1, 2])
+        try SeedList.append(Array(seeds[2...]), to: path, holding: Data(contentsOf: URL(fileURLWithPath: path)))
         XCTAssertEqual(seeds.prefix(2), [1, 2])
         XCTAssertEqual(seeds.count, 10)
         XCTAssertEqual(try SeedList.read(path), seeds)
@@ -45,8 +46,7 @@ final class SeedListTests: XCTestCase {
 
     func testSecretSeedsHaveTheRemaindersOfThePublicOnes() throws {
         XCTAssertEqual(SeedList.drawn(130).map { $0 % 60 }, (1...130).map { $0 % 60 })
-        try SeedList.write([40, 50], to: path)
-        XCTAssertEqual(try SeedList.extend(path, to: 5).map { $0 % 60 }, [40, 50, 3, 4, 5])
+        XCTAssertEqual(SeedList.drawn(5, keeping: [40, 50]).map { $0 % 60 }, [40, 50, 3, 4, 5])
     }
 
     func testRandomSeedsAreDistinctAndRoundTrip() throws {

@@ -68,11 +68,11 @@ final class SheetTests: XCTestCase {
 
     func testTextSheetShowsScoresAndEscapesControlCharacters() throws {
         let text = TextSheet.render(try sheet())
-        XCTAssertTrue(text.hasPrefix("alice: 8 of 18 points, with 2 seeds for each test (profile standard)\n"), text)
+        XCTAssertTrue(text.contains("\nalice: 8 of 18 points, with 2 seeds for each test (profile standard)\n"), text)
         XCTAssertTrue(text.contains("Lab2A: 8 of 8 points, 1 of 1 test\n"), text)
         XCTAssertTrue(text.contains("testBasicAgree (4): runThrew: \\u{1b}[31m"), text)
         XCTAssertTrue(text.contains("testBackup (6): The test has not run yet."), text)
-        XCTAssertTrue(text.contains("this sheet is incomplete"), text)
+        XCTAssertTrue(text.hasPrefix("Grading did not finish"), text)
         XCTAssertTrue(TextSheet.render(refused()).contains("refused:\n    \"Lab2Raft/a.c\" is no Swift."))
         assertIsSafe(text)
     }
@@ -126,7 +126,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(json["max-score"] as? Int, 18)
         let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
         XCTAssertEqual(Set(tests[0].keys), ["test-name", "passed", "score", "max-score"])
-        XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [true, false, false, true, false, false, false])
+        XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [false, true, false, false, true, false, false, false])
     }
 
     func testClassroom50SheetIncludesRunnerVariablesAndRefusal() throws {
@@ -145,13 +145,14 @@ final class SheetTests: XCTestCase {
     func testClassroom50ShowsTheTextSheetAsCode() throws {
         let body = String(decoding: ClassroomSheet.body(of: try sheet()), as: UTF8.self)
         assertIsSafe(body)
-        XCTAssert(body.hasPrefix("    alice: 8 of 18 points") && body.contains("<script>"), body)
+        XCTAssert(body.contains("\n    alice: 8 of 18 points") && body.contains("<script>"), body)
         XCTAssertEqual(body.split(separator: "\n").filter { !$0.hasPrefix("    ") }, [])
     }
 
     func testGradescopeShowsHiddenTestsWhenGradesArePublished() throws {
         let hidden = Exam.Test(name: "Lab2AHidden.T/test", points: 5, isHidden: true)
-        let sheet = ScoreSheet("bob", exam: Exam(tests: [election, hidden]), seeds: 1, notes: [])
+        var sheet = ScoreSheet("bob", exam: Exam(tests: [election, hidden]), seeds: 1, notes: [])
+        sheet.isComplete = true
         let json = try object(SheetFormat.gradescope.render(sheet))
         let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
         XCTAssertEqual(tests.map { $0["visibility"] as? String }, ["visible", "after_published", "after_published"])

@@ -17,7 +17,7 @@ printf 'import Foundation\nfunc cheat() { _ = fopen("/etc/hostname", "r") }\n' >
 cp -R "$work/Class" "$work/Before"
 echo 0x1 >"$work/Out/checkoff-seed"
 home=${GRADE_HOME:-$PWD/.build/grade}
-checkoff=("$project_labs" checkoff Lab2A --kit . --class "$work/Class" --to "$work/Out" --home "$home")
+checkoff=("$project_labs" checkoff Lab2A --kit . --class "$work/Class" --to "$work/Out" --home "$home" --allow-partial-sandbox)
 
 expect 2 "do not cover Lab5A" "${checkoff[@]/Lab2A/Lab5A}"
 expect 1 "1 of 4 submissions have an exercise" "${checkoff[@]}"
@@ -52,7 +52,7 @@ rm "$work/Out/students/ann/Lab2A-1.html"
 expect 1 "1 of 4: ann: an exercise and a spare" "${checkoff[@]}"
 holds "the same seed gives the same pages" diff -r "$work/First" "$work/Out"
 
-one=("$project_labs" checkoff Lab2A --kit . --home "$home" --solution)
+one=("$project_labs" checkoff Lab2A --kit . --home "$home" --allow-partial-sandbox --solution)
 expect 2 "is inside a submission" "${one[@]}" "$work/Class/ann" --to "$work/Class/ann/out"
 mv "$work"/Out/{checkoff-seed,students} "$work"
 expect 2 "checkoff-seed is missing" "${checkoff[@]}"

@@ -18,7 +18,7 @@ expect 0 "ann has 25 of 30 points" "${grade[@]}"
 holds "a test that cannot be scored is named" grep -q 'testPlain cannot be scored' "$work/output"
 warning='testAfter fails the reference with seed 0x.*: failed - after'
 holds "the warning comes first" grep -q "$warning" <(sed '/ann has/q' "$work/output")
-holds "and last" grep -q "$warning" <(tail -n 10 "$work/output")
+holds "the grade is open" grep -q '^open: Lab2A of ann: the hidden test testAfter fails the reference' "$work/output"
 grep -o 'Lab2A/testAfter = off' "$work/output" | uniq >>"$LAB_COURSE"
 
 expect 0 "testInside fails the reference" "${grade[@]}"

@@ -278,8 +278,10 @@ case " \$* " in *" unshare "*) exit 1 ;; esac
 exec $(command -v setpriv) "\$@"
 EOF
 chmod +x "$work/bin/setpriv"
-PATH=$PWD/$work/bin:$PATH graded "without namespaces" 0 "lacks the layer 'network'" Lab2A --solution "$right" --seeds 1
-PATH=$PWD/$work/bin:$PATH graded "and a sandbox is required" 2 "--require-sandbox: the sandbox lacks" Lab2A --solution "$right" \
+PATH=$PWD/$work/bin:$PATH graded "without namespaces" 2 "pass --allow-partial-sandbox" Lab2A --solution "$right"
+PATH=$PWD/$work/bin:$PATH graded "which is accepted" 0 "lacks the layer 'network'" Lab2A --solution "$right" --seeds 1 \
+    --allow-partial-sandbox
+PATH=$PWD/$work/bin:$PATH graded "and a sandbox is required" 2 "gives the sandbox no namespaces" Lab2A --solution "$right" \
     --require-sandbox
 
 # --- A machine on which a run cannot start a thread

@@ -104,7 +104,9 @@ cp -R "$checkout/Tests/Project/HiddenExample" Exam
 expect 0 "Lab2A: $((points + 10)) of $((points + 10)) points" "${grade[@]}" --solution alice --hidden Exam
 mkdir -p Refused/ann/Lab2Raft
 echo "print(1)" >Refused/ann/Lab2Raft/main.swift
-expect 0 "No hidden test was checked against the reference" "${grade[@]}" --class Refused --to Unchecked --hidden Exam
+expect 0 "no hidden test was checked against the reference" "${grade[@]}" --class Refused --to Unchecked --hidden Exam
+expect 2 "with --solution DIR" labs vet Exam
+expect 0 "your solution fails 0 of 10 seeds" labs vet Exam --solution alice --seeds 10
 echo 'let mistake: Int = "one"' >>Exam/Lab2AHiddenLeaderTests.swift
 expect 2 "Tests/Hidden/Exam/Lab2AHiddenLeaderTests.swift" "${grade[@]}" --solution alice --hidden Exam
 

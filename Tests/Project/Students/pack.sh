@@ -22,3 +22,6 @@ holds "it is not called ready" lacks "Submit this file"
 
 rm "my labs/Lab2Raft/Debug.swift"
 expect 0 "Submit this file" "${pack[@]}"
+
+cp -R "$kit/Labs/Lab3KVRaft" "my labs"
+expect 0 "files of Lab2Raft. Submit" "$project_labs" pack --kit "$kit" --solution "my labs"

@@ -10,6 +10,7 @@
 #include <sys/socket.h>
 #if defined(__linux__)
 #include <sys/prctl.h>
+#include <sys/xattr.h>
 #endif
 
 int quorum_spawn(pid_t *pid, const int *descriptors, int count, const char *directory, char *const *words,
@@ -71,5 +72,14 @@ int quorum_send_descriptor(int socket, int number, int descriptor) {
 void quorum_hide_memory(void) {
 #if defined(__linux__)
     prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);
+#endif
+}
+
+int quorum_has_access_list(const char *path) {
+#if defined(__linux__)
+    return getxattr(path, "system.posix_acl_access", NULL, 0) > 0;
+#else
+    (void)path;
+    return 0;
 #endif
 }

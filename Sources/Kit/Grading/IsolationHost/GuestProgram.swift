@@ -45,16 +45,19 @@ package final class GuestProgram: @unchecked Sendable {
         let devNull = open("/dev/null", O_RDWR)
         // Make the pipe non-blocking. It is drained only after a guest has died, so a full pipe would hang the guests.
         for end in ends { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
-        let descriptors = [devNull, devNull, ends[1], control.theirs].map { fcntl($0, F_DUPFD_CLOEXEC, 10) }
+        // The path may name a descriptor of this process, which the child would not inherit.
+        let program: Int32 = open(path, O_RDONLY)
+        guard program >= 0 else { throw Problem(errno: errno, "LAB_SERVERS=\(path) can't be started") }
+        let descriptors = [devNull, devNull, ends[1], control.theirs, program].map { fcntl($0, F_DUPFD_CLOEXEC, 10) }
         var pid: pid_t = 0
-        let arguments = [strdup(path), nil]
+        let arguments = [strdup("/proc/self/fd/4"), nil]
         let environment = [
             "LAB_SERVERS=1", "SWIFT_DETERMINISTIC_HASHING=1", "SWIFT_BACKTRACE=enable=no", "TZ=UTC",
         ]
         let variables = environment.map { (variable: String) in strdup(variable) } + [nil]
         let problem = quorum_spawn(&pid, descriptors, Int32(descriptors.count), "/", arguments, variables)
         for copy in arguments + variables { free(copy) }
-        for descriptor in descriptors + [devNull, ends[1], control.theirs] { close(descriptor) }
+        for descriptor in descriptors + [devNull, ends[1], control.theirs, program] { close(descriptor) }
         guard problem == 0 else { throw Problem(errno: problem, "LAB_SERVERS=\(path) can't be started") }
         nursery = control.ours
         errors = ends[0]

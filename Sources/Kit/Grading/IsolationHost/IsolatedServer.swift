@@ -4,6 +4,7 @@ import IsolationGuest
 import LabKit
 import LabRPC
 import Simulation
+import Spawning
 
 /// The host's side of a server that runs in a guest process.
 ///
@@ -133,9 +134,10 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
 
     private func receive() -> FramePipe.Frame? {
         guard let process else { return nil }
-        var seconds = 0
+        var clock = WorkClock(interval: .milliseconds(900))
+        var seconds: Int { Int(clock.charged.components.seconds) }
         let frame = process.pipe.next {
-            seconds += 1
+            clock.advance { WorkClock.Sample(of: [process.pid]) }
             world.simulator.isWaiting(for: machine)
             return seconds < Watchdog.patience
         }

@@ -1,6 +1,7 @@
 import Foundation
 import Harness
 import KitSupport
+import Spawning
 import Wire
 
 /// The program under test, which hosts all servers of all runs. It answers one event at a time.
@@ -90,7 +91,7 @@ final class Program {
     private func readEffects(of process: ProgramProcess, isWaiting: () -> Void) throws(ProgramFault) -> [Effect] {
         var effects: [Effect] = []
         var (start, scanned): (Int, Int) = (0, 0)
-        var clock: StepClock = StepClock()
+        var clock: WorkClock = WorkClock()
         // A loop that spins in one test usually spins in all of them.
         let limit: Int = Patience.ofProgram(isAfterHang: Self.hasAnyHung && hasAnswered)
         var rest: String { String(decoding: process.received[start...].prefix(1000), as: UTF8.self) }
@@ -114,7 +115,7 @@ final class Program {
             if scanned - start > Self.longestLine { throw ProgramFault(in: rest, "is longer than 16 MB") }
             if scanned > Self.longestStep { throw flood("64 MB in one step", effects.last) }
             if reading == .end { throw ending(of: process, rest: rest) }
-            clock.advance { StepClock.Sample(of: process.session) }
+            clock.advance { WorkClock.Sample(of: process.session) }
             if clock.charged >= .seconds(limit) { throw hang(for: limit, rest: rest) }
             isWaiting()
         }

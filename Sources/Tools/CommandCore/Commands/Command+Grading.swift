@@ -14,7 +14,7 @@ extension Command {
             Option("--solution DIR", "Grade this submission: a folder, or a zip or tar archive."),
             Option("--class DIR", "Grade each submission in this folder."),
             Option("--to OUT", "Write the class's grades into this folder."),
-            Option("--dry-run", "Only read and match the submissions. Builds nothing, and writes only --matching."),
+            Option("--dry-run", "Only show what would be graded. Builds nothing, and writes only --matching."),
             Option("--regrade", "Run all tests again. Needed if the graders have changed since the class was graded."),
             roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
             Option("--replay-commands", "Show students how to replay each failed public test. This reveals seeds."),
@@ -36,12 +36,21 @@ extension Command {
                 least 0. The default is then 200 seeds.
                 """),
             Option("--strict", "Exit with status 1 if a point is lost or a test of 0 points fails."),
-            Option("--exit-zero", "Exit with status 0 even if the submission is refused or does not build."),
+            Option("--exit-zero", "Exit with status 0 whenever there is a score sheet, as autograders expect."),
             Option("--shard K/N", "Grade the Kth of N shards of the class. Give every machine the same seeds file."),
             Option("--jobs N", "Run this many processes (default: one for each core)."),
-            Option("--build-seconds N", "The time limit for building a submission (default 300)."),
-            Option("--minutes N", "The time limit for running its tests (default 10, or 60 with --isolate)."),
-            allow, requireSandbox,
+            Option(
+                "--build-seconds N", "Processor time for a submission's build (default 100 for each lab, at least 300)."
+            ),
+            Option(
+                "--minutes N",
+                """
+                Processor time for its tests. The default is 3 seconds for each test and seed, but at least 10 \
+                minutes, and six times that with --isolate.
+                """),
+            Option(
+                "--real-seconds N", "Stop grading a submission after this much real time, and leave its grade open."),
+            allow, allowPartialSandbox, requireSandbox,
             Option(
                 "--isolate",
                 """
@@ -52,19 +61,20 @@ extension Command {
         ],
         statuses: """
             0 graded, 1 a point was lost or a test of 0 points failed (with --strict), 2 wrong usage or a broken \
-            machine, 3 the submission does not build, 5 it was refused.
+            machine, 3 the submission does not build, 4 grading did not finish, 5 it was refused.
             """)
 
     private static let merge: Command = Command(
-        name: "merge", tool: .instructor, summary: "Combine the grades from several machines",
+        name: "merge", tool: .instructor, summary: "Compute grades again from stored results, or combine shards",
         forms: ["FOLDER... --to OUT"],
         details: """
-            Combines the folders that labs grade --shard wrote on several machines. With one folder, it applies \
-            the course file, a roster and adjustments to stored grades without running a test.
+            Applies the course file, a roster and adjustments to stored results, without running a test. With several \
+            folders, such as those that labs grade --shard wrote on several machines, it first combines them.
             """,
         options: [
             Option("--to OUT", "Write the combined grades into this folder."),
             Option("--assignment PARTS", "Write the gradebook for this assignment, such as Lab2A or Lab3A+Lab3B."),
+            Option("--confirm TEST", "Count this hidden test although it is in doubt. May be repeated."),
             roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
         ])
 
@@ -82,12 +92,14 @@ extension Command {
             Option("--class DIR", "Use each submission in this folder."),
             Option("--to DIR", "Write the pages and their seed into this folder."),
             Option("--attempt N", "Make the exercises for a student's Nth attempt (default 1)."),
-            allow, requireSandbox, home, allowUntestedCompiler,
+            allow, allowPartialSandbox, requireSandbox, home, allowUntestedCompiler,
         ],
         statuses: "0 every submission has an exercise, 1 some have none, 2 wrong usage or a broken machine.")
 
     private static let allow: Option = Option(
         "--allow NAME", "Let the static check accept this name; all turns the check off. May be repeated.")
+    private static let allowPartialSandbox: Option = Option(
+        "--allow-partial-sandbox", "Run without the sandbox's namespaces, if this machine has none.")
     private static let requireSandbox: Option = Option("--require-sandbox", "Refuse to run without the full sandbox.")
     private static let home: Option = Option("--home DIR", "Build here (default .build/grade in the kit).")
     private static let allowUntestedCompiler: Option = Option(

@@ -9,6 +9,7 @@ extension Command {
             Tests/Hidden until the command ends.
             """,
         options: [
+            Option("--solution DIR", "Use this correct solution in the reference's place. An installed kit needs one."),
             Option("--all", "Take every alternative and every bug."),
             Option("--seeds N", "Seeds for the reference (default 200). An alternative gets a quarter, and a bug 10."),
         ],

@@ -86,7 +86,12 @@ struct StudentPages {
         try release.write(
             "\(manifest)\n// This line makes SwiftPM notice a new release: \(fingerprint)\n",
             to: "Package.swift")
-        try release.write("This is a release, so Package.swift builds all of its labs.\n", to: AllowList.releaseMarker)
+        let skeleton: [String] = release.files.filter { $0.hasPrefix("Labs/") && $0.hasSuffix(".swift") }.sorted()
+        let blobs: [Substring] = try release.git.run(["hash-object", "--no-filters", "--"] + skeleton).split(
+            separator: "\n")
+        try release.write(
+            "This is a release, so Package.swift builds all of its labs. These are the skeleton's files:\n"
+                + zip(blobs, skeleton).map { "\($0) \($1)\n" }.joined(), to: AllowList.releaseMarker)
     }
 
     private static func section(on puzzles: [Int]) -> String {

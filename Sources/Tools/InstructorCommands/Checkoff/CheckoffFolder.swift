@@ -22,7 +22,7 @@ struct CheckoffFolder {
             throw Problem("\(options.out) is a file. Name a folder with --to.")
         }
         try FolderLock.acquire(options.out) { note($0) }
-        mkdir("\(options.out)/assistants", 0o750)
+        for name in ["students", "assistants", "checkoff-seed"] { Secrets.close("\(options.out)/\(name)") }
         let file: String = "\(options.out)/checkoff-seed"
         if !FileManager.default.fileExists(atPath: file) {
             let files: [String] = ["students", "assistants"].flatMap {
@@ -36,7 +36,7 @@ struct CheckoffFolder {
             let text: String =
                 "# With this seed and a submission, labs checkoff finds the answers. Keep it from students.\n"
                 + "0x\(String(UInt64.random(in: 1 ... .max), radix: 16))\n"
-            try Self.write(text, to: file, permissions: 0o600)
+            try Self.write(text, to: file)
         }
         let seeds: [UInt64] = try SeedList.read(file)
         guard seeds.count == 1 else { throw Problem("\(file) has \(seeds.count) seeds: keep only one.") }
@@ -181,15 +181,5 @@ struct CheckoffFolder {
         return lines
     }
 
-    private static func write(_ text: String, to file: String, permissions: Int? = nil) throws {
-        let url: URL = URL(fileURLWithPath: file)
-        do {
-            try FileManager.default.createDirectory(
-                at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-            try Data(text.utf8).write(to: url, options: .atomic)
-            if let permissions { chmod(file, mode_t(permissions)) }
-        } catch {
-            throw Problem("\(file) cannot be written: check its permissions and the free space.")
-        }
-    }
+    private static func write(_ text: String, to file: String) throws { try Secrets.write(Data(text.utf8), to: file) }
 }

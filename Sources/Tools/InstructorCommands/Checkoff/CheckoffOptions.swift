@@ -14,7 +14,7 @@ struct CheckoffOptions: BuildOptions {
     let out: String
     let attempt: Int
     let home: String
-    let requiresSandbox: Bool
+    let sandbox: SandboxDemand
     let allowsUntestedCompiler: Bool
     let allowed: Set<String>
     let profile: Profile = .chosen
@@ -37,7 +37,7 @@ struct CheckoffOptions: BuildOptions {
         self.out = out
         attempt = try arguments.number("--attempt", in: 1...99) ?? 1
         home = try arguments.option("--home") ?? Kit.path(".build/grade")
-        requiresSandbox = arguments.flag("--require-sandbox")
+        sandbox = try SandboxDemand(&arguments)
         allowsUntestedCompiler = arguments.flag("--allow-untested-compiler")
         var allowed: Set<String> = []
         while let name = try arguments.option("--allow") { allowed.insert(name) }

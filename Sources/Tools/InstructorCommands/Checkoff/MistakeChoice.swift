@@ -29,8 +29,14 @@ struct MistakeChoice {
             {
                 return [(mistake: Mistake, weight: Double)]()
             }
+            // A copy of the line elsewhere in the listing would show the answer. A bare call says little.
+            let copies: [String: [String]] = Dictionary(grouping: lines, by: \.trimmed)
             let all: [Mistake] = edits.compactMap { Mistake($0, in: file.path, lines: lines) }.filter(
-                Self.isAboutBehaviour)
+                Self.isAboutBehaviour
+            )
+            .filter {
+                copies[$0.original.trimmed]?.count == 1 || $0.changed == nil && $0.original.trimmed.hasSuffix("()")
+            }
             return Dictionary(grouping: all, by: \.line).sorted { $0.key < $1.key }.map { _, sameLine in
                 let name: (Mistake) -> String = { "\($0.place) \($0.changed ?? "")" }
                 let mistake: Mistake = dice.shuffled(sameLine, name: name, weight: \.promise)[0]

@@ -50,9 +50,13 @@ struct SandboxedGraders {
             environment: sandbox.environment(of: program).merging(Examiner.orderVariables) { $1 }
                 .merging(variables) { $1 },
             order: JSONEncoder().encode(order), lineLimit: 32 << 20)
+        var left: Duration = .seconds(900)
         _ = conversation.finish(
-            patience: .seconds(order.capture == nil ? 120 : 300), deadline: .now + .seconds(900),
-            isGivenUp: { Interruption.isAsked || isOver() }, take: { $0.map(take) ?? false })
+            patience: .seconds(order.capture == nil ? 120 : 300), isGivenUp: { Interruption.isAsked || isOver() },
+            spend: {
+                left -= $0
+                return left > .zero
+            }, take: { $0.map(take) ?? false })
         sandbox.killLeftovers(lane: 0)
         try Interruption.check()
     }

@@ -29,7 +29,7 @@ extension GradeRecord.Basis {
             kit: Self.digest(
                 try [JSONSheet.encode(graders), manifest, Data(compiler.utf8)] + Self.code(in: kit, others)),
             seeds: Self.digest(options.seeds.map { Data("\($0)".utf8) }),
-            limits: "\(options.buildSeconds) seconds, \(options.minutes) minutes",
+            limits: "\(options.buildSeconds) seconds, \(options.minutes.map(String.init) ?? "the usual") minutes",
             rules: (rules + options.allowed.sorted().map { "allow \($0)" }).joined(separator: ", "))
     }
 

@@ -1,3 +1,4 @@
+import Bookkeeping
 import Foundation
 import Grading
 
@@ -22,10 +23,10 @@ func cheats(_ arguments: inout Arguments) throws {
         // A build has the default time, so that a busy machine does not stop it before it reaches another limit.
         var words = Arguments(
             ["Lab2", "--solution", solution, "--seeds", "2", "--minutes", "2", "--home", home]
-                // Allow an untested compiler, because this command is what tests it.
-                + ["--allow-untested-compiler"]
+                // This command is what tests a compiler, and what a partial sandbox still stops.
+                + ["--allow-untested-compiler", "--allow-partial-sandbox"]
                 + (isUnscreened ? ["--allow", "all"] : []) + (isIsolated ? ["--isolate"] : []))
-        return try GradeOptions(&words)
+        return try GradeOptions(GradeRequest(&words), in: GradesFolder())
     }
     let (builder, notes) = try SubmissionBuilder.opened(for: options(grading: Kit.path("Labs")), labs: labs)
     for text in notes { note("note: \(text)") }
@@ -38,7 +39,9 @@ func cheats(_ arguments: inout Arguments) throws {
         let screen = isUnscreened ? nil : try builder.screening.screen(allowing: [])
         let sheet = try SubmissionGrading(
             builder: builder, options: options(grading: solution), screen: screen, notes: notes
-        ).grade(Submission.read(solution, labs: LabFolders(grading: ["Lab2"], of: labs)), as: cheat.name, to: nil)
+        ).grade(
+            Submission.read(solution, labs: LabFolders(grading: ["Lab2"], of: labs)), as: cheat.name, to: nil,
+            keeping: [:])
         try Interruption.check()
         let problem = cheat.problem(with: sheet, ignoresWords: isUnscreened) ?? MachineState().problem(since: before)
         if problem != nil { failures.append(cheat.name) }

@@ -1,7 +1,7 @@
 import Bookkeeping
 import Foundation
 
-/// `labs merge`: combines what several machines graded, and applies a roster and adjustments to it.
+/// `labs merge`: computes grades again from stored results, which may come from several machines.
 func merge(_ arguments: inout Arguments) throws {
     try withCommandErrors {
         guard let out = try arguments.option("--to") else {
@@ -10,6 +10,7 @@ func merge(_ arguments: inout Arguments) throws {
         let name = try arguments.option("--assignment")
         var options: ClassOptions = try ClassOptions(&arguments)
         options.namesAssignment = name != nil
+        while let test = try arguments.option("--confirm") { options.confirmed.append(test) }
         let folders = try arguments.rest()
         guard !folders.isEmpty else {
             throw CommandError("a FOLDER to merge is missing. Run labs help merge.", status: 2)
@@ -21,6 +22,7 @@ func merge(_ arguments: inout Arguments) throws {
         }
         try FolderLock.acquire(out) { note($0) }
         let grades = try GradesFolder(out)
+        grades.closeFiles()
         try grades.checkThatAllWereRead()
         for folder in folders where absolute(folder) != absolute(out) { try grades.merge(GradesFolder(folder)) }
         let chosen: [Assignment] = name.map(grades.assignments(called:)) ?? grades.assignments

@@ -97,7 +97,9 @@ struct PuzzleGrading: SheetMaker {
         return sheet
     }
 
-    func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?) throws -> ScoreSheet {
+    func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?, keeping _: [String: TestResult])
+        throws -> ScoreSheet
+    {
         var sheet = blankSheet(name, of: intake)
         switch intake {
         case .failure(let refusal): sheet.obstacle = .refused(refusal.sentences)

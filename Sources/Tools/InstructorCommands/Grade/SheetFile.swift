@@ -20,7 +20,10 @@ struct SheetFile: Sendable {
         guard let path else { return }
         // An atomic write replaces the existing file, so that must not be a device or a link.
         try Self.check(path)
-        do { try format.render(sheet).write(to: URL(fileURLWithPath: path), options: .atomic) } catch {
+        let data: Data = try format.render(sheet)
+        // An autograder may read its format as another user.
+        if [.text, .json].contains(format) { return try Secrets.write(data, to: path) }
+        do { try data.write(to: URL(fileURLWithPath: path), options: .atomic) } catch {
             throw CommandError("--out \(path) can't be written: \(error.localizedDescription)", status: 2)
         }
         guard let bodyPath else { return }

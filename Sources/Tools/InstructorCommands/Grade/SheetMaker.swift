@@ -16,18 +16,12 @@ protocol SheetMaker {
     /// - Parameter left: how many submissions may still be graded.
     func speedUp(for left: Int) throws
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet
-    func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?) throws -> ScoreSheet
+    /// - Parameter known: the verdicts of tests that need not run again.
+    func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?, keeping known: [String: TestResult])
+        throws -> ScoreSheet
 }
 
 extension SheetMaker {
     /// Does nothing by default, because puzzles have no hidden tests.
     func checkReference(after earlier: ReferenceCheck?) throws {}
-
-    /// Warns about hidden tests that fail on the reference solution, or that any of these sheets reports as broken.
-    func warnOfHiddenTests(on sheets: [ScoreSheet] = []) {
-        for warning in HiddenTestWarning.all(in: [blankSheet("", of: .success(Submission()))] + sheets) {
-            note("warning: \(warning.headline): \(warning.detail)")
-            if let remedy = warning.remedy { note("  \(remedy)") }
-        }
-    }
 }

@@ -8,7 +8,7 @@ protocol BuildOptions {
     var hidden: [String] { get }
     var home: String { get }
     var isolatedLab: String? { get }
-    var requiresSandbox: Bool { get }
+    var sandbox: SandboxDemand { get }
     var allowsUntestedCompiler: Bool { get }
     var allowed: Set<String> { get }
 }
@@ -17,13 +17,17 @@ extension SubmissionBuilder {
     /// The programs that grading needs, apart from the decompressors for tar archives.
     private static let programs: [String] = SubmissionCheck.programs + ["prlimit", "setpriv", "ldd", "du"]
 
+    private static var sandboxPrograms: [String] { ["unshare", "mount"] + (geteuid() == 0 ? ["chroot"] : []) }
+
     /// Checks the machine, builds the graders if they aren't up to date, and runs the self-test.
     /// - Returns: the builder, and what every score sheet must say about this machine.
     /// - Throws: `CommandError` if a program is missing or the compiler is not accepted; `Problem` if the build fails.
     static func opened(for options: some BuildOptions, labs: [CourseLab]) throws -> (
         builder: SubmissionBuilder, notes: [String]
     ) {
-        try Programs.require(programs + helpers + (options.requiresSandbox ? ["unshare"] : []))
+        try Programs.require(programs + helpers + (options.sandbox == .any ? [] : sandboxPrograms))
+        // Asked again after the build, which takes minutes.
+        try options.sandbox.check(hasNamespaces: Sandbox.canCreateNamespaces)
         let compiler = try Compiler.installed()
         let doubt: String? = try compiler.isOfSeries ? compiler.flaw() : "Quorum was not tested with \(compiler.name)"
         if let doubt, !options.allowsUntestedCompiler {
@@ -34,8 +38,7 @@ extension SubmissionBuilder {
                     + "swiftly use --global-default \(Compiler.testedVersion)",
                 status: 2)
         }
-        for name in ["unshare", "mount"] + (geteuid() == 0 ? ["chroot"] : [])
-        where !Subprocess.isInPath(name, in: Sandbox.environment["PATH"]) {
+        for name in sandboxPrograms where !Subprocess.isInPath(name, in: Sandbox.environment["PATH"]) {
             note("note: the sandbox needs \(name) (\(Programs.source(of: name))), which is missing.")
         }
         let builder = try SubmissionBuilder(
@@ -47,6 +50,7 @@ extension SubmissionBuilder {
         try builder.prepare(
             with: compiler, say: { note($0) }, watch: { progress.sayBuilding("the graders", output: $0) },
             isGivenUp: { Interruption.isAsked })
+        try options.sandbox.check(builder.sandbox)
         try builder.runSelfTest()
         progress.end()
         for sentence in try builder.unscoredTests() { note("warning: \(sentence)") }
@@ -55,9 +59,6 @@ extension SubmissionBuilder {
                 "warning: \(URL(fileURLWithPath: path).lastPathComponent) imports a submission's own module, so "
                     + "grading refuses public names that the tests also use. Students cannot foresee that: import the "
                     + "lab's Solution module instead, such as Lab2RaftSolution.")
-        }
-        if options.requiresSandbox, let gap = builder.sandbox.gaps.first {
-            throw CommandError("--require-sandbox: \(gap).", status: 2)
         }
         return (builder, builder.sandbox.gaps + [doubt].compactMap(\.self))
     }

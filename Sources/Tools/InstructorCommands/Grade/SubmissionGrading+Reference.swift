@@ -15,12 +15,18 @@ extension SubmissionGrading {
             referenceCheck = ReferenceCheck(obstacle: failure.sentence)
         }
         try Interruption.check()
-        warnOfHiddenTests()
+        if let obstacle = referenceCheck?.obstacle {
+            note("warning: no hidden test was checked against the reference: \(obstacle)")
+        }
+        // Said now, so that the instructor need not wait for the whole class.
+        for fault in HiddenTestFault.all(in: [blankSheet("", of: .success(Submission()))]) {
+            note("warning: \(fault.headline): \(fault.detail)")
+        }
     }
 
     private func check(_ hidden: Exam, after earlier: ReferenceCheck?) throws -> ReferenceCheck {
         guard let reference = try reference() else {
-            return ReferenceCheck(obstacle: "this kit has none. Run labs vet in a clone of Quorum.")
+            return ReferenceCheck(obstacle: "this kit has none. Try them on a solution of your own with labs vet.")
         }
         var check: ReferenceCheck = ReferenceCheck()
         check.basis = try digest(with: reference)
@@ -33,7 +39,10 @@ extension SubmissionGrading {
             reference, seconds: options.buildSeconds, progress: { _ in }, isGivenUp: isGivenUp)
         let examiner: Examiner = Examiner(
             hidden, seeds: options.seeds, rules: rules(for: program), isGivenUp: isGivenUp)
-        check.failures = try examiner.hold().verdicts.filter { !$0.value.isPassed }
+        let verdicts: [String: TestResult] = try examiner.hold().verdicts
+        // A test that was cut off is tried again by the next command.
+        check.tests.removeAll { verdicts[$0] == nil }
+        check.failures = verdicts.filter { !$0.value.isPassed }
         return check
     }
 

@@ -93,9 +93,15 @@ final class SubmissionGrading: SheetMaker {
     ///   - intake: its files, or the refusal that its sheet will have.
     ///   - name: the submission's name.
     ///   - file: where its sheet goes; nil to write none.
-    func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?) throws -> ScoreSheet {
-        let exam = exam
-        let start = blankSheet(name, of: intake)
+    ///   - known: the verdicts of tests that need not run again.
+    func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?, keeping known: [String: TestResult])
+        throws -> ScoreSheet
+    {
+        let exam = Exam(tests: exam.tests.filter { known[$0.name] == nil })
+        let deadline: ContinuousClock.Instant? = options.request.deadline
+        let isGivenUp: @Sendable () -> Bool = { Interruption.isAsked || deadline.map { $0 < .now } == true }
+        var start = blankSheet(name, of: intake)
+        start.enter(known)
         let sheet = Mutex(start)
         let progress = ProgressNote()
         do {
@@ -104,15 +110,14 @@ final class SubmissionGrading: SheetMaker {
             let submission = try intake.get()
             let program = try builder.build(
                 submission, seconds: options.buildSeconds,
-                progress: { _ in progress.sayBuilding("the submission", output: "") },
-                isGivenUp: { Interruption.isAsked })
+                progress: { _ in progress.sayBuilding("the submission", output: "") }, isGivenUp: isGivenUp)
             try Interruption.check()
             if let screen {
                 progress.say("running the static check")
                 let findings = try builder.screening.findings(in: submission, by: screen)
                 guard findings.isEmpty else { throw Refused(findings: findings) }
             }
-            let result = try examine(submission, by: rules(for: program)) { verdicts in
+            let result = try examine(submission, in: exam, by: rules(for: program), isGivenUp: isGivenUp) { verdicts in
                 progress.say("\(verdicts.count) of \(exam.tests.count) tests are graded")
                 // Write under the lock, so that an older sheet cannot overwrite a newer one.
                 sheet.withLock {
@@ -120,10 +125,12 @@ final class SubmissionGrading: SheetMaker {
                     try? file?.write($0)
                 }
             }
-            sheet.withLock { sheet in
+            sheet.withLock { [start] sheet in
+                // Drop the fast build's failures that the ordinary build has not repeated.
+                sheet = start
                 sheet.enter(result.verdicts)
                 sheet.describeFailures(from: TestCatalogue(kit: Kit.root).tests())
-                sheet.isComplete = result.verdicts.count == exam.tests.count
+                sheet.isComplete = sheet.finalVerdicts.count == sheet.lines.count
                 sheet.notes += result.notes
             }
         } catch let refusal as Refusal {
@@ -136,6 +143,8 @@ final class SubmissionGrading: SheetMaker {
                 $0.obstacle = .refused(refused.findings.map(\.sentence))
                 $0.isComplete = true
             }
+        } catch is SubmissionBuilder.BuildFailure where isGivenUp() {
+            // The sheet stays incomplete.
         } catch let failure as SubmissionBuilder.BuildFailure {
             sheet.withLock {
                 $0.obstacle = .doesNotBuild(failure.sentence, errors: failure.errors)
@@ -158,10 +167,10 @@ final class SubmissionGrading: SheetMaker {
 
     func rules(for program: RunProgram) -> Examiner.Rules {
         var rules = Examiner.Rules(program: program, sandbox: builder.sandbox)
-        rules.jobs = options.jobs
+        rules.jobs = options.request.jobs
         // Isolated runs are slower, and the graders detect a blocked server themselves.
         if options.isolatedLab != nil { rules.patience = .seconds(600) }
-        rules.limit = .seconds(60 * options.minutes)
+        rules.limit = options.limit(for: exam)
         rules.scoring = options.scoring
         rules.profile = options.profile
         return rules
@@ -170,12 +179,10 @@ final class SubmissionGrading: SheetMaker {
     /// Runs the tests.
     /// - Parameter rules: the settings for running the debug build.
     private func examine(
-        _ submission: Submission, by rules: Examiner.Rules,
+        _ submission: Submission, in exam: Exam, by rules: Examiner.Rules, isGivenUp: @escaping @Sendable () -> Bool,
         didUpdate: @escaping @Sendable ([String: TestResult]) -> Void
     ) throws -> (verdicts: [String: TestResult], notes: [String]) {
-        let exam = exam
         let seeds = options.seeds
-        let isGivenUp: @Sendable () -> Bool = { Interruption.isAsked }
         var notes: [String] = []
         if isFast == true,
             let program = try builder.buildFast(

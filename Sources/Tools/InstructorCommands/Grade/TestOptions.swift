@@ -28,9 +28,10 @@ struct TestOptions {
 
     var arguments: Arguments { Arguments(Self.words(values)) }
 
-    /// Adds the stored options that the command line leaves out, and says so.
+    /// Adds the stored options that the command line leaves out.
+    /// - Returns: a note that lists them.
     /// - Throws: `CommandError` if one of them names a file that is gone.
-    mutating func complete(from folder: GradesFolder, for assignment: Assignment) throws {
+    mutating func complete(from folder: GradesFolder, for assignment: Assignment) throws -> String? {
         // A new seeds file also overrides the stored number of seeds.
         let given = Array(values.keys) + (values["--seeds-file"] == nil ? [] : ["--seeds"])
         let stored = try folder.testOptions(of: assignment, besides: given)
@@ -41,10 +42,10 @@ struct TestOptions {
                     status: 2)
             }
         }
-        guard !stored.isEmpty else { return }
+        guard !stored.isEmpty else { return nil }
         values.merge(stored) { given, _ in given }
         let words = Self.words(stored).joined(separator: " ")
-        note("note: \(assignment.title) keeps \(words), from \(folder.factsPath(of: assignment))")
+        return "\(assignment.title) keeps \(words), from \(folder.factsPath(of: assignment))"
     }
 
     private static func words(_ values: [String: [String]]) -> [String] {

@@ -1,6 +1,7 @@
 import Bookkeeping
 import Foundation
 import GradePolicy
+import Grading
 
 /// `labs report`: writes the class page from a folder of grades.
 func report(_ arguments: inout Arguments) throws {
@@ -21,7 +22,8 @@ func report(_ arguments: inout Arguments) throws {
     let current = try withCommandErrors { try ClassGrades(grades, about: [], options: options) }
     let page = ClassPage.html(title: Course.current.name ?? "The class", of: current)
     let file = out ?? "\(folder)/class.html"
-    do { try Data(page.utf8).write(to: URL(fileURLWithPath: file), options: .atomic) } catch {
+    if out == nil { Secrets.close(file) }
+    do { try Secrets.write(Data(page.utf8), to: file) } catch {
         throw CommandError("\(file) cannot be written. Name another file with --out.", status: 2)
     }
     print("Wrote \(file). It shows every grade and the hidden tests, so keep it from students.")

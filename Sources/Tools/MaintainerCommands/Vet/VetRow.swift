@@ -6,6 +6,8 @@ import RunRecord
 struct VetRow {
     let test: String
     private let reference: [ResultLine]
+    /// Whether the instructor's solution has taken the reference's place.
+    private let isOwn: Bool
     /// How the reference fails if the scenario is empty. An assertion after the scenario may fail then, and some
     /// clusters cannot recover unless a scenario sets them up.
     private let kindsWhenEmpty: Set<String>
@@ -18,11 +20,14 @@ struct VetRow {
     /// - Parameters:
     ///   - reference: the reference's runs of the test.
     ///   - whenEmpty: its runs with an empty scenario.
-    init(test: String, reference: [ResultLine], whenEmpty: [ResultLine] = []) {
+    init(test: String, reference: [ResultLine], whenEmpty: [ResultLine] = [], isOwn: Bool = false) {
+        self.isOwn = isOwn
         self.test = test
         self.reference = reference
         kindsWhenEmpty = Set(whenEmpty.compactMap(\.failure?.kind))
     }
+
+    static let ownSolution: String = ".build/vet/solution"
 
     /// Where an alternative is kept for a replay, relative to the kit.
     static func solution(of alternative: Variant) -> String { ".build/vet/\(alternative.lab)/\(alternative.name)" }
@@ -79,7 +84,9 @@ struct VetRow {
     var details: [String] {
         var lines: [String] = []
         if let run = reference.first(where: { !$0.passed }) {
-            lines += ["It fails the reference."] + evidence(of: run, on: "reference")
+            lines +=
+                ["It fails \(isOwn ? "your solution" : "the reference")."]
+                + evidence(of: run, on: isOwn ? Self.ownSolution : "reference")
         }
         for (alternative, run) in falseAlarms {
             lines += ["It fails the correct alternative \(alternative.name).", "  Habit: \(alternative.description)"]

@@ -13,12 +13,15 @@ struct Vetting {
 
     private let lab: String
     private let folders: [HiddenFolder]
+    /// Nil for the reference.
+    private let solution: SourceTree?
     private let seeds: Int
     private let takesAll: Bool
     private let builder: VariantBuilder
     private let progress: ProgressNote = ProgressNote()
 
-    init(lab: String, folders: [HiddenFolder], seeds: Int, takesAll: Bool) {
+    init(lab: String, folders: [HiddenFolder], solution: SourceTree?, seeds: Int, takesAll: Bool) {
+        self.solution = solution
         self.lab = lab
         self.folders = folders
         self.seeds = seeds
@@ -28,6 +31,7 @@ struct Vetting {
 
     func run(into report: inout VetReport) throws {
         let passed: [SurveyLine] = try runReference(into: &report)
+        guard try CourseLab.hasReference() else { return }
         for owner in try CourseLab.all() {
             let tests: [String] = passed.filter { $0.lab == owner.name }.map(\.test)
             guard !tests.isEmpty else { continue }
@@ -50,20 +54,22 @@ struct Vetting {
 
     /// - Returns: the tests that pass.
     private func runReference(into report: inout VetReport) throws -> [SurveyLine] {
-        note("building the tests of \(lab) with the reference")
-        let program: VariantBuilder.Program = try builder.buildReference(of: lab)
+        let name: String = solution == nil ? "the reference" : "your solution"
+        note("building the tests of \(lab) with \(name)")
+        let program: VariantBuilder.Program = try builder.buildReference(of: lab, or: solution)
         defer { withExtendedLifetime(program) {} }
         let scored: [SurveyLine] = try folders.flatMap { try scoredTests(of: $0, in: program, report: &report) }
         let grader: Grader = Grader(bundle: program.path)
         let variables: [String: String] = ["LAB_SEEDS": "\(seeds)", "SWIFT_BACKTRACE": "enable=no"]
-        let runs: [ResultLine] = try results(of: scored.map(\.test), by: grader, variables, on: "the reference")
+        let runs: [ResultLine] = try results(of: scored.map(\.test), by: grader, variables, on: name)
         let passed: [SurveyLine] = scored.filter { line in runs.allSatisfy { $0.test != line.test || $0.passed } }
         let empty: [ResultLine] = try results(
-            of: passed.map(\.test), by: grader, Self.emptyScenario, on: "the reference")
+            of: passed.map(\.test), by: grader, Self.emptyScenario, on: name)
         for test in scored.map(\.test) {
-            let row: VetRow = VetRow(test: test, reference: runs.of(test), whenEmpty: empty.of(test))
+            let row: VetRow = VetRow(
+                test: test, reference: runs.of(test), whenEmpty: empty.of(test), isOwn: solution != nil)
             report.rows[test] = row
-            note("\(row.name): the reference fails \(row.referenceCell) seeds")
+            note("\(row.name): \(name) fails \(row.referenceCell) seeds")
         }
         return passed
     }

@@ -43,7 +43,7 @@ extension AssignmentGrades {
             else { return nil }
             return "\(time) is \(abs(minutes) / (24 * 60)) days \(minutes < 0 ? "before" : "after") the deadline"
                 + (row.hasAmbiguousDate ? ", so day and month may be swapped. Write it as year-month-day" : "")
-        case .extended, .excused, .lateHours: return nil
+        case .extended, .punctual, .excused, .lateHours: return nil
         }
     }
 }

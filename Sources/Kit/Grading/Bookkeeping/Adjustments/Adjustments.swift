@@ -19,6 +19,8 @@ struct Adjustments {
         case extended(Int)
         case extendedTo(Timestamp)
         case submitted(Timestamp)
+        /// Submitted by the deadline, at an unknown time.
+        case punctual
         case excused
         /// Added to the result.
         case points(Double)
@@ -30,7 +32,7 @@ struct Adjustments {
         var kind: Kind {
             switch self {
             case .extended, .extendedTo: .extension
-            case .submitted: .submitted
+            case .submitted, .punctual: .submitted
             case .excused: .excused
             case .points: .points
             case .score: .score
@@ -56,6 +58,8 @@ struct Adjustments {
         var hasAmbiguousDate: Bool = false
 
         var isTeammatesTime: Bool { line == 0 && change.isTime }
+        /// Whether it calls all work punctual whose time is unknown.
+        var isForClass: Bool { change == .punctual && student.letters == "all" }
 
         func isPersonal(in roster: Roster) -> Bool { roster.team(student).members.isEmpty }
     }
@@ -71,7 +75,9 @@ struct Adjustments {
         var unmatchedRows: [Int: String] = [:]
         /// The rows whose students are only on other rosters.
         var absentRows: [Row] = []
-        /// A line for each of them.
+        /// The last row for which `isForClass` holds.
+        var classRow: Row?
+        /// A line for each absent row.
         var report: [Notice] = []
     }
 
@@ -105,6 +111,9 @@ struct Adjustments {
                 let change = try self.change(cells[2], cells[3])
                 if change.kind == .lateHours, assignment != nil {
                     throw Problem("late hours are for the whole term. Write all as the assignment.")
+                }
+                if cells[0].letters == "all", change == .punctual, assignment == nil {
+                    throw Problem("a class is punctual for one assignment at a time. Name the assignment.")
                 }
                 if cells[0].isEmpty { throw Problem("the student is missing. Write an ID or a name.") }
                 if cells[4].isEmpty { throw Problem("the reason is missing. The student will see it.") }
@@ -144,7 +153,10 @@ struct Adjustments {
             }
             return .extendedTo(time)
         case "submitted":
-            guard let time = dates.timestamp(value) else { throw mistake(dates.advice(for: value)) }
+            if value.letters == "ontime" { return .punctual }
+            guard let time = dates.timestamp(value) else {
+                throw mistake("\(dates.advice(for: value)) Or write on time.")
+            }
             return .submitted(time)
         case "excused", "excuse":
             guard ["", "yes", "ex", "true"].contains(value.letters) else { throw mistake("Leave it empty.") }
@@ -193,6 +205,10 @@ struct Adjustments {
         var mistakes: [String] = []
         for row in rows where row.assignment.map(assignment.isCalled) ?? true {
             let place = "\(path):\(row.line): "
+            guard !row.isForClass else {
+                selection.classRow = row
+                continue
+            }
             do {
                 let rank: Int = Self.rank(of: row, in: roster)
                 for student in try roster.students(called: known.label(for: row.student, in: roster)) {

@@ -1,16 +1,19 @@
 import GradePolicy
 
-/// Records the submission and the maximum score for which each adjustment was written, to warn when they change.
+/// Records the submission and the maximum score for which each adjustment was written, to notice when they change.
 struct Premises: Codable {
     private enum Premise: CaseIterable {
         case submission, maximum
+
+        var noWork: String { "none" }
 
         /// The current value of this premise; nil if the row does not depend on it.
         func value(for row: Adjustments.Row, in grade: ListedGrade) -> String? {
             let source: String? = grade.inputs[GradeRecord.Basis.submissionInput]
             return switch (self, row.change) {
-            case (.submission, .submitted), (.submission, .points): source
-            case (.submission, .score): source ?? "none"
+            case (.submission, .points): source
+            case (.submission, .submitted), (.submission, .punctual), (.submission, .score):
+                grade.submissions.isEmpty ? noWork : source
             case (.maximum, .score), (.maximum, .points): grade.maximum.map(decimalText)
             default: nil
             }
@@ -31,21 +34,45 @@ struct Premises: Codable {
     /// - Parameters:
     ///   - path: the adjustments file.
     ///   - last: the grades that were listed before.
-    /// - Returns: a warning for each row that may be outdated.
-    mutating func check(_ grades: AssignmentGrades, from path: String, last: GradeList?) -> [Notice] {
-        var lines: [Notice] = []
+    /// - Returns: a warning for each row that may be outdated, and by the student, the reason why such a row leaves the
+    ///   grade open.
+    mutating func check(_ grades: AssignmentGrades, from path: String, last: GradeList?)
+        -> (warnings: [Notice], open: [String: String])
+    {
+        var (lines, open): ([Notice], [String: String]) = ([], [:])
         for grade in grades.listed {
-            for row in grades.adjustments[grade.student] ?? [] {
-                let effect: String = "It still applies to \(grades.assignment.title) of \(grade.student)"
-                lines += Premise.allCases.compactMap { outdated($0, of: row, in: grade, last: last) }.map {
-                    Notice(
-                        .check,
-                        "\(path):\(row.line): the row was written for \($0). \(effect): "
-                            + "correct it, or edit its reason to keep it.")
+            let rows: [Adjustments.Row] = grades.adjustments[grade.student] ?? []
+            let shared: [Adjustments.Row] = grade.submissions.flatMap { grades.times.givenTimes[$0] ?? [] }
+            for row in rows + (rows.contains(where: \.change.isTime) ? [] : shared) {
+                for premise in Premise.allCases {
+                    guard let then = outdated(premise, of: row, in: grade, last: last) else { continue }
+                    let start: String = "\(path):\(row.line): the row was written for \(then)."
+                    let remedy: String = "Correct or delete it, or edit its reason to keep it."
+                    if premise == .maximum || row.change.kind == .points {
+                        lines.add(.check, "\(start) It still applies to \(grades.name) of \(grade.student). \(remedy)")
+                    } else if !row.change.isTime || !rows.contains(where: \.change.replacesScore) {
+                        open[grade.student] = "\(start) \(remedy)"
+                    }
                 }
             }
         }
-        return lines
+        return (lines, open)
+    }
+
+    /// The students whose work has not changed since a row first called the class punctual, and whose time no row of
+    /// their own had settled until then.
+    mutating func students(coveredBy row: Adjustments.Row, in grades: [ListedGrade], last: GradeList?) -> Set<String> {
+        let statement: String = "all on time, \(row.reason)"
+        let isNew: Bool = values.updateValue("", forKey: statement) == nil
+        let apart: Set<String> = Set(
+            (last?.grades ?? []).filter { $0.values.rows.contains { [.submitted, .score].contains($0.kind) } }.map(
+                \.student))
+        return grades.reduce(into: []) { covered, grade in
+            let key: String = "work of \(grade.student): \(statement)"
+            let work: String? = grade.inputs[GradeRecord.Basis.submissionInput] ?? grade.submissions.first
+            if isNew, !apart.contains(grade.student) { values[key] = work }
+            if values[key] == work { covered.insert(grade.student) }
+        }
     }
 
     /// Describes the submission or maximum score for which a row was written, if it has changed since.
@@ -58,7 +85,8 @@ struct Premises: Codable {
         let then: String = values[key] ?? earlier.flatMap { premise.value(for: row, in: $0) } ?? now
         values[key] = then
         guard then != now else { return nil }
-        return premise == .submission ? "another submission" : "a maximum of \(then) points, not \(now)"
+        if premise == .maximum { return "a maximum of \(then) points, not \(now)" }
+        return then == premise.noWork ? "missing work, which has since arrived" : "another submission"
     }
 
     /// Finds the grade that a row adjusted in a legacy grade list, which has no `premises`.

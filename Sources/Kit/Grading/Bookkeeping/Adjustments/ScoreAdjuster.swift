@@ -15,8 +15,6 @@ struct ScoreAdjuster {
     private let lateHours: LateHoursLedger.Balance?
     /// How many minutes the student's deadline is after the course's.
     private(set) var extensionMinutes: Int = 0
-    /// Whether the grade depends on a deadline, but there is no time to compare with it.
-    private(set) var lacksTime: Bool = false
     /// The line that reports late work to the instructor; nil if it was on time.
     private(set) var lateLine: Notice?
     /// A warning for each of the student's times that may not be the one that was meant.
@@ -50,7 +48,9 @@ struct ScoreAdjuster {
             Self.policyInput: (terms + [policy.grace, policy.limit].map { $0?.description }).map { $0 ?? "-" }.joined(
                 separator: ", ") + budget,
         ]
-        inputs[Self.teamTimeInput] = rows.first(where: \.isTeammatesTime)?.change.time?.description
+        inputs[Self.teamTimeInput] = rows.first(where: \.isTeammatesTime).map {
+            $0.change.time?.description ?? "on time"
+        }
         if !rows.contains(where: { $0.change.isExtension && $0.line > 0 }) {
             inputs[Self.moodleInput] = rows.filter(\.change.isExtension).map { "\($0.change)" }.joined()
         }
@@ -79,6 +79,9 @@ struct ScoreAdjuster {
             case .submitted(let date):
                 time = date
                 steps.append(.init(text: "Submitted on \(date)", reason: row.reason))
+            case .punctual:
+                time = nil
+                steps.append(.init(text: "Submitted on time", reason: row.reason))
             case .lateHours(let hours) where lateHours != nil:
                 steps.append(.init(text: "\(counted(hours, "more late hour")) for the term", reason: row.reason))
             case .lateHours:
@@ -90,15 +93,7 @@ struct ScoreAdjuster {
             extensionMinutes = extraMinutes + (deadline?.minutes(after: usual, in: zone ?? .gmt) ?? 0)
         }
         guard let deadline, let time else {
-            lacksTime =
-                deadline != nil && (policy.penalty != nil || policy.limit != nil)
-                && !rows.contains(where: \.change.replacesScore)
-            let unknown =
-                "; its time is unknown, so no penalty is applied until \(Adjustments.fileName) gives one, "
-                + "with the kind submitted"
-            if isMarkedLate {
-                lateLine = lacksTime ? Notice(.lateWithoutTime, student + unknown) : Notice(.late, student)
-            }
+            if isMarkedLate, !rows.contains(where: \.change.isTime) { lateLine = Notice(.late, student) }
             return
         }
         doubts += (deadline == policy.deadline ? [time] : [time, deadline]).compactMap { $0.doubt(in: zone) }
@@ -120,6 +115,12 @@ struct ScoreAdjuster {
         if let zone, time.isAcrossClockChange(from: deadline, in: zone) {
             lateLine?.text += " (the clocks have changed)"
         }
+    }
+
+    /// Whether the time of the work can change the grade.
+    var needsTime: Bool {
+        policy.deadline != nil && (policy.penalty != nil || policy.limit != nil)
+            && !rows.contains(where: \.change.replacesScore)
     }
 
     var isOverLimit: Bool { minutesLate.map { $0 > policy.limit ?? .max } ?? false }

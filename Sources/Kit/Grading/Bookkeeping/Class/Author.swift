@@ -2,7 +2,7 @@ import Grading
 
 /// Where a download or a roster comes from.
 enum CourseSystem: String, Codable, Sendable {
-    case canvas, moodle, blackboard, brightspace, gradescope, autolab
+    case canvas, moodle, blackboard, brightspace, gradescope, autolab, prairielearn
     /// Files that the instructor named. GitHub Classroom's repositories look the same, unless the roster names them.
     case plain
 

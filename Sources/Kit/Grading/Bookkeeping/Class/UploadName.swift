@@ -47,6 +47,15 @@ struct UploadName {
             author = Author(
                 students: [[.id(String(match.2))]], system: .autolab,
                 attempt: String(repeating: "0", count: 6 - match.3.count) + match.3)
+        } else if name.contains("@"),
+            let match = name.wholeMatch(of: /(([^@ ]+@[^_ ]+)_[0-9]{7,}_.+?_([0-9]{1,12}))_(.+)/)
+        {
+            // UID_UIN_QUESTION_SUBMISSION_FILE.
+            prefix = String(match.1)
+            own = String(match.4)
+            author = Author(
+                students: [[.id(String(match.2))]], system: .prairielearn,
+                attempt: String(repeating: "0", count: 12 - match.3.count) + match.3)
         } else if name.contains("anon_"),
             let match = name.wholeMatch(of: /((?:LATE_)?anon_[A-Za-z0-9]+)_[0-9]+_(.+)/)
         {

@@ -4,10 +4,12 @@ import Grading
 
 extension ClassGrades {
     /// The output of a dry run. It throws the same errors as `publish`, except those that depend on test results.
+    /// - Parameter refused: the names of the submissions that intake refuses.
     /// - Throws: `Problem` if the gradebook or the feedback could not be written.
-    package func preview() throws -> [String] {
+    package func preview(refused: [String] = []) throws -> [String] {
         var lines: [Notice] =
             unseen(generalNotices) + changeNotices(.wouldChange) + chosenGrades.flatMap { unseen($0.report, of: $0) }
+        lines += refused.map { Notice(.noGrade, "\($0) is refused, for the reason above") }
         if options.writesFeedbackArchive { _ = try chosenGrades.map(ClassExports.feedbackSystem) }
         var totals: [String] = []
         let view: GradebookView = try GradebookView(self)
@@ -26,8 +28,7 @@ extension ClassGrades {
     package var pageNotices: [String] {
         let changes: [Notice] = changeNotices(.changed)
         let advice: String =
-            "The page shows these changes. To write them into the sheets and the gradebook, run labs merge "
-            + "\(folder.path) --to \(folder.path)"
+            "The page shows these changes. To write them into the sheets and the gradebook, run \(folder.mergeCommand)"
         return (changes + (changes.isEmpty ? [] : [Notice(.advice, advice)]) + unseen(generalNotices)).arranged.map(
             \.capped)
     }

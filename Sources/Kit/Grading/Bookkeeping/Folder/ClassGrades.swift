@@ -17,8 +17,8 @@ package struct ClassGrades {
     /// The matching files by path, updated with the proposed matches of the chosen assignments.
     private(set) var matchings: [String: MatchingFile] = [:]
     private(set) var lateHours: LateHoursLedger = LateHoursLedger()
-    /// The keys of the assignments that have an unfinished or missing shard.
-    private(set) var unfinished: Set<String> = []
+    /// The submissions that an unfinished shard has yet to grade again, by assignment key.
+    private var behind: [String: Set<String>] = [:]
     /// A notice for each input that is unused or missing.
     private(set) var notes: [Notice] = []
     /// Names each student's new rows that can change the late hours which are left for later assignments.
@@ -51,15 +51,15 @@ package struct ClassGrades {
             for path in [paths.matching, paths.adjustments].compactMap(\.self) {
                 users[path, default: []].append(assignment)
             }
-            let grades = try AssignmentGrades(
+            var grades = try AssignmentGrades(
                 assignment, name: folder.name(of: assignment), facts: facts,
                 roster: facts.students(passed: options.roster),
                 submissions: submissions, rules: rules, known: known,
                 matching: paths.matching.flatMap { matchings[$0] },
                 adjustments: paths.adjustments.flatMap { adjustments[$0] }, lateHours: lateHours)
+            compare(&grades, adjustedBy: paths.adjustments)
             all.append(grades)
             lateHours = grades.lateHours
-            compare(grades, adjustedBy: paths.adjustments)
             if let path = paths.adjustments { unmatchedRows[path, default: []].append(grades.unmatchedRows) }
             let namesakes: [Assignment] = assignments.filter { $0.title == assignment.title }
             if let path = paths.matching, namesakes.contains(where: isChosen) {
@@ -79,15 +79,33 @@ package struct ClassGrades {
         }
     }
 
+    /// Finds an assignment's open grades.
+    /// - Returns: the premises of its adjustments.
+    private mutating func settle(_ grades: inout AssignmentGrades, adjustedBy path: String?, last: GradeList?)
+        -> Premises
+    {
+        var premises: Premises = last?.premises ?? Premises()
+        let (warnings, outdated): ([Notice], [String: String]) =
+            path.map { premises.check(grades, from: $0, last: last) } ?? ([], [:])
+        notes += warnings + (path.map(grades.slips) ?? [])
+        // A shard has no adjustments, so only the merge can tell.
+        guard options.isWholeClass else { return premises }
+        let settlement = Settlement(
+            grades, behind: behind[grades.assignment.key] ?? [], outdated: outdated,
+            punctual: grades.classRow.map { premises.students(coveredBy: $0, in: grades.listed, last: last) } ?? [],
+            merge: "\(folder.mergeCommand) --assignment \(grades.assignment.key.shellQuoted)")
+        notes += grades.apply(settlement)
+        return premises
+    }
+
     /// Compares an assignment's grades with its last stored grade list.
-    private mutating func compare(_ grades: AssignmentGrades, adjustedBy path: String?) {
+    private mutating func compare(_ grades: inout AssignmentGrades, adjustedBy path: String?) {
         var last: GradeList? = folder.state.lists[grades.assignment.key]
         last?.apply(Renaming(to: grades.match.roster, from: folder.earlierRosters))
-        var premises: Premises = last?.premises ?? Premises()
-        if let path { notes += premises.check(grades, from: path, last: last) + grades.slips(in: path) }
+        let premises: Premises = settle(&grades, adjustedBy: path, last: last)
         var list: GradeList = GradeList(grades)
         list.premises = premises
-        if let last { list.remember(last) }
+        list.remember(last)
         list.isPartial = options.isWholeClass ? nil : true
         let isRestored: Bool = last?.wasSuperseded == true
         if isRestored { last?.grades = [] }
@@ -141,8 +159,11 @@ package struct ClassGrades {
 
     /// A line for each changed grade.
     func changeNotices(_ kind: Notice.Kind) -> [Notice] {
-        all.flatMap { grades in
-            (changes[grades.assignment.key] ?? []).map { Notice(kind, "\(grades.name) of \($0.student): \($0.text)") }
+        all.flatMap { grades -> [Notice] in
+            let own: [GradeList.Change] = changes[grades.assignment.key] ?? []
+            let settled: Int = own.count(where: \.isOnlySettled)
+            return own.filter { !$0.isOnlySettled }.map { Notice(kind, "\(grades.name) of \($0.student): \($0.text)") }
+                + (settled == 0 ? [] : [Notice(.settled, "\(counted(settled, "open grade")) of \(grades.name)")])
         }
     }
 
@@ -171,9 +192,9 @@ package struct ClassGrades {
         let stored: [Submitted] = folder.records(of: assignment).map(Submitted.init)
         // A shard's own folder is not expected to hold the rest of the class.
         guard options.isWholeClass || folder.facts(of: assignment).hasRoster else { return stored }
-        let (waiting, warnings): ([Submitted], [Notice]) = folder.backlog(of: assignment)
+        let (waiting, stale, warnings): ([Submitted], Set<String>, [Notice]) = folder.backlog(of: assignment)
         notes += warnings
-        if !warnings.isEmpty { unfinished.insert(assignment.key) }
+        behind[assignment.key] = stale
         let names: Set<String> = Set(waiting.map(\.name))
         return (stored.filter { !names.contains($0.name) } + waiting).sorted { $0.name < $1.name }
     }

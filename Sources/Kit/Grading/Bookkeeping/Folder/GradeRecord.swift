@@ -76,15 +76,20 @@ package struct GradeRecord: Codable, Equatable, Sendable {
 
     package var assignment: Assignment { Assignment(of: sheet.lines.map(\.test), named: title.map { [$0] }) }
 
-    /// Why the tests must run again; nil if the verdicts still hold.
-    /// - Parameter blank: an empty sheet of the current exam.
-    func reasonToGrade(on current: Basis, blank: ScoreSheet) -> String? {
+    /// Why the verdicts no longer hold; nil if they do.
+    func reasonToDiscard(on current: Basis) -> String? {
         guard let basis, let old = basis.graders, current.graders?.agree(with: old) == true else {
             return "the graders changed"
         }
         let differences = basis.differences(from: current)
-        guard differences.isEmpty else { return differences.joined(separator: " and ") + " changed" }
-        guard sheet.isComplete else { return "grading was interrupted" }
+        return differences.isEmpty ? nil : differences.joined(separator: " and ") + " changed"
+    }
+
+    /// Why some tests must run; nil if all have a verdict that holds.
+    /// - Parameter blank: an empty sheet of the current exam.
+    func reasonToGrade(on current: Basis, blank: ScoreSheet) -> String? {
+        if let reason = reasonToDiscard(on: current) { return reason }
+        guard sheet.isComplete else { return "grading had not finished" }
         let judged = Set(sheet.lines.filter { $0.verdict != nil }.map(\.test.name))
         return sheet.obstacle != nil || blank.lines.allSatisfy { judged.contains($0.test.name) }
             ? nil : "a test was added"

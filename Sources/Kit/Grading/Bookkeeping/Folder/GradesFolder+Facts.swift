@@ -39,6 +39,24 @@ extension GradesFolder {
         }
         for assignment in chosen { facts[assignment.key] = try adopting(options, for: assignment, of: chosen.count) }
         state.roster = options.roster?.table ?? state.roster
+        for test in options.confirmed { try confirm(test, in: chosen) }
+    }
+
+    private func confirm(_ test: String, in chosen: [Assignment]) throws {
+        let faults: [(key: String, fault: HiddenTestFault)] = chosen.flatMap { assignment in
+            HiddenTestFault.all(in: records(of: assignment).map(\.sheet)).map { (assignment.key, $0) }
+        }
+        let named = faults.filter { $1.name == test || TestName($1.test.name).method == test }
+        guard !named.isEmpty else {
+            let names: String = faults.map(\.fault.name).joined(separator: " or ")
+            throw Problem(
+                "--confirm \(test): no such hidden test is in doubt. "
+                    + (names.isEmpty ? "Omit the option." : "Name \(names)."))
+        }
+        for (key, fault) in named {
+            let earlier: [String] = facts[key]?.confirmed ?? []
+            facts[key]?.confirmed = Set(earlier + [fault.key]).sorted()
+        }
     }
 
     private func adopting(_ options: ClassOptions, for assignment: Assignment, of count: Int) throws -> Facts {

@@ -8,16 +8,17 @@ extension GradesFolder {
     ///   - blank: its sheet without results, which has the current points.
     ///   - usual: the exam of the profile, before the course changes it.
     ///   - isForced: whether to run the tests in any case.
-    ///   - grade: runs the tests.
+    ///   - grade: runs the tests, apart from those whose verdicts it is given.
     /// - Returns: the sheet, and whether `grade` was called.
     package func update(
         _ blank: ScoreSheet, by author: Author, of assignment: Assignment, on basis: GradeRecord.Basis, usual: Exam,
-        format: SheetFormat, isForced: Bool = false, grade: () throws -> ScoreSheet
+        format: SheetFormat, isForced: Bool = false, grade: ([String: TestResult]) throws -> ScoreSheet
     ) throws -> (sheet: ScoreSheet, wasRun: Bool) {
         let old = record(of: blank.name, in: assignment)
         let reason = old?.reasonToGrade(on: basis, blank: blank) ?? (isForced ? "--regrade was passed" : nil)
         let reusable = reason == nil ? old?.sheet : nil
-        let sheet = blank.filled(from: try reusable ?? grade())
+        let holds: Bool = !isForced && old?.reasonToDiscard(on: basis) == nil
+        let sheet = blank.filled(from: try reusable ?? grade(holds ? old?.sheet.finalVerdicts ?? [:] : [:]))
         let record = GradeRecord(
             sheet: sheet, usualPoints: usual.tests.reduce(into: [:]) { $0[$1.name] = $1.points }, author: author,
             basis: basis, title: assignment.title, format: format, checked: Date().timeIntervalSince1970)
@@ -100,6 +101,7 @@ extension GradesFolder {
         if merged.currentTeams == nil { merged.teams = theirs.currentTeams }
         merged.setRoster(merged.roster, remembering: rest.allRosters)
         merged.download = merged.download ?? rest.download
+        merged.confirmed = own.confirmed ?? theirs.confirmed
         merged.lastColumn = own.lastColumn ?? theirs.lastColumn
         merged.column = merged.column ?? rest.column
         merged.sharesWithTeams = merged.sharesWithTeams == true || rest.sharesWithTeams == true

@@ -40,9 +40,11 @@ extension GradesFolder {
         try Self.write(JSONSheet.encode(kept), to: shardsPath(key))
     }
 
-    /// The submissions that wait to be graded, and a warning for each shard that has to run.
-    func backlog(of assignment: Assignment) -> (waiting: [Submitted], warnings: [Notice]) {
+    /// The submissions that wait to be graded, those whose records an interrupted command has not checked, and a
+    /// warning for each shard that has to run.
+    func backlog(of assignment: Assignment) -> (waiting: [Submitted], behind: Set<String>, warnings: [Notice]) {
         var waiting: [Shard.Entry] = []
+        var behind: Set<String> = []
         var warnings: [Notice] = []
         var rest: [Shard] = shards[assignment.key] ?? []
         while let latest = rest.popLast() {
@@ -54,6 +56,10 @@ extension GradesFolder {
                 }
                 let run: Shard? = runs.last { $0.number == number }
                 guard !own.isEmpty || run?.isFinished == false else { continue }
+                if let run, !run.isFinished {
+                    let names: [String] = run.entries.shard(number, of: run.count).map(\.name)
+                    behind.formUnion(names.filter { record(of: $0, in: assignment)?.checked ?? 0 < run.checked })
+                }
                 waiting += own.filter { entry in !waiting.contains { $0.name == entry.name } }
                 let subject: String = latest.count == 1 ? "the grading" : "shard \(number) of \(latest.count)"
                 let finished: String = run?.entries == latest.entries ? "lacks records" : "ran before the class changed"
@@ -66,9 +72,9 @@ extension GradesFolder {
             }
         }
         guard let model = allRecords(of: assignment).max(by: { $0.checked ?? 0 < $1.checked ?? 0 }) else {
-            return ([], warnings)
+            return ([], [], warnings)
         }
-        return (waiting.map { Submitted(waiting: $0, like: model) }, warnings)
+        return (waiting.map { Submitted(waiting: $0, like: model) }, behind, warnings)
     }
 
     /// Nil unless a command stopped before its first record.

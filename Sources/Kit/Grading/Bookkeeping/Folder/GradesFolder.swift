@@ -129,6 +129,9 @@ package final class GradesFolder {
         }
     }
 
+    /// The command that computes this folder's grades again.
+    var mergeCommand: String { "labs merge \(path.shellQuoted) --to \(path.shellQuoted)" }
+
     func factsPath(_ key: String) -> String { "\(path)/facts/\(key).json" }
 
     // MARK: - Reading
@@ -280,13 +283,16 @@ package final class GradesFolder {
     static func write(_ data: Data, to path: String) throws {
         guard FileManager.default.contents(atPath: path) != data else { return }
         try willWrite()
-        let url = URL(fileURLWithPath: path)
-        do {
-            try FileManager.default.createDirectory(
-                at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-            try data.write(to: url, options: .atomic)
-        } catch {
-            throw Problem("\(path) cannot be written: check its permissions and the free space.")
+        try Secrets.write(data, to: path)
+    }
+
+    /// Closes what earlier kits have left open to other users. The folder itself and the instructor's files stay as
+    /// they are.
+    package func closeFiles() {
+        let tables: [String] = ["scores", "gradebook", "changes", LateHoursLedger.tableName].map { $0 + ".csv" }
+        for name in ["records", "reports", "facts", "shards", "history", "seeds", "feedback.zip", "class.html"] + tables
+        {
+            Secrets.close("\(path)/\(name)")
         }
     }
 }

@@ -30,8 +30,9 @@ struct ClassExports {
             let advice: Notice =
                 Notice(
                     .feedback,
-                    "\(all.folder.path)/feedback.zip has \(counted(made.count, "sheet")); upload it to "
-                        + system.name)
+                    "\(all.folder.path)/feedback.zip has \(counted(made.count, "sheet"))"
+                        + (grades.open.isEmpty ? "" : ", without those of open grades")
+                        + "; upload it to \(system.name)")
             notices[grades.assignment.key, default: []].insert(contentsOf: made.report + [advice], at: 0)
         }
     }

@@ -32,8 +32,32 @@ struct ColumnCheck {
     /// What to remember.
     var record: GradeColumn.Record? { isOnlyAList || hasOldWorth ? last : column.record }
 
-    /// Nil unless the grades must wait until the instructor names their column.
+    /// Why the course system would skip or misread this column's numbers; nil if it takes them.
+    private var obstacle: String? {
+        switch roster.system {
+        case .moodle where roster.index(of: "scale") != nil:
+            "which has a scale, so Moodle would skip the points. Set the grade's type to Point"
+        case .blackboard where column.index == nil:
+            "which Blackboard would import as text worth 0 points. Create it there"
+        case .canvas:
+            Self.totals.first(where: column.title.contains).map {
+                "which Canvas does not import, because of the words \($0). Rename it"
+            }
+        default: nil
+        }
+    }
+
+    /// Nil unless the grades must wait until the instructor names or changes their column.
     var question: Notice? {
+        move
+            ?? obstacle.map {
+                Notice(
+                    .column,
+                    "\(own.grades.name) would go into \(column.shown), \($0), and pass a new export with --roster.")
+            }
+    }
+
+    private var move: Notice? {
         guard let last, hasMoved, !isNamed, !isNewRequest, !isAddedAgain else { return nil }
         // Moodle has only one column, and a column that labs has added follows its assignment's name.
         guard roster.system != .moodle, last.exists || last.wanted == column.record.wanted else { return nil }
@@ -58,10 +82,6 @@ struct ColumnCheck {
         } else if let rival = roster.header.indices.first(where: { !taken.contains($0) && isRival($0) }) {
             let title: String = roster.header[rival].debugDescription
             problems.append("but the roster also has \(title). Pass --roster-column with the right title.")
-        }
-        if roster.system == .canvas, let words = Self.totals.first(where: column.title.contains) {
-            problems.append(
-                "which Canvas does not import, because of the words \(words). Rename it, and export the roster again.")
         }
         let effect: String = column.worth.map { "scaled to \(decimalText($0)) as before" } ?? "not scaled"
         if column.lacksWorth {

@@ -34,9 +34,9 @@ enum FeedbackArchive {
                 report.insert(Notice(.noFeedback, "\(student.shown) has several submissions"))
                 continue
             }
-            if own[0].isWaiting {
-                report.insert(Notice(.noFeedback, "\(student.shown) is not graded yet"))
-            } else if system == .moodle {
+            // The line `open` has said why.
+            if own[0].isWaiting || sheet.isOpen { continue }
+            if system == .moodle {
                 // Each team member gets a copy, because Moodle treats the number in a file name as a participant ID,
                 // never as a group ID.
                 sheet.outcomes = sheet.outcomes?.filter { $0.student == student.shown }

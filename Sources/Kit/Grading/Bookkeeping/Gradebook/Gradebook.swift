@@ -29,7 +29,7 @@ struct Gradebook {
     private(set) var report: [Notice] = []
     /// The column that each assignment's facts should remember, by its key.
     private(set) var records: [String: GradeColumn.Record] = [:]
-    /// Whether a chosen assignment is left out until the instructor names its column.
+    /// Whether a chosen assignment is left out because of its column.
     private(set) var lacksColumn: Bool = false
     let roster: Roster
     private let renaming: Renaming
@@ -38,6 +38,7 @@ struct Gradebook {
     var csv: String { export.csv }
     var summary: String {
         export.summary + (roster.system == .moodle ? columns.map { " of \($0.grades.name)" }.joined() : "")
+            + (export.openCount == 0 ? "" : ", without \(counted(export.openCount, "open grade"))")
     }
 
     /// - Returns: nil if no chosen assignment has a roster.
@@ -138,7 +139,8 @@ struct Gradebook {
             }
             var outcomes: [Int: Outcome] = [:]
             var absent: [Int] = []
-            for (index, outcome) in own.grades.outcomes.sorted(by: { $0.key < $1.key }) {
+            for (index, outcome) in own.grades.outcomes.sorted(by: { $0.key < $1.key })
+            where !own.grades.open.contains(index) {
                 if let row = row(of: index, in: own.grades), outcomes[row] == nil {
                     outcomes[row] = outcome
                 } else {
@@ -157,14 +159,13 @@ struct Gradebook {
                 )
             }
             log.apply(renaming, in: own.column.name)
-            let match: RosterMatch = own.grades.match
-            let ungraded: [Int] = match.roster.students.indices.filter {
+            let ungraded: [Int] = own.grades.match.roster.students.indices.filter {
                 own.grades.outcomes[$0] == nil && !own.grades.disputed.contains($0)
-                    && match.submissions[$0]?.contains(where: \.isWaiting) != true
             }
             lines[assignment.key] = export.fill(
                 own.column, with: outcomes, ungraded: Set(ungraded.compactMap { row(of: $0, in: own.grades) }),
                 disputed: Set(own.grades.disputed.compactMap { row(of: $0, in: own.grades) }),
+                open: Set(own.grades.open.compactMap { row(of: $0, in: own.grades) }),
                 maximum: maxima.first ?? 0, log: &log, overwrites: overwriting.contains(assignment))
             // A student without a row has probably left, so one request is enough.
             for outcome in absent.compactMap({ own.grades.outcomes[$0] })

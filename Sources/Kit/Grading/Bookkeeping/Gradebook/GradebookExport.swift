@@ -13,6 +13,8 @@ struct GradebookExport {
         var protected: Set<Int> = []
         /// The students whose cells somebody may have raised on purpose. Only a new roster settles that.
         var lowered: Set<Int> = []
+        /// The students whose grades are open.
+        let open: Set<Int>
         /// What the course system holds in the cells that get no grade.
         var kept: [Int: String] = [:]
         /// The changed grades that the file cannot enter; nil for one that is withdrawn.
@@ -36,15 +38,16 @@ struct GradebookExport {
     ///   - outcomes: by the index on the roster.
     ///   - ungraded: the students who have no grade, and wait for none.
     ///   - disputed: the students who wait for the choice of a submission.
+    ///   - open: the students whose cells stay as they are until their grades are settled.
     ///   - maximum: what the assignment is worth here.
     ///   - overwrites: whether numbers that somebody else entered are replaced.
     /// - Returns: warnings for the instructor.
     mutating func fill(
-        _ column: GradeColumn, with outcomes: [Int: Outcome], ungraded: Set<Int>, disputed: Set<Int>, maximum: Int,
-        log: inout ExportLog,
+        _ column: GradeColumn, with outcomes: [Int: Outcome], ungraded: Set<Int>, disputed: Set<Int>, open: Set<Int>,
+        maximum: Int, log: inout ExportLog,
         overwrites: Bool
     ) -> [Notice] {
-        var filled = Filled(column: column, maximum: maximum)
+        var filled = Filled(column: column, maximum: maximum, open: open)
         var report: [Notice] = []
         let scale = maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1
         for (index, student) in roster.students.enumerated() {
@@ -52,6 +55,7 @@ struct GradebookExport {
             let cell: GradeColumn.Cell = entry.cell
             let hasChanged: Bool = entry.change != nil
             filled.kept[index] = cell.text
+            if open.contains(index) { continue }
             guard let outcome = outcomes[index] else {
                 guard let old = cell.text else { continue }
                 // A course system ignores an empty cell, but the instructor's own table is replaced as a whole.
@@ -85,7 +89,7 @@ struct GradebookExport {
             }
             let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
             if let old = cell.text, old != new {
-                let grade: String = Double(old).map { "a result of \(decimalText($0 / scale))" } ?? "that grade"
+                let grade: String = Double(old).map { "a score of \(decimalText($0 / scale))" } ?? "that grade"
                 guard cell.mayBeReplaced(overwriting: overwrites) else {
                     if cell.isNumber { filled.protected.insert(index) }
                     if hasChanged { filled.gaps[index] = new }
@@ -114,9 +118,6 @@ struct GradebookExport {
         if let worth = column.worth, scale != 1, !filled.cells.isEmpty {
             report.add(.scaled, "\(maximum) points here are \(decimalText(worth)) in the gradebook")
         }
-        if roster.system == .blackboard, column.index == nil {
-            report.add(.newColumn, "Blackboard imports it as text worth 0 points, so create it there first")
-        }
         columns.append(filled)
         return report
     }
@@ -124,7 +125,7 @@ struct GradebookExport {
     /// Records what the course system holds once it has imported the file.
     func recordImport(in log: inout ExportLog) {
         for filled in columns {
-            for (index, student) in roster.students.enumerated() {
+            for (index, student) in roster.students.enumerated() where !filled.open.contains(index) {
                 log[student.shown, in: filled.column.name]?.change = nil
                 let text: String? = filled.cells[index]
                 guard text != nil || filled.kept[index] == nil, !filled.lowered.contains(index) else { continue }
@@ -141,6 +142,8 @@ struct GradebookExport {
                 + " in \(own.column.shown)"
         }.joined(separator: ", ")
     }
+
+    var openCount: Int { columns.map(\.open.count).reduce(0, +) }
 
     /// The file to import. A course system gets only the students with a grade, and only the columns that identify
     /// them, so that importing it changes nothing else. The instructor's own table stays whole.
@@ -182,7 +185,7 @@ struct GradebookExport {
             ["lastname", "firstname", "username", "studentid", "lastaccess", "availability"].contains(title)
         case .brightspace:
             ["orgdefinedid", "username", "lastname", "firstname", "email", "endoflineindicator"].contains(title)
-        case .plain, .gradescope, .autolab: true
+        case .plain, .gradescope, .autolab, .prairielearn: true
         }
     }
 }

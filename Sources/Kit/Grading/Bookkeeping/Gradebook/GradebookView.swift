@@ -120,7 +120,9 @@ struct GradebookView {
                         + "before you import.")
             }
             log[student.shown, in: column.name]?.cell = cell
-            guard graded.contains(row), !cell.isManual, cell.text != known.cell.text else { continue }
+            guard graded.contains(row), !cell.isManual, cell.text != known.cell.text || known.isBehind == true else {
+                continue
+            }
             let lacksExport: Bool = cell.text != log.lastValue(of: student.shown, in: column.name) || cell.text == nil
             log[student.shown, in: column.name]?.isBehind = lacksExport
             if lacksExport { unimported.insert(grades.assignment.key) }

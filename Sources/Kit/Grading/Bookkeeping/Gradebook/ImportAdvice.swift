@@ -19,7 +19,7 @@ struct ImportAdvice {
     init(_ grades: ClassGrades, gradebook: Gradebook?, view: GradebookView, log: inout ExportLog) {
         let folder: GradesFolder = grades.folder
         let file: String = "\(folder.path)/gradebook.csv"
-        merge = "labs merge \(folder.path.shellQuoted) --to \(folder.path.shellQuoted)"
+        merge = folder.mergeCommand
         guard gradebook != nil || folder.ownFile("gradebook.csv") != nil else { return }
         func hasChanged(_ own: AssignmentGrades) -> Bool {
             grades.changes[own.assignment.key]?.isEmpty != true
@@ -38,10 +38,8 @@ struct ImportAdvice {
         pending = due.map(\.assignment.key)
         let start: String = gradebook.map { $0.columns.isEmpty ? "" : "\($0.summary); " } ?? ""
         let questions: [Notice.Kind] = gradebook?.columns.flatMap(\.grades.questions).map(\.kind) ?? []
-        if !grades.unfinished.isDisjoint(with: exported) {
-            conclusion = "\(start)\(file) is not ready, because grading is unfinished"
-        } else if gradebook?.lacksColumn == true {
-            conclusion = "\(start)\(file) is not ready; name the column as the line \"column\" above says"
+        if gradebook?.lacksColumn == true {
+            conclusion = "\(start)\(file) is not ready; do what the line \"column\" above says"
             warnings = view.report
         } else if let kind = questions.first {
             let task: String = kind == .duplicate ? "choose one submission for" : "settle"
@@ -54,6 +52,10 @@ struct ImportAdvice {
             let remedy: String = remedy(forGapsIn: gradebook, of: grades, log: &log)
             conclusion = "\(start)\(file) lacks \(counted(gradebook.gaps.count, "changed grade")); \(remedy)"
             pending = Set(pending + gradebook.gaps.map(\.column.grades.assignment.key)).sorted()
+        } else if let export = gradebook?.export, export.openCount > 0, export.columns.allSatisfy(\.cells.isEmpty),
+            !export.lacksExcuse
+        {
+            conclusion = "\(start)\(file) is not ready; settle each line \"open\" above, and repeat this command"
         } else if let gradebook, gradebook.export.isEmpty, missing.isEmpty {
             conclusion = "\(start)\(file) is empty"
             gradebook.export.recordImport(in: &log)

@@ -28,6 +28,10 @@ struct AssignmentGrades {
     private var sheets: [String: ScoreSheet] = [:]
     /// The students whose submissions give different grades.
     private(set) var disputed: Set<Int> = []
+    /// The students whose grades are not exported. See `Settlement`.
+    private(set) var open: Set<Int> = []
+    /// The adjustment that calls the class punctual.
+    private(set) var classRow: Adjustments.Row?
     /// The students that the instructor named for submissions.
     private var corrections: [String: [Int]] = [:]
 
@@ -72,7 +76,7 @@ struct AssignmentGrades {
             sheets[submission.name]?.outcomes = nil
             if let reason = match.exclusions[submission.name] { sheets[submission.name]?.exclusion = reason }
         }
-        unmatchedRows = found.unmatchedRows
+        (unmatchedRows, classRow) = (found.unmatchedRows, found.classRow)
         let maximum = maxima.last ?? 0
         for case (let name?, let members) in Dictionary(grouping: match.roster.students, by: \.team) {
             let ids: [String] = members.map { $0.lastingIDs.map(\.text).min() ?? $0.shown }.sorted()
@@ -87,6 +91,22 @@ struct AssignmentGrades {
             found.report + times.report + match.report
             + match.duplicates(of: Set(match.attempts.keys).subtracting(disputed))
         report += match.absences(besides: outcomes.keys) + results
+    }
+
+    /// Marks the grades that are open, without changing their values.
+    /// - Returns: the lines that report them.
+    mutating func apply(_ settlement: Settlement) -> [Notice] {
+        let reasons: [Int: String] = settlement.reasons
+        open = Set(reasons.keys)
+        lateHours.leaveOpen(settlement.mayBeLate(among: open))
+        let names: Set<String> = Set(open.map { match.roster.students[$0].shown })
+        for index in listed.indices where names.contains(listed[index].student) { listed[index].state = .open }
+        for name in open.flatMap({ match.submissions[$0] ?? [] }).map(\.name) {
+            for (index, outcome) in (sheets[name]?.outcomes ?? []).enumerated() where names.contains(outcome.student) {
+                sheets[name]?.outcomes?[index].isOpen = true
+            }
+        }
+        return settlement.report(reasons)
     }
 
     /// Digests of what decides whose a submission is, by the name that explains a changed grade.
@@ -164,7 +184,10 @@ struct AssignmentGrades {
                 }
                 all.append(kept ?? Outcome(student: student, result: earned.map(Double.init)))
             } else {
-                let adjuster = try times.adjuster(of: index, for: submission, rows: rows, lateHours: hours)
+                // A dry run may know neither the score nor the maximum.
+                let worth: Int = total?.worth ?? (maximum > 0 ? maximum : 100)
+                let adjuster = try times.adjuster(
+                    of: index, for: submission, rows: rows, lateHours: hours, score: (earned ?? worth, worth))
                 all.append(adjuster.outcome(earned: earned, maximum: total?.worth ?? maximum))
                 found.merge(adjuster.inputs, uniquingKeysWith: +)
                 // The download's time has not changed when an adjustment stops replacing it.
@@ -198,11 +221,10 @@ struct AssignmentGrades {
                 rows: named.map { .init($0, isOfTeam: !$0.isPersonal(in: match.roster)) }
                     + teammates.map { .init($0, isOfTeam: true) }))
         var lines: [Notice] = []
-        if own.contains(where: \.isWaiting) {
-            lines.add(.notGradedYet, "\(student)")
-        } else if !agree, !isPending, match.roster.table != nil {
+        let isFinished: Bool = !isPending && !own.contains { $0.record?.sheet.status == .incomplete }
+        if !agree, isFinished, match.roster.table != nil {
             disputed.insert(index)
-        } else if facts.hasRoster, outcomes[index] == nil, !isPending, index != match.roster.testStudent, let sheet {
+        } else if facts.hasRoster, outcomes[index] == nil, isFinished, index != match.roster.testStudent, let sheet {
             lines.add(.noGrade, "\(student): \(sheet.status.rawValue)")
         }
         guard !all[0].steps.isEmpty else { return lines }

@@ -20,6 +20,8 @@ package struct ClassOptions {
     package var overwrites: Bool = false
     /// Whether the submission times of earlier rosters are forgotten.
     package var resetsTimes: Bool = false
+    /// The hidden tests that count although they are in doubt.
+    package var confirmed: [String] = []
     package var writesFeedbackArchive: Bool = false
     /// False for a shard, which lacks most of the students that the adjustments name.
     package var isWholeClass: Bool = true

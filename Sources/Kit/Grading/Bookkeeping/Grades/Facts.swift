@@ -11,6 +11,8 @@ struct Facts: Codable, Equatable {
         /// The students whose roster rows reported this time.
         let authors: [String]
         let time: Timestamp
+        /// When Classroom 50 tagged the commit; nil elsewhere.
+        var tagTime: Timestamp?
     }
 
     /// Grades in the legacy format, which did not store their inputs.
@@ -53,6 +55,8 @@ struct Facts: Codable, Equatable {
     var requestedParts: [String]?
     /// The labs and parts on the command line; empty for all. Nil in older facts.
     var command: [String]?
+    /// The keys of the hidden tests' faults that the instructor has accepted.
+    var confirmed: [String]?
     /// The instructor sets this to withdraw the assignment's grades. Grading it again resets it.
     var isWithdrawn: Bool? = false
 

@@ -10,6 +10,8 @@ struct GradeList: Codable {
         let isScaled: Bool
         /// Whether the grade is a smaller share of its maximum than before.
         let falls: Bool
+        /// Whether the grade is no longer open, and is otherwise the same.
+        let isOnlySettled: Bool
         /// Nil unless the change needs a check.
         let surprise: Surprise?
 
@@ -55,7 +57,13 @@ struct GradeList: Codable {
         matchInputs = grades.matchInputs
     }
 
-    mutating func remember(_ last: GradeList) {
+    mutating func remember(_ last: GradeList?) {
+        let exported: Set<String> = Set(
+            (last?.grades ?? []).filter { $0.state == .open || $0.state == nil && $0.value != nil }.map(\.student))
+        for (index, grade) in grades.enumerated() where grade.state != nil && !exported.contains(grade.student) {
+            grades[index].state = .neverSettled
+        }
+        guard let last else { return }
         let keys: [[Int]] = [last, self].map {
             $0.grades.flatMap { $0.values.rows.map($0.key) + [$0.keyOfWork].compactMap(\.self) }
         }
@@ -102,10 +110,14 @@ struct GradeList: Codable {
         let oldWorth: Double? = before.worth ?? (scales ? worth : nil)
         return pairs.compactMap { old, new -> Change? in
             let cells: [String?] = [old?.cell(worth: oldWorth), new?.cell(worth: worth)]
-            guard old?.value != new?.value || cells[0] != cells[1], new?.isPending != true else { return nil }
+            let differs: Bool = old?.value != new?.value || cells[0] != cells[1]
+            guard differs || old?.state != nil && new?.state == nil && new?.value != nil, new?.isPending != true else {
+                return nil
+            }
             let difference: GradeDifference = GradeDifference(
                 old: old, new: new, common: common, rematched: rematched, former: before.former ?? [])
-            let direction: Notice.Kind? = old?.value == nil ? nil : old?.direction(to: new)
+            let direction: Notice.Kind? =
+                old?.value == nil || old?.state == .neverSettled ? nil : old?.direction(to: new)
             // Without a roster, a list holds the scores of submissions, which need not be any student's.
             var earlier: ListedGrade? =
                 direction != nil && cells[0] != cells[1] && before.hasRoster == hasRoster && !difference.isExplained
@@ -114,9 +126,10 @@ struct GradeList: Codable {
             return Change(
                 student: (new ?? old)?.student ?? "",
                 submission: (new ?? old)?.submissions.joined(separator: " and ") ?? "", old: old?.shown ?? "no grade",
-                new: new?.shown ?? "no grade", cause: cause ?? difference.cause, cells: cells.map { $0 ?? "no grade" },
-                isScaled: cells != [old, new].map { $0?.cell(worth: nil) },
-                falls: direction == .fell && new?.value != nil,
+                new: new?.shown ?? "no grade", cause: cause ?? (differs ? difference.cause : "it is settled"),
+                cells: cells.map { $0 ?? "no grade" },
+                isScaled: old?.state == nil && new?.state == nil && cells != [old, new].map { $0?.cell(worth: nil) },
+                falls: direction == .fell && new?.value != nil, isOnlySettled: !differs,
                 surprise: earlier.map { Surprise(grade: $0, cause: difference.cause + difference.details) })
         }.sorted { ($0.student, $0.submission) < ($1.student, $1.submission) }
     }

@@ -21,6 +21,9 @@ struct LateHoursLedger {
         /// `hours`, including the prepaid ones.
         var covered: [String: Int] = [:]
 
+        /// An assignment whose grade is open, and may yet spend other hours.
+        var open: Assignment?
+
         var extra: Int = 0
 
         var used: Int { hours.values.reduce(0, +) }
@@ -78,7 +81,7 @@ struct LateHoursLedger {
                 continue
             }
             account.hours = accounts[index].hours
-            account.covered = accounts[index].covered
+            (account.covered, account.open) = (accounts[index].covered, accounts[index].open)
             accounts[index] = account
         }
     }
@@ -91,6 +94,14 @@ struct LateHoursLedger {
             hours: Outcome.LateHours(budget: budget + extra, usedBefore: account?.used ?? 0),
             prepaid: overlapping.compactMap { account?.covered[$0] }.max() ?? 0, extra: extra)
     }
+
+    mutating func leaveOpen(_ students: [Int]) {
+        for index in students.compactMap({ current[$0] }) {
+            accounts[index].open = accounts[index].open ?? assignments.last
+        }
+    }
+
+    func openAssignment(of student: Int) -> String? { current[student].flatMap { accounts[$0].open?.title } }
 
     mutating func spend(_ hours: Int, of student: Int) {
         guard let index = current[student], let assignment = assignments.last else { return }

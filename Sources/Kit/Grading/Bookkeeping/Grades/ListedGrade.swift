@@ -23,7 +23,15 @@ struct ListedGrade: Codable, Equatable {
         let rows: [Row]
     }
 
+    enum State: String, Codable {
+        case open
+        /// Open since the student first had a grade, so that no earlier value was exported.
+        case neverSettled
+    }
+
     var student: String
+    /// Nil if the grade is settled.
+    var state: State?
     /// Empty if the student has no ID; nil in grades that an earlier version stored.
     let id: String?
     /// The submissions that count.
@@ -121,7 +129,10 @@ struct ListedGrade: Codable, Equatable {
     }
 
     /// `text`, with the maximum score appended if it is missing.
-    var shown: String { text + (maximum.flatMap { values.hasScore ? nil : " of \(decimalText($0))" } ?? "") }
+    var shown: String {
+        text + (maximum.flatMap { values.hasScore ? nil : " of \(decimalText($0))" } ?? "")
+            + (state == nil || value == nil ? "" : ", open")
+    }
 
     /// The grade in a gradebook's column.
     /// - Parameter worth: the column's maximum; nil if it takes the points as they are.

@@ -3,6 +3,21 @@ import Grading
 
 /// Determines submission times and due dates from the download, the stored receipts and the roster.
 struct SubmissionTimes {
+    /// Why the time of some work is not settled.
+    struct Doubt {
+        let cause: String
+        /// What settles it, besides a row with the time.
+        var remedy: String?
+        /// Whether no source gives a late time, so that the instructor can call the work punctual with the class.
+        var mayBePunctual: Bool = true
+    }
+
+    /// What the rosters say about one submission.
+    private struct Reading {
+        var time, tagTime: Timestamp?
+        var doubt: Doubt?
+    }
+
     /// The stored receipts and the new ones from the roster, by submission name.
     private(set) var receipts: [String: [Facts.Receipt]]
 
@@ -19,7 +34,9 @@ struct SubmissionTimes {
     /// The adjustments that give each submission a time, through any student for whom it counts.
     private(set) var givenTimes: [String: [Adjustments.Row]] = [:]
     private var lines: [Notice] = []
-    private var withoutTime: Set<Int> = []
+    /// By the student's index.
+    private(set) var doubts: [Int: Doubt] = [:]
+    private(set) var lateStudents: Set<Int> = []
 
     init(_ match: RosterMatch, facts: Facts, rules: CourseRules, adjustments: Adjustments.Selection) throws {
         self.match = match
@@ -48,77 +65,96 @@ struct SubmissionTimes {
     }
 
     /// Warnings for the instructor.
-    var report: [Notice] { (lines + checks.report).distinct + (withoutTime.isEmpty ? [] : [missingTimes]) }
+    var report: [Notice] { (lines + checks.report).distinct }
 
-    /// A missing time needs attention only where times are usually given.
-    private var missingTimes: Notice {
-        let remedy: String = "in \(Adjustments.fileName), with the kind submitted"
-        guard timeColumn != nil || match.submissions.values.joined().contains(where: { $0.author.time != nil }) else {
-            return Notice(
-                .note,
-                "the download does not say when \(counted(withoutTime.count, "student")) submitted, so their "
-                    + "work counts as on time. Give the time of late work \(remedy).")
-        }
-        return Notice(
-            .noTime,
-            "the deadline is not applied until you give a time \(remedy), for "
-                + match.roster.shown(withoutTime.sorted()))
-    }
-
-    /// - Parameter rows: the student's adjustments, which win over the roster.
+    /// - Parameters:
+    ///   - rows: the student's adjustments, which win over the roster.
+    ///   - score: what the work has earned, as far as that is known.
     /// - Throws: `Problem` if a grade depends on a time that cannot be read.
     mutating func adjuster(
-        of index: Int, for submission: Submitted?, rows: [Adjustments.Row], lateHours: LateHoursLedger.Balance?
+        of index: Int, for submission: Submitted?, rows: [Adjustments.Row], lateHours: LateHoursLedger.Balance?,
+        score: (earned: Int, maximum: Int)
     ) throws -> ScoreAdjuster {
         let student = match.roster.students[index]
         let status = statusColumn.map { student.cells[$0] } ?? ""
         var rows = rows
-        if !rows.contains(where: \.change.isTime), let submission,
-            let time = earliest(givenTimes[submission.name]?.compactMap(\.change.time) ?? [])
+        if !rows.contains(where: \.change.isTime), let given = submission.flatMap({ givenTimes[$0.name] }),
+            !given.isEmpty
         {
+            let times: [Timestamp] = given.compactMap(\.change.time)
+            let change: Adjustments.Change? = times.count < given.count ? nil : earliest(times).map { .submitted($0) }
             // The teammate's own reason may be private.
             rows.append(
-                .init(line: 0, student: "", assignment: nil, change: .submitted(time), reason: "the team's time"))
+                .init(line: 0, student: "", assignment: nil, change: change ?? .punctual, reason: "the team's time"))
         }
-        let time = try submission.flatMap { try self.time(of: $0, isGiven: rows.contains(where: \.change.isTime)) }
+        let isGiven: Bool = rows.contains(where: \.change.isTime)
+        let reading: Reading = try submission.map { try read($0, isGiven: isGiven) } ?? Reading()
+        let time: Timestamp? = reading.time
         if !rows.contains(where: \.change.isExtension) {
             rows += try granted(to: student, status: status, time: time)
         } else if rules.policy.deadline == nil {
             lines.add(.unused, "\(student.shown) has an extension, but \(Course.fileName) sets no deadline")
         }
         let isMarkedLate = submission?.author.isLate == true || status.split(separator: " ").contains("late")
-        let adjuster = try ScoreAdjuster(
-            student.shown, rows: rows, time: time, isMarkedLate: isMarkedLate, policy: rules.policy, zone: rules.zone,
-            lateHours: lateHours)
-        guard index != match.roster.testStudent else { return adjuster }
-        if let submission { try checks.add(submission, of: index, rows: rows, adjuster: adjuster) }
-        // Work that is marked late gets a line of its own.
-        if let submission, adjuster.lacksTime, !isMarkedLate {
-            // A name that was matched by its words fits Canvas's pattern only by chance.
-            let isFromCanvas: Bool =
-                submission.author.system == .canvas && match.matches[submission.name]?.first?.status != .byWords
-            if isFromCanvas {
-                lines.add(
-                    .note,
-                    "work that Canvas did not mark LATE counts as on time, so check that the due date in Canvas "
-                        + "matches \(Course.fileName)")
-            } else {
-                withoutTime.insert(index)
-            }
+        func adjuster(at time: Timestamp?) throws -> ScoreAdjuster {
+            try ScoreAdjuster(
+                student.shown, rows: rows, time: time, isMarkedLate: isMarkedLate, policy: rules.policy,
+                zone: rules.zone, lateHours: lateHours)
         }
-        if let line = adjuster.lateLine, match.roster.table != nil || rules.policy.deadline != nil {
+        let result: ScoreAdjuster = try adjuster(at: time)
+        guard index != match.roster.testStudent else { return result }
+        if let submission { try checks.add(submission, of: index, rows: rows, adjuster: result) }
+        if result.needsTime, result.minutesLate != nil { lateStudents.insert(index) }
+        if let submission, result.needsTime, !isGiven {
+            var doubt: Doubt? = reading.doubt ?? (time == nil ? missingTime(of: submission, isMarkedLate) : nil)
+            if result.minutesLate != nil { doubt?.mayBePunctual = false }
+            if let time, let tag = reading.tagTime {
+                let both: [Outcome] = [result, try adjuster(at: tag)].map {
+                    $0.outcome(earned: score.earned, maximum: score.maximum)
+                }
+                if both[0].result != both[1].result || both[0].lateHours != both[1].lateHours {
+                    doubt = Doubt(cause: "the commit is dated \(time), but was tagged on \(tag)", mayBePunctual: false)
+                }
+            }
+            doubts[index] = doubts[index] ?? doubt
+        }
+        if let column = source.index(of: "override"), !rows.contains(where: \.change.replacesScore),
+            source.row(of: student).map({ source.students[$0].cells[column].letters }) == "true"
+        {
+            lines.add(
+                .check,
+                "\(source.path) has a score for \(student.shown) that was set by hand, but labs does not use that "
+                    + "file's scores. To keep it, give a score in \(Adjustments.fileName).")
+        }
+        if let line = result.lateLine, doubts[index] == nil, match.roster.table != nil || rules.policy.deadline != nil {
             lines.append(line)
         }
-        lines += adjuster.doubts
-        return adjuster
+        lines += result.doubts
+        return result
     }
+
+    /// Nil for work that Canvas did not mark as late.
+    private mutating func missingTime(of submission: Submitted, _ isMarkedLate: Bool) -> Doubt? {
+        if isMarkedLate { return Doubt(cause: "the course system marks the work as late, but gives no time") }
+        // A name that was matched by its words fits Canvas's pattern only by chance.
+        guard submission.author.system == .canvas, match.matches[submission.name]?.first?.status != .byWords else {
+            return Doubt(cause: Self.unknownTime)
+        }
+        lines.add(
+            .note,
+            "work that Canvas did not mark LATE counts as on time, so check that the due date in Canvas matches "
+                + Course.fileName)
+        return nil
+    }
+
+    static let unknownTime: String = "the time of the work is unknown"
 
     /// The submission time: the download's, or else the earliest that any roster reported for these sources. A roster
     /// shows only a student's last activity, which may be work on a later lab. Passing an earlier roster again discards
     /// the times recorded after it.
-    private mutating func time(of submission: Submitted, isGiven: Bool) throws -> Timestamp? {
+    private mutating func read(_ submission: Submitted, isGiven: Bool) throws -> Reading {
         let isNeeded: Bool = rules.policy.deadline != nil && !isGiven
-        if let time = submission.author.time { return isNeeded ? Timestamp(time) : nil }
+        if let time = submission.author.time { return Reading(time: isNeeded ? Timestamp(time) : nil) }
         let authors = (match.authors[submission.name] ?? []).map { match.roster.students[$0] }
             .sorted { $0.shown < $1.shown }
         let listed: [Roster.Student] = rows(of: submission, by: authors)
@@ -136,9 +172,13 @@ struct SubmissionTimes {
             try timestamp(timeColumn.map { row.cells[$0] } ?? "", of: row, isNeeded: isNeeded && known.isEmpty)
         }
         let shown: Timestamp? = earliest(times)
+        let tag: Timestamp? = earliest(rows.compactMap(source.tagTime))
+        var doubt: Doubt?
         // The time of other code must not be stored, or it would outlast the right one.
-        guard !graded.isEmpty || mayBeAtCommit(submission, of: rows, isNeeded: isNeeded) else {
-            return earliest(known.map(\.time)) ?? shown
+        if graded.isEmpty, let listed = rows.compactMap(source.commit).first {
+            let first: Facts.Receipt? = known.min { isAfter($1.time, $0.time) }
+            if first == nil || submission.author.commit == nil { doubt = Self.doubt(about: submission, listed: listed) }
+            return Reading(time: first?.time ?? shown, tagTime: first == nil ? tag : first?.tagTime, doubt: doubt)
         }
         if let index = known.firstIndex(where: { $0.time == shown }) {
             receipts[submission.name]?.removeAll(where: known[(index + 1)...].contains)
@@ -147,15 +187,14 @@ struct SubmissionTimes {
             isAfter(first, shown) || valid.map(\.time).contains(shown)
         {
             // This time predates the change to the sources, so do not store it for the new version.
-            let advice = "pass a newer --roster, or give its time in \(Adjustments.fileName), with the kind submitted"
-            if isNeeded {
-                lines.add(.oldTime, "the work of \(author) has changed since \(shown); \(advice)")
-            }
+            doubt = Doubt(
+                cause: "the work has changed since \(shown), the roster's time",
+                remedy: "Pass a newer --roster, or --reset-times if an earlier download was the wrong one")
         } else if let shown {
             receipts[submission.name, default: []].append(
-                Facts.Receipt(source: submission.source, authors: authors.map(\.shown), time: shown))
+                Facts.Receipt(source: submission.source, authors: authors.map(\.shown), time: shown, tagTime: tag))
         }
-        guard let time = earliest(times + known.map(\.time)) else { return nil }
+        guard let time = earliest(times + known.map(\.time)) else { return Reading() }
         if isNeeded, time != shown, !rows.isEmpty, timeColumn != nil {
             lines.add(
                 .check,
@@ -167,7 +206,8 @@ struct SubmissionTimes {
                 "the work of \(author) has not changed since \(time), although the roster shows "
                     + (shown?.description ?? "no time"))
         }
-        return time
+        let tags: [Timestamp?] = known.filter { $0.time == time }.map(\.tagTime) + [time == shown ? tag : nil]
+        return Reading(time: time, tagTime: earliest(tags.compactMap(\.self)), doubt: doubt)
     }
 
     /// The rows that give a submission's time: those of its repository, wherever its authors are now.
@@ -179,23 +219,16 @@ struct SubmissionTimes {
         return source.table == match.roster.table ? authors : authors.compactMap(source.row).map { source.students[$0] }
     }
 
-    /// For rows that do not name the graded commit: false if they name another.
-    private mutating func mayBeAtCommit(_ submission: Submitted, of rows: [Roster.Student], isNeeded: Bool) -> Bool {
-        guard let listed = rows.compactMap(source.commit).first else { return true }
+    /// - Parameter listed: the commit to which the roster's time belongs.
+    private static func doubt(about submission: Submitted, listed: Substring) -> Doubt {
         guard let graded = submission.author.commit else {
-            if isNeeded {
-                lines.add(.note, "the commit of some submissions is unknown, so their times may belong to other code")
-            }
-            return true
+            return Doubt(
+                cause: "the commit of the work cannot be read, so the listed time may belong to other code",
+                remedy: "Grade clones that were made with git's --ref-format=files")
         }
-        if isNeeded {
-            lines.add(
-                .commit,
-                "\(submission.name.debugDescription) was graded at \(graded.prefix(7)), but its time belongs to "
-                    + "\(listed.prefix(7)). Collect the scores, download into a new folder and grade that, or give "
-                    + "the time in \(Adjustments.fileName), with the kind submitted.")
-        }
-        return false
+        return Doubt(
+            cause: "\(submission.name.debugDescription) is at \(graded.prefix(7)), but its time belongs to "
+                + listed.prefix(7), remedy: "Collect the scores and grade a download into a new folder")
     }
 
     private func earliest(_ times: [Timestamp]) -> Timestamp? { times.min { isAfter($1, $0) } }

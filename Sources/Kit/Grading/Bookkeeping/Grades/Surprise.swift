@@ -35,6 +35,8 @@ struct Surprise: Codable {
         var items: [Notice: [String]] = [:]
         for own in all {
             let now: ListedGrade? = grades.listed.first(where: own.isOf)
+            // An open grade is not exported, so its check can wait.
+            guard now?.state == nil else { continue }
             items[Notice(own.grade.direction(to: now) ?? .fell, own.cause), default: []].append(
                 "\(own.grade.student) from \(own.grade.value ?? "") to \(now?.value ?? "no grade")")
         }

@@ -110,6 +110,14 @@ extension Roster {
             .compactMap { student.cells[$0].firstMatch(of: /\b[0-9a-f]{7,64}$/)?.output }.first
     }
 
+    /// When the row's commit was pushed, as its tag says. A commit's own date is whatever its author has set.
+    func tagTime(of student: Student) -> Timestamp? {
+        guard let tag = index(of: "submissiontag").map({ student.cells[$0] }),
+            let match = tag.prefixMatch(of: /submit\/([0-9-]{10}T[0-9]{2})[-:]([0-9]{2})[-:]([0-9]{2}Z)/)
+        else { return nil }
+        return Timestamp("\(match.1):\(match.2):\(match.3)")
+    }
+
     /// The roster with the repositories and groups of a download, unless it has repositories of its own.
     func joined(with download: CSVTable?) -> Roster {
         guard !listsRepositories, let list = try? download.map(Roster.init) else { return self }

@@ -44,7 +44,7 @@ struct Matcher {
         func isUnknown(_ submission: Submitted) -> Bool { found[submission.name]?.first?.status == .unknown }
         // A file name can fit a course system's format by chance. Trust a format only if it identifies some student.
         let fitting = all.filter { $0.author.system != .plain && !isUnknown($0) }.compactMap(\.author.system)
-        let open = Set<CourseSystem>([.plain, .canvas, .autolab, .brightspace]).subtracting(fitting)
+        let open = Set<CourseSystem>([.plain, .canvas, .autolab, .prairielearn, .brightspace]).subtracting(fitting)
         let rest = all.filter { open.contains($0.author.system ?? .plain) && $0.author.identity != nil }
             .filter { isUnknown($0) || roster.kinds.contains(.github) && !roster.kinds.contains(.repository) }
         guard !rest.isEmpty else { return found }
@@ -118,7 +118,7 @@ struct Matcher {
             case .moodle: numbered(first, as: .moodle, label: last, by: "Moodle")
             case .brightspace: named(last)
             case .blackboard: fromBlackboard(first, assignment: author.assignment)
-            case .autolab: addressed(first)
+            case .autolab, .prairielearn: addressed(first)
             case .gradescope: fromGradescope(keys)
             case .plain: plain(first)
             }

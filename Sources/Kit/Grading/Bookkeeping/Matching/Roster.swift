@@ -76,9 +76,9 @@ package struct Roster {
         let titles: [Kind: [String]] = [
             .number: [
                 "id", "sid", "studentid", "studentnumber", "studentno", "idnumber", "userid", "sisuserid",
-                "orgdefinedid", "identifier", "rosteridentifier", "submission",
+                "orgdefinedid", "identifier", "rosteridentifier", "submission", "uin",
             ],
-            .user: ["user", "username", "login", "loginid", "netid", "sisloginid"],
+            .user: ["user", "username", "login", "loginid", "netid", "sisloginid", "uid"],
             .email: ["email", "emailaddress", "mail"], .github: ["github", "githubusername"],
             .canvas: ["canvasid", "canvasuserid"], .repository: ["studentrepositoryname", "repository"],
             .name: ["student", "name", "fullname", "studentname"],

@@ -75,3 +75,11 @@ extension TestSelection {
         tests = tests.map(TestName.current).sorted()
     }
 }
+
+extension ScoreSheet {
+    /// Whether a test lost its points to the limit of an earlier kit, which also counted a pause of the machine.
+    var hasLostToRealTime: Bool {
+        isFromBeforeVersion2
+            && lines.contains { $0.verdict?.failure?.message.contains("time limit for the whole submission") == true }
+    }
+}

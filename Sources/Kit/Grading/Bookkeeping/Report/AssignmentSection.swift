@@ -34,7 +34,7 @@ struct AssignmentSection {
 
     private var warnings: [Markup] {
         summary.warnings.map {
-            "<b>\($0.headline.capped)</b>: \($0.detail.capped)<br>\(Markup.prose($0.remedy?.capped ?? ""))"
+            "<b>\($0.headline.capped)</b>: \($0.detail.capped)<br>\(Markup.prose($0.remedy.capped))"
         }
     }
 
@@ -125,7 +125,7 @@ struct AssignmentSection {
     private var tests: Markup {
         let sentences = Dictionary(uniqueKeysWithValues: summary.findings.map { ($0.title, $0.sentence ?? "") })
         let rows: [Markup] = summary.tests.map { test in
-            let isSuspect: Bool = summary.warnings.contains { $0.test?.name == test.test.name }
+            let isSuspect: Bool = summary.warnings.contains { $0.test.name == test.test.name }
             var tags: [Markup] = test.test.isHidden ? [" <span class=\"tag\">hidden</span>"] : []
             if isSuspect { tags.append(" <span class=\"tag alarm\">faulty</span>") }
             let row: Markup = isSuspect || test.isFailedByNearlyAll ? "<tr class=\"flagged\">" : "<tr>"

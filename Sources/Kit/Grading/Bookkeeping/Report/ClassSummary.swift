@@ -49,7 +49,7 @@ struct ClassSummary {
     /// Whether some submissions were graded with other tests, seeds or options than the rest.
     let isMixed: Bool
     let parts: [String]
-    let warnings: [HiddenTestWarning]
+    let warnings: [HiddenTestFault]
 
     init(title: String, records unsorted: [GradeRecord]) {
         let records = unsorted.sorted { $0.sheet.name < $1.sheet.name }
@@ -57,7 +57,7 @@ struct ClassSummary {
         sheets = records.map(\.sheet)
         let graded = sheets.enumerated().filter { $0.element.counts }
         scores = graded.compactMap(\.element.percentage).sorted()
-        warnings = HiddenTestWarning.all(in: sheets)
+        warnings = HiddenTestFault.all(in: sheets)
         parts = Set(sheets.flatMap { $0.lines.map(\.test.part) }).sorted()
 
         var findings: [String: Mistake] = [:]

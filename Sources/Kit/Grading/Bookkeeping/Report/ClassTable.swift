@@ -57,7 +57,10 @@ package struct ClassTable {
     private func remark(on sheet: ScoreSheet) -> String? {
         if let reason = sheet.exclusion ?? sheet.obstacle?.sentences.first { return reason }
         guard sheet.isComplete else { return "incomplete" }
-        return sheet.worstSeverity.map { "\($0.rawValue)\(sheet.totals.caps.isEmpty ? "" : ", capped")" }
+        let remarks: [String?] = [
+            sheet.worstSeverity?.rawValue, sheet.totals.caps.isEmpty ? nil : "capped", sheet.isOpen ? "open" : nil,
+        ]
+        return remarks == [nil, nil, nil] ? nil : remarks.compactMap(\.self).joined(separator: ", ")
     }
 
     private static func profiles(of sheets: [ScoreSheet]) -> String {
@@ -82,7 +85,8 @@ package struct ClassTable {
                 "\(sheets.map(\.maximum).reduce(0, +))", sheets.allSatisfy(\.isComplete) ? "yes" : "no",
                 remarks.joined(separator: " "), Self.profiles(of: sheets),
                 sheets.compactMap(\.worstSeverity).min()?.rawValue ?? "",
-                (sheets.map(\.status).first { $0 != .graded } ?? .graded).rawValue,
+                sheets.map(\.status).first { $0 != .graded }?.rawValue
+                    ?? (sheets.contains(where: \.isOpen) ? "open" : "graded"),
                 (sheets.flatMap { $0.intakeNotes ?? [] } + removals + exclusions).joined(separator: " "),
                 records.map(\.assignment.title).joined(separator: " and "),
                 sheets.flatMap { $0.adjustmentLines(withAllReasons: true) }.joined(separator: " "),

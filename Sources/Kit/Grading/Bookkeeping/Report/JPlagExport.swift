@@ -18,7 +18,7 @@ package struct JPlagExport {
         guard !manager.fileExists(atPath: folder) || (try? manager.contentsOfDirectory(atPath: folder)) == [] else {
             throw Refusal(folder, "is not an empty folder: delete it, or name a new one.")
         }
-        do { try manager.createDirectory(atPath: "\(folder)/submissions", withIntermediateDirectories: true) } catch {
+        do { try Secrets.createFolder("\(folder)/submissions") } catch {
             throw Refusal(folder, "cannot be created: name a folder that you may write.")
         }
         for lab in labs {
@@ -38,8 +38,6 @@ package struct JPlagExport {
     }
 
     private func write(_ data: Data, to path: String) throws {
-        let url = URL(fileURLWithPath: "\(folder)/\(path)")
-        try FileManager.default.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try JPlagSource.rewrite(data).write(to: url)
+        try Secrets.write(JPlagSource.rewrite(data), to: "\(folder)/\(path)")
     }
 }

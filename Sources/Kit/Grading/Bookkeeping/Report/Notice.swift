@@ -11,23 +11,20 @@ package struct Notice: Hashable, Comparable {
     enum Kind: String {
         case team, corrected, adjusted, late, laterAttempt, changed, replaced, scaled, roster, superseded, withdrawn
         case note, dropped, excused, feedback, fell, column, kept, check, stale, mixed, shard, unused, missing, older
-        case unfinished, edited, undecided, unclear, duplicate, matched, ambiguous, conflict, unapplied, lateWithoutTime
+        case unfinished, edited, undecided, unclear, duplicate, matched, ambiguous, conflict, unapplied, open, settled
         case byName = "matched by name only"
         case byWords = "matched by words in its name"
         case unknown = "not on the roster"
-        case byHand, newColumn, noDeadline, noFeedback, noGrade, noSubmission, noTime, oldTime, nobodyMatches
-        case archived, unchangedWork, rose, lowered, commit, oldRoster, notGradedYet, wouldChange, leftOut
+        case byHand, noDeadline, noFeedback, noGrade, noSubmission, nobodyMatches
+        case archived, unchangedWork, rose, lowered, oldRoster, wouldChange, leftOut
         case advice = ""
 
         /// The kinds that the instructor must check before an import.
-        static let doubts: [Kind] = [
-            .fell, .rose, .lowered, .column, .kept, .leftOut, .commit, .oldRoster, .noTime, .oldTime, .lateWithoutTime,
-        ]
+        static let doubts: [Kind] = [.fell, .rose, .lowered, .column, .kept, .leftOut, .oldRoster]
 
         var label: String {
             switch self {
             case .unapplied: "adjusted"
-            case .lateWithoutTime: "late"
             case .archived, .unchangedWork: "note"
             case .laterAttempt: "duplicate"
             default: rawValue.map { $0.isUppercase ? " \($0.lowercased())" : String($0) }.joined()
@@ -38,7 +35,7 @@ package struct Notice: Hashable, Comparable {
             switch self {
             case .team, .corrected, .adjusted, .late, .laterAttempt: .detail
             case .note, .dropped, .scaled, .roster, .superseded, .withdrawn: .note
-            case .changed, .wouldChange, .replaced, .excused, .feedback, .archived, .unchangedWork:
+            case .changed, .wouldChange, .settled, .replaced, .excused, .feedback, .archived, .unchangedWork:
                 .information
             default: .action
             }

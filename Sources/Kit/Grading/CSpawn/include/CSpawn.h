@@ -23,4 +23,7 @@ int quorum_send_descriptor(int socket, int number, int descriptor);
 /// From now on no other process of this user may look into this one, or at what it has open.
 void quorum_hide_memory(void);
 
+/// Whether setfacl has given further users or groups access to a file.
+int quorum_has_access_list(const char *_Nonnull path);
+
 #endif

@@ -105,6 +105,8 @@ extension Mirror {
             }
         }
         try? FileManager.default.removeItem(atPath: staging)
+        try Secrets.createFolder(staging)
+        defer { try? FileManager.default.removeItem(atPath: staging) }
         let folders: [(path: String, target: String)] = TestCatalogue(kit: kit, hidden: hidden).hiddenFolders
         let own: String = "\(kit)/Tests/Hidden"
         try update(staging, from: own) { name in !folders.contains { $0.path == "\(own)/\(name)" } }

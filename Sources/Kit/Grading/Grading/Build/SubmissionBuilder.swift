@@ -26,8 +26,10 @@ package final class SubmissionBuilder {
 
     /// The copy of the kit, with the hidden tests and without the solutions.
     package var package: String { "\(home)/package" }
-    private var examFile: String { "\(home)/exams.json" }
-    private var surveyFile: String { "\(home)/exam.jsonl" }
+    /// What was built without a submission.
+    private var own: String { "\(home)/own" }
+    private var examFile: String { "\(own)/exams.json" }
+    private var surveyFile: String { "\(own)/exam.jsonl" }
     /// Records the labs, the compiler and the build system with which the exam was made.
     private var settingsFile: String { "\(home)/settings.txt" }
     /// Where the graders are built.
@@ -46,10 +48,10 @@ package final class SubmissionBuilder {
     /// The program that holds the last submission's code: the graders, or its isolated servers.
     private var product: String { isolated.map { "\(layout.products())/\($0)Guest" } ?? graders.path }
     /// The graders that were built without a submission.
-    private var ownBundle: String { "\(home)/own.xctest" }
+    private var ownBundle: String { "\(own)/graders.xctest" }
 
     /// The server executable built from the kit's own `Labs` folder; nil unless servers are isolated.
-    private var ownGuest: String? { isolated.map { _ in "\(home)/own.guest" } }
+    private var ownGuest: String? { isolated.map { _ in "\(own)/guest" } }
 
     /// The exams by the labels of their profiles.
     private var exams: [String: Exam] = [:]
@@ -119,7 +121,11 @@ package final class SubmissionBuilder {
         try lock.acquire(
             waiting: "waiting for another labs grade that uses \(home); pass --home DIR to use another folder",
             say: say, isCancelled: isGivenUp)
+        let hasHiddenTests: Bool = !TestCatalogue(kit: kit, hidden: hidden).hiddenFolders.isEmpty
+        try FileManager.default.createDirectory(atPath: own, withIntermediateDirectories: true)
+        if hasHiddenTests { try closeHome() }
         let isChanged = try Mirror.copy(kit: kit, labs: labs, hidden: hidden, to: package, staging: "\(home)/hidden")
+        if hasHiddenTests { Secrets.close("\(package)/Tests/Hidden") }
         if isChanged { try? FileManager.default.removeItem(atPath: examFile) }
         let settings = Data("\(asked.joined(separator: ",")) with \(compiler.name), \(layout.system)".utf8)
         if FileManager.default.contents(atPath: settingsFile) != settings {
@@ -145,6 +151,20 @@ package final class SubmissionBuilder {
         }
         exams = try JSONDecoder().decode([String: Exam].self, from: Data(contentsOf: URL(fileURLWithPath: examFile)))
         sandbox = Sandbox(root: try RuntimeRoot("\(home)/root", for: ownBundle), tryingWith: ownBundle)
+    }
+
+    /// Closes the folders that hold secrets, or code that was compiled from them. `home` itself may be anything, such
+    /// as /tmp, so it keeps its mode.
+    private func closeHome() throws {
+        for folder in [package, own] {
+            try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+            // Another user has built this home in advance.
+            if !Secrets.close(folder, isDeep: false) { Secrets.closeNewFiles(in: folder) }
+        }
+        // Earlier kits have left these open.
+        for name in ["aside", "hidden", "own.xctest", "exams.json", "exam.jsonl"] {
+            Secrets.close("\(home)/\(name)", isDeep: false)
+        }
     }
 
     /// Whether an optimised build can save time. Isolated servers spend their time on pipes, and swiftbuild would have
@@ -229,7 +249,7 @@ package final class SubmissionBuilder {
     /// Builds a submission, in the sandbox.
     /// - Parameters:
     ///   - submission: the skeleton stands in for each lab that it lacks.
-    ///   - seconds: how long that may take.
+    ///   - seconds: the processor time that it may take.
     ///   - progress: receives the end of the build's output now and then.
     ///   - isGivenUp: whether to stop.
     /// - Returns: the programs to run, which are valid until the next submission is built.
@@ -238,7 +258,12 @@ package final class SubmissionBuilder {
         _ submission: Submission, seconds: Int, progress: @escaping (String) -> Void, isGivenUp: () -> Bool
     ) throws -> RunProgram {
         try removePreviousBuild()
+        let isSkeleton: Bool = submission.files.allSatisfy {
+            FileManager.default.contents(atPath: "\(package)/Labs/\($0.key)") == $0.value
+        }
+        if !isSkeleton { try closeHome() }
         try Mirror.write(submission.files, to: "\(package)/Submission")
+        if !isSkeleton { Secrets.close("\(package)/Submission") }
         try compile(submission, isFast: false, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
         guard isolated != nil else { return RunProgram(bundle: product) }
         guard try isolatesItselfFirst(product) else {
@@ -252,7 +277,7 @@ package final class SubmissionBuilder {
     package func setAside() throws -> RunProgram {
         let copy: String = "\(home)/aside/graders.xctest"
         try Mirror.removeLeftover("\(home)/aside")
-        try FileManager.default.createDirectory(atPath: "\(home)/aside", withIntermediateDirectories: true)
+        try Secrets.createFolder("\(home)/aside")
         try graders.copy(to: copy)
         return RunProgram(bundle: copy)
     }
@@ -277,12 +302,11 @@ package final class SubmissionBuilder {
         let files = FileManager.default
         try files.createDirectory(atPath: temporary, withIntermediateDirectories: true)
         var watch = try BuildWatch(folder: "\(package)/.build")
-        let deadline = ContinuousClock.now + .seconds(seconds)
         func run(_ command: [String]) throws -> Tool.Output {
             try Tool.run(
-                sandbox.words(building: enablingLoopback + command, seconds: seconds),
+                sandbox.words(building: enablingLoopback + command, seconds: 2 * seconds),
                 environment: environment(of: "Submission").merging(["TMPDIR": temporary]) { $1 },
-                timeout: deadline - .now, isGivenUp: isGivenUp, exceedsLimits: { watch.isExceeded(by: $0) },
+                timeout: .seconds(seconds), isGivenUp: isGivenUp, exceedsLimits: { watch.isExceeded(by: $0) },
                 watch: progress)
         }
         var built = try layout.repeatingCrashes { try run(isFast ? fastCommand : buildCommand) }
@@ -296,7 +320,8 @@ package final class SubmissionBuilder {
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/Submission/", with: "") }
         guard let ending = built.ending else {
             throw BuildFailure(
-                sentence: "the build was stopped because it took more than \(seconds) seconds.", errors: errors)
+                sentence: "the build was stopped because it used over \(seconds) seconds of processor time.",
+                errors: errors)
         }
         guard ending == .status(0), files.isExecutableFile(atPath: isFast ? fastGraders.path : product) else {
             try checkFreeSpace()

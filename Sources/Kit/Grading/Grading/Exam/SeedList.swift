@@ -46,28 +46,20 @@ package enum SeedList {
         return seeds
     }
 
-    /// Writes seeds to a new file that only its owner may read.
+    /// Writes seeds to a new, private file.
     package static func write(_ seeds: [UInt64], to path: String) throws {
         try write(lines: ["# Grading seeds. Keep them secret until the deadline."], seeds, to: path)
     }
 
     private static func write(lines: [String], _ seeds: [UInt64], to path: String) throws {
         let text = (lines + seeds.map { "0x\(String($0, radix: 16))" }).map { $0 + "\n" }.joined()
-        guard
-            FileManager.default.createFile(
-                atPath: path, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
-        else {
-            throw Problem("the seeds can't be written to \(path).")
-        }
+        try Secrets.write(Data(text.utf8), to: path)
     }
 
-    /// Appends new seeds until the file has `count` of them. Its existing lines are kept.
-    package static func extend(_ path: String, data: Data? = nil, to count: Int) throws -> [UInt64] {
-        let old = try read(path, data: data)
-        let new: ArraySlice<UInt64> = drawn(count, keeping: old).dropFirst(old.count)
-        let lines = (try? UserText.lines(of: data ?? FileManager.default.contents(atPath: path) ?? Data())) ?? []
-        try write(lines: lines, Array(new), to: path)
-        return old + new
+    /// Appends seeds to a file, whose existing lines are kept.
+    /// - Parameter data: the file's contents.
+    package static func append(_ seeds: [UInt64], to path: String, holding data: Data) throws {
+        try write(lines: UserText.lines(of: data), seeds, to: path)
     }
 
     private static func seed(_ word: String) -> UInt64? {

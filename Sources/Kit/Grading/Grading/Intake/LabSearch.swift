@@ -55,7 +55,8 @@ struct LabSearch {
         return Refusal(
             nil,
             "the submission holds no Swift file of \(labs.wanted.joined(separator: ", ")) "
-                + "(it \(files.isEmpty ? "is empty" : "has " + files.joined(separator: ", "))): \(Archive.remedy)")
+                + "(it \(files.isEmpty ? "is empty" : "has " + files.joined(separator: ", "))): "
+                + Archive.remedy(for: listing.files.map(\.name)))
     }
 
     // MARK: - Folders with a lab's name

@@ -34,14 +34,14 @@ final class Listing {
 
     let limits: IntakeLimits
     private(set) var files: [File] = []
-    private let deadline: ContinuousClock.Instant
+    private var lastCheck: ContinuousClock.Instant = .now
+    private var spent: Duration = .zero
     private var entries: Int = 0
     private var bytesOfNames: Int = 0
 
     /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
     init(_ uploads: [Upload], limits: IntakeLimits) throws {
         self.limits = limits
-        deadline = .now + .seconds(limits.seconds)
         for upload in uploads {
             // Follow a symbolic link here, because the instructor chose this path. Links inside the submission are
             // never followed.
@@ -97,7 +97,11 @@ final class Listing {
     }
 
     func checkTime() throws {
-        guard .now > deadline else { return }
+        let now: ContinuousClock.Instant = .now
+        // A longer gap means that this process was suspended.
+        spent += min(now - lastCheck, .seconds(1))
+        lastCheck = now
+        guard spent > .seconds(limits.seconds) else { return }
         throw Refusal(nil, "the submission could not be read within \(limits.seconds) seconds: \(Archive.remedy)")
     }
 

@@ -15,8 +15,10 @@ package enum Confirmation {
             try Repetition.differences(from: fast, exam: exam, seeds: seeds, rules: rules, isGivenUp: isGivenUp).isEmpty
         else { return nil }
         let failed = Exam(tests: exam.tests.filter { fast[$0.name]?.isPassed != true })
-        return merging(
-            try Examiner(failed, seeds: seeds, rules: rules, isGivenUp: isGivenUp).hold().verdicts, into: fast)
+        let ordinary: [String: TestResult] = try Examiner(failed, seeds: seeds, rules: rules, isGivenUp: isGivenUp)
+            .hold().verdicts
+        // A failure counts only if the ordinary build has repeated it.
+        return merging(ordinary, into: fast.filter { $0.value.isPassed || ordinary[$0.key] != nil })
     }
 
     /// - Returns: nil if the two builds differ in the seeds that a test passed, or in the digests of those runs.

@@ -13,13 +13,21 @@ package struct Conversation {
         package let errorOutput: String
         package let peakMegabytes: Int
         package let processorSeconds: Double
+
+        /// Whether the process was ended for a reason that says nothing about the submission: grading was stopped, or
+        /// something else killed it, such as the kernel when it is short of memory.
+        var isCutOff: Bool {
+            guard reason == nil else { return reason == .givenUp }
+            // The sandbox's shell reports a signal as a status.
+            return [SIGKILL, SIGTERM].contains { ending == .signal($0) || ending == .status(128 + $0) }
+        }
     }
 
     package enum Reason: Sendable {
         /// The process reported no new result within the time limit.
         case silent
-        /// The deadline for the whole submission passed.
-        case late
+        /// The submission has used up its time.
+        case exhausted
         /// Its result lines exceeded the limit on bytes.
         case flooded
         /// Grading was interrupted.
@@ -67,29 +75,32 @@ package struct Conversation {
 
     /// Exchanges data until the process ends or has to be killed.
     /// - Parameters:
-    ///   - patience: how long it may go without a new result.
+    ///   - patience: how long it may compute or sleep without a new result, as `WorkClock` counts.
+    ///   - spend: gets the time that was used since its last call, and returns whether any is left.
     ///   - take: gets each line, or nil for one that is too long, and returns whether it is a new result. Only those
     ///     reset `patience`, so junk cannot keep the process alive.
     package mutating func finish(
-        patience: Duration, deadline: ContinuousClock.Instant, isGivenUp: () -> Bool, take: (Data?) -> Bool
+        patience: Duration, isGivenUp: () -> Bool, spend: (Duration) -> Bool = { _ in true }, take: (Data?) -> Bool
     ) -> Transcript {
-        var lastResult = ContinuousClock.now
+        var clock = WorkClock()
+        var lastResult: Duration = .zero
         var reason: Reason?
-        while true {
+        while reason == nil {
             // Check this before reading, so that the last lines of a process that has ended are not lost.
             let isOver = child.hasEnded()
-            if exchange(waiting: isOver ? 0 : 50, take) { lastResult = .now }
+            if exchange(waiting: isOver ? 0 : 50, take) { lastResult = clock.charged }
             if isOver { break }
-            let now = ContinuousClock.now
+            let before: Duration = clock.charged
+            clock.advance { [child] in WorkClock.Sample(of: child.session) }
+            let hasTime: Bool = spend(clock.charged - before)
             reason =
-                if isGivenUp() { .givenUp } else if now > deadline { .late } else if now - lastResult > patience {
+                if isGivenUp() { .givenUp } else if !hasTime {
+                    .exhausted
+                } else if clock.charged - lastResult > patience {
                     .silent
                 } else if bytes > limit { .flooded } else { nil }
-            if reason != nil {
-                child.kill()
-                break
-            }
         }
+        child.kill()
         child.killSession()
         return Transcript(
             ending: child.ending ?? .status(0), reason: reason,

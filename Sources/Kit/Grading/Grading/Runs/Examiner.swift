@@ -11,7 +11,7 @@ package final class Examiner: Sendable {
         package var jobs = 2
         /// The most tests that one process is given. If it dies, those that it has not begun run in a new one.
         package var testsPerProcess = 8
-        /// How long a process may go without a new result, and how long the whole exam may take.
+        /// How long a process may compute or sleep without a new result, and how long all of them may together.
         package var patience = Duration.seconds(60)
         package var limit = Duration.seconds(600)
         /// The scoring rule. It also determines how many runs may fail before a test's remaining seeds are skipped.
@@ -28,6 +28,7 @@ package final class Examiner: Sendable {
         var waiting: ArraySlice<Exam.Test>
         var verdicts: [String: TestResult] = [:]
         var usage = Usage()
+        var spent: Duration = .zero
         var problem: String?
     }
 
@@ -39,12 +40,14 @@ package final class Examiner: Sendable {
         package var unknownLines = 0
     }
 
+    /// The default of `Rules.limit`. A run of the reference takes a tenth of a second, or less, on average.
+    package static func limit(forRuns runs: Int) -> Duration { .seconds(max(600, 3 * runs)) }
+
     /// These variables make the graders read their `RunOrder` from descriptor 3, and write results to descriptor 4.
     package static let orderVariables: [String: String] = ["LAB_ORDER": "1", "LAB_RESULTS": "/proc/self/fd/4"]
 
     private let rules: Rules
     private let seeds: [UInt64]
-    private let start = ContinuousClock.now
     private let state: Mutex<State>
     private let isGivenUp: @Sendable () -> Bool
     private let didUpdate: @Sendable ([String: TestResult]) -> Void
@@ -65,7 +68,7 @@ package final class Examiner: Sendable {
     }
 
     /// Runs the tests.
-    /// - Returns: the result of each test that was begun, and the resources used.
+    /// - Returns: the result of each test, unless it was cut off before it had one, and the resources used.
     /// - Throws: `Problem` if a process could not be started.
     package func hold() throws -> (verdicts: [String: TestResult], usage: Usage) {
         DispatchQueue.concurrentPerform(iterations: max(1, rules.jobs)) { lane in
@@ -103,8 +106,8 @@ package final class Examiner: Sendable {
     private func run(_ tests: [Exam.Test], lane: Int) throws {
         var names = tests.map(\.name)
         while !names.isEmpty, !isGivenUp() {
-            guard ContinuousClock.now - start < rules.limit else {
-                record(names.map { ($0, .notRun("the time limit for the whole submission was reached")) })
+            guard spend(.zero) else {
+                record(names.map { ($0, .notRun("the submission has used up its processor time")) })
                 return
             }
             let (ledger, outcome) = try runProcess(names, seeds: seeds, lane: lane)
@@ -117,16 +120,27 @@ package final class Examiner: Sendable {
         }
     }
 
+    /// - Returns: whether any time is left.
+    private func spend(_ time: Duration) -> Bool {
+        state.withLock {
+            $0.spent += time
+            return $0.spent < rules.limit
+        }
+    }
+
     /// The result of a test. If its process died early and the test can still earn points, the remaining seeds run in a
     /// new process.
     private func finish(_ test: String, _ ledger: Ledger, _ outcome: Conversation.Transcript, lane: Int) throws
-        -> TestResult
+        -> TestResult?
     {
         var ledger = ledger
         var outcome = outcome
         var left = seeds[...]
         var verdict = TestResult(passes: 0, seeds: 0, nil)
         while true {
+            if outcome.isCutOff, !left.allSatisfy({ ledger.entry(test, $0) != nil }) {
+                return (verdict + TestResult(test, seeds: Array(left), ledger, outcome)).unfinished
+            }
             let reached = runs(of: test, among: left, in: ledger)
             let now = verdict + TestResult(test, seeds: Array(reached), ledger, outcome)
             let isDecided = now.seeds - now.earningSeeds >= rules.scoring.failuresThatDecide(of: seeds.count)
@@ -155,10 +169,12 @@ package final class Examiner: Sendable {
             "LAB_FAILURES": "\(rules.scoring.failuresThatDecide(of: self.seeds.count))",
         ]) { $1 }
         var conversation = try Conversation(
-            rules.sandbox.words(running: rules.program, lane: lane, arguments: [names.joined(separator: ",")]),
+            rules.sandbox.words(
+                running: rules.program, lane: lane, arguments: [names.joined(separator: ",")],
+                seconds: 2 * Int(rules.limit.components.seconds)),
             environment: environment, order: ledger.order(tests: names, seeds: seeds))
         let outcome = conversation.finish(
-            patience: rules.patience, deadline: start + rules.limit, isGivenUp: isGivenUp
+            patience: rules.patience, isGivenUp: isGivenUp, spend: spend
         ) { line in
             guard let test = ledger.accept(line) else { return false }
             // Record the result now, so that an interruption does not lose it.
@@ -176,7 +192,7 @@ package final class Examiner: Sendable {
         return (ledger, outcome)
     }
 
-    private func record(_ verdicts: [(String, TestResult)]) {
+    private func record(_ verdicts: [(String, TestResult?)]) {
         didUpdate(
             state.withLock { state in
                 for (test, verdict) in verdicts { state.verdicts[test] = verdict }

@@ -18,6 +18,14 @@ package struct Sandbox: Sendable {
 
     package let layers: Set<Layer>
 
+    package var hasNamespaces: Bool { isolation != .none }
+
+    /// Whether this user can create the namespaces. It needs no graders, so it can be asked before they are built.
+    package static var canCreateNamespaces: Bool {
+        let users: [String] = geteuid() == 0 ? [] : ["--user", "--map-root-user"]
+        return (try? Tool.run(namespaces + users + ["true"]))?.ending == .status(0)
+    }
+
     /// A sentence for each layer that this machine lacks.
     package var gaps: [String] {
         Layer.allCases.filter { !layers.contains($0) }.map {
@@ -55,7 +63,7 @@ package struct Sandbox: Sendable {
                 order: Data())
         else { return false }
         let outcome = trial.finish(
-            patience: .seconds(30), deadline: .now + .seconds(30), isGivenUp: { false }, take: { _ in false })
+            patience: .seconds(30), isGivenUp: { false }, take: { _ in false })
         return outcome.ending == .status(0)
     }
 
@@ -93,9 +101,9 @@ package struct Sandbox: Sendable {
 
     /// The kernel counts all threads of a user against the limit on processes. Only root can give a run a user of its
     /// own, so for other users the limit must leave room for the threads that they already have.
-    private var limits: [String] {
+    private func limits(seconds: Int) -> [String] {
         let processes = 128 + (isRoot ? 0 : Self.threads(of: getuid()))
-        return ["prlimit", "--cpu=900", "--as=4294967296", "--fsize=0", "--nofile=64", "--core=0"]
+        return ["prlimit", "--cpu=\(seconds)", "--as=4294967296", "--fsize=0", "--nofile=64", "--core=0"]
             + ["--nproc=\(processes)"]
     }
 
@@ -113,15 +121,18 @@ package struct Sandbox: Sendable {
 
     package func environment(of program: RunProgram) -> [String: String] {
         guard let guest = program.guest else { return Self.environment }
-        return Self.environment.merging(["LAB_SERVERS": isolation == .none ? guest : "/guest"]) { $1 }
+        let path: String = hasNamespaces ? "/guest" : isRoot ? "/proc/self/fd/9" : guest
+        return Self.environment.merging(["LAB_SERVERS": path]) { $1 }
     }
 
     /// The command that runs the graders inside the sandbox.
-    /// - Parameter lane: differs between concurrent runs. Under root, each lane has its own user ID, so that runs
-    ///   cannot signal each other or use up each other's limit on processes.
-    package func words(running program: RunProgram, lane: Int, arguments: [String]) -> [String] {
+    /// - Parameters:
+    ///   - lane: differs between concurrent runs. Under root, each lane has its own user ID, so that runs cannot signal
+    ///     each other or use up each other's limit on processes.
+    ///   - seconds: the processor time after which the kernel ends a process that has escaped its parent's watch.
+    package func words(running program: RunProgram, lane: Int, arguments: [String], seconds: Int = 1800) -> [String] {
         let user = "\(Self.user(lane)):\(Self.user(lane))"
-        let unprivileged = limits + ["setpriv", "--no-new-privs"]
+        let unprivileged = limits(seconds: seconds) + ["setpriv", "--no-new-privs"]
         switch isolation {
         case .namespacesAsRoot, .namespacesAsUser:
             let users = isRoot ? [] : ["--user", "--map-root-user"]
@@ -131,8 +142,12 @@ package struct Sandbox: Sendable {
             let script = ["sh", "-euc", Self.script, "sandbox", root.path, program.bundle, program.guest ?? ""]
             return Self.namespaces + users + script + unprivileged + change + [root.path, "/bundle"] + arguments
         case .none:
-            let change = isRoot ? ["--reuid=\(Self.user(lane))", "--regid=\(Self.user(lane))", "--clear-groups"] : []
-            return unprivileged + ["--pdeathsig", "KILL"] + change + [program.bundle] + arguments
+            guard isRoot else { return unprivileged + ["--pdeathsig", "KILL", program.bundle] + arguments }
+            // The run's user cannot enter the programs' folders, so root opens the programs first.
+            let open: [String] = ["sh", "-euc", #"exec 8<"$1" 9<"$2"; shift 2; exec "$@""#, "sandbox"]
+            let change = ["--reuid=\(Self.user(lane))", "--regid=\(Self.user(lane))", "--clear-groups"]
+            return open + [program.bundle, program.guest ?? "/dev/null"] + unprivileged + ["--pdeathsig", "KILL"]
+                + change + ["/proc/self/fd/8"] + arguments
         }
     }
 

@@ -51,7 +51,7 @@ struct SelfTest {
             command, environment: environment.merging(Examiner.orderVariables) { $1 },
             order: ledger.order(tests: [test], seeds: [1]))
         let outcome = conversation.finish(
-            patience: patience, deadline: .now + patience, isGivenUp: { false }, take: { ledger.accept($0) != nil })
+            patience: patience, isGivenUp: { false }, take: { ledger.accept($0) != nil })
         return (ledger.entry(test, 1), outcome)
     }
 
@@ -59,6 +59,6 @@ struct SelfTest {
         let last = output.split(separator: "\n").last.map { " Its last output was: \($0)".capped } ?? ""
         return Problem(
             "grading stopped, because this machine failed the self-test: \(cause). Check the limits "
-                + "(ulimit -a), and that other users may read the folder of --home.\(last)")
+                + "(ulimit -a), and that your umask lets other users run programs.\(last)")
     }
 }

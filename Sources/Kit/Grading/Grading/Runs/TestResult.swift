@@ -31,6 +31,15 @@ package struct TestResult: Codable, Equatable, Sendable {
     package let warnings: [Warning]?
     /// For each `Work.absence`, how many of the runs that earn points reported it. Nil if none did.
     let absences: [String: Int]?
+    /// True if the test was cut off after this failure, so that it must run again. Otherwise nil.
+    private(set) var isUnfinished: Bool?
+
+    /// The result of a test that was cut off; nil unless it had failed by then.
+    var unfinished: TestResult? {
+        var result: TestResult = self
+        result.isUnfinished = true
+        return failure?.kind == "noResult" ? nil : result
+    }
 
     package var isPassed: Bool { failure == nil && passes == seeds }
     /// How many seeds count towards the points.
@@ -149,7 +158,7 @@ extension Ledger.Failure {
         let message =
             switch (outcome?.reason, outcome?.ending) {
             case (.silent, _): "The run was stopped because it gave no result in time."
-            case (.late, _): "The time limit for the whole submission was reached."
+            case (.exhausted, _): "The submission has used up its processor time."
             case (.flooded, _): "The run was stopped because it wrote too much output."
             case (.givenUp, _): "Grading was interrupted."
             case (nil, .signal(let number)): "The process was killed by signal \(number) before it gave a result."

@@ -9,6 +9,7 @@ enum Tool {
 
     /// - Parameters:
     ///   - environment: added to the few variables that are inherited.
+    ///   - timeout: how long it may compute or sleep, as `WorkClock` counts.
     ///   - isGivenUp: is polled, and returns true to interrupt the program.
     ///   - exceedsLimits: is polled, and returns true if the program exceeds a limit on resources.
     ///   - watch: gets the end of the output four times a second.
@@ -30,7 +31,7 @@ enum Tool {
             command, environment: inherited.merging(environment) { $1 }, in: directory,
             descriptors: [devNull.number, output.write.number, output.write.number])
         var text: [UInt8] = []
-        let deadline = ContinuousClock.now + timeout
+        var clock = WorkClock()
         var isOver = false
         var nextReport = ContinuousClock.now
         while !isOver {
@@ -42,7 +43,8 @@ enum Tool {
                 watch(String(decoding: text.suffix(2000), as: UTF8.self))
                 nextReport = .now + .milliseconds(250)
             }
-            if ContinuousClock.now > deadline || isGivenUp() || exceedsLimits(child) { break }
+            clock.advance { WorkClock.Sample(of: child.session) }
+            if clock.charged > timeout || isGivenUp() || exceedsLimits(child) { break }
         }
         child.kill()
         child.killSession()

@@ -72,8 +72,9 @@ package enum ClassroomSheet {
         var remarks = facts.map { ($0, true) }
         remarks += problems.map { ($0, false) }
         remarks += (sheet.warningLines + sheet.intakeLines).map { ($0, true) }
-        let tests =
-            sheet.lines.map { line in
+        let tests: [Result.Test] =
+            sheet.unfinishedLines.map { Result.Test(name: $0, passed: false, score: 0, maximum: 0) }
+            + sheet.lines.map { line in
                 Result.Test(
                     name: line.test.name, passed: line.outcome == .earned, score: line.points, maximum: line.test.points
                 )

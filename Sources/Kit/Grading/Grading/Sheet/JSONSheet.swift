@@ -69,7 +69,8 @@ package enum JSONSheet {
                 parts: Dictionary(uniqueKeysWithValues: totals.parts.map { ($0.name, $0.earned) }),
                 caps: totals.caps, mitPoints: totals.mit?.earned, mitMaxPoints: totals.mit?.worth,
                 complete: sheet.isComplete, status: sheet.status.rawValue, refused: refused, buildErrors: errors,
-                notes: sheet.exclusionLines + (sheet.intakeNotes ?? []) + sheet.notes, tests: tests,
+                notes: sheet.unfinishedLines + sheet.exclusionLines + (sheet.intakeNotes ?? []) + sheet.notes,
+                tests: tests,
                 adjusted: sheet.adjustedResult == nil && sheet.lateHoursLines.isEmpty ? nil : sheet.outcomes))
     }
 

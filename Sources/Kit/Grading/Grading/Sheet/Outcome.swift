@@ -46,6 +46,8 @@ package struct Outcome: Codable, Equatable, Sendable {
     package var isExcused: Bool = false
     /// Nil if the course gives no late hours.
     package var lateHours: LateHours?
+    /// True while the result is not settled, and so is not exported. Otherwise nil.
+    package var isOpen: Bool?
 
     package init(student: String, steps: [Step] = [], result: Double?) {
         self.student = student

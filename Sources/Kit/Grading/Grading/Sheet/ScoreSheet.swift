@@ -68,8 +68,16 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var descriptions: [String: String]?
     /// How the reference did in the hidden tests. Nil outside a class, without hidden tests, and in older records.
     package var referenceCheck: ReferenceCheck?
-    /// Whether all tests have a verdict.
+    /// Whether all tests have a final verdict.
     package var isComplete = false
+
+    /// The verdicts of the tests that need not run again.
+    package var finalVerdicts: [String: TestResult] {
+        lines.reduce(into: [:]) { $0[$1.test.name] = $1.verdict?.isUnfinished == true ? nil : $1.verdict }
+    }
+
+    /// Whether the grade of one of its students is open.
+    package var isOpen: Bool { outcomes?.contains { $0.isOpen == true } == true }
 
     /// A sheet without results.
     /// - Parameter safetyCap: the percentage of a lab's points that an unsafe submission can get.

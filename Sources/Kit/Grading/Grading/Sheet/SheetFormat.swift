@@ -38,7 +38,15 @@ extension ScoreSheet {
             + (isOfPuzzles ? "" : ", with \(counted(seeds, "seed")) for each test (profile \(profileLabel))")
     }
 
-    package var exclusionLines: [String] { exclusion.map { ["This submission does not count, because \($0)."] } ?? [] }
+    /// What a sheet says before its points, if they are not all the points.
+    var unfinishedLines: [String] {
+        isComplete ? [] : ["Grading did not finish, so these are only the points so far. Tell your instructor."]
+    }
+
+    package var exclusionLines: [String] {
+        exclusion.map { ["This submission does not count, because \($0)."] }
+            ?? (isOpen && isComplete ? ["This grade is not final, because the instructor has yet to settle it."] : [])
+    }
 
     /// A sentence for each warning.
     var warningLines: [String] {
@@ -54,7 +62,7 @@ extension ScoreSheet {
         let mit = totals.mit.map { [$0.sheetLine + "."] } ?? []
         let explanations: [String] = totals.scalings + totals.caps + totals.consequences
         let details = obstacle?.sentences ?? explanations + mit + warningLines
-        let result: [String] = ["\(headline)."] + exclusionLines + adjustmentLines() + lateHoursLines
+        let result: [String] = unfinishedLines + ["\(headline)."] + exclusionLines + adjustmentLines() + lateHoursLines
         return (result + details + intakeLines + seedAdvice + hiddenTestAdvice).joined(separator: "\n").capped
     }
 

@@ -14,7 +14,7 @@ package enum TextSheet {
     }
 
     package static func render(_ sheet: ScoreSheet) -> String {
-        var lines = ["\(sheet.name): \(sheet.headline)"]
+        var lines = sheet.unfinishedLines + ["\(sheet.name): \(sheet.headline)"]
         lines += (sheet.exclusionLines + sheet.adjustmentLines() + sheet.lateHoursLines).map { "  \(indented($0))" }
         switch sheet.obstacle {
         case .refused(let reasons): lines += ["  refused:"] + reasons.map { "    " + indented($0) }
@@ -23,9 +23,6 @@ package enum TextSheet {
         case nil: lines += results(of: sheet)
         }
         lines += ((sheet.intakeNotes ?? []) + sheet.notes).map { "  note: \(indented($0))" }
-        if !sheet.isComplete {
-            lines.append("  note: this sheet is incomplete: grading is still running, or was interrupted")
-        }
         if let kit = sheet.kit { lines.append("  Graded with \(kit).") }
         return lines.joined(separator: "\n") + "\n"
     }

@@ -5,7 +5,7 @@ import XCTest
 @testable import Bookkeeping
 @testable import Grading
 
-final class HiddenTestWarningTests: XCTestCase {
+final class HiddenTestFaultTests: XCTestCase {
     private let test: Exam.Test = Exam.Test(name: "Exam.Lab2AExam/testSecret", points: 5, isHidden: true)
 
     private func results(failingWith kind: String) -> [String: TestResult] {
@@ -18,10 +18,11 @@ final class HiddenTestWarningTests: XCTestCase {
         sheet.enter(results(failingWith: kind))
         sheet.isComplete = true
         sheet.referenceCheck = ReferenceCheck()
+        sheet.referenceCheck?.tests = [test.name]
         return sheet
     }
 
-    private func headlines(_ sheets: ScoreSheet...) -> [String] { HiddenTestWarning.all(in: sheets).map(\.headline) }
+    private func headlines(_ sheets: ScoreSheet...) -> [String] { HiddenTestFault.all(in: sheets).map(\.headline) }
 
     func testHiddenTestThatFailsReferenceIsFlaggedUntilDisabled() {
         var sheet: ScoreSheet = sheet(failingWith: "noLeader")
@@ -43,9 +44,12 @@ final class HiddenTestWarningTests: XCTestCase {
             ["testSecret is broken for 1 submission"])
     }
 
-    func testAMissingReferenceIsReported() {
+    func testWithoutAReferenceSomeSubmissionMustPass() {
         var sheet: ScoreSheet = sheet(failingWith: "noLeader")
         sheet.referenceCheck = ReferenceCheck(obstacle: "this kit has none.")
-        XCTAssertEqual(headlines(sheet), ["No hidden test was checked against the reference"])
+        XCTAssertEqual(headlines(sheet), ["testSecret fails every submission, and was not tried on the reference"])
+        var passing: ScoreSheet = sheet
+        passing.enter([test.name: TestResult(passes: 1, seeds: 1, nil)])
+        XCTAssertEqual(headlines(sheet, passing), [])
     }
 }

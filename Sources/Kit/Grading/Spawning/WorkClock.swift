@@ -1,37 +1,38 @@
 import Foundation
 
-/// Measures a program's step as `Watchdog` measures a task's: computing and sleeping count, and waiting for a processor
-/// or a disk does not. Without /proc, the program always seems to sleep.
-struct StepClock {
-    /// What a program's processes are doing.
-    struct Sample {
+/// Measures other processes as `Watchdog` measures a task: computing and sleeping count, and waiting for a processor
+/// or a disk does not. Without /proc, they always seem to sleep.
+package struct WorkClock {
+    /// What the processes are doing.
+    package struct Sample {
         var processorTime: Duration = .zero
         /// Whether any thread is running, or is waiting for a processor or a disk.
         var isBusy: Bool = false
     }
 
-    /// Nearly every step ends before its first sample.
-    private static let interval: Duration = .milliseconds(100)
-
-    private(set) var charged: Duration = .zero
+    package private(set) var charged: Duration = .zero
+    private let interval: Duration
     private var time: ContinuousClock.Instant
     private var processorTime: Duration?
 
-    init(at start: ContinuousClock.Instant = .now) { time = start }
+    /// - Parameter interval: the time between samples. Work that ends sooner is not sampled.
+    package init(at start: ContinuousClock.Instant = .now, interval: Duration = .milliseconds(100)) {
+        (time, self.interval) = (start, interval)
+    }
 
-    mutating func advance(to now: ContinuousClock.Instant = .now, sampling: () -> Sample) {
+    package mutating func advance(to now: ContinuousClock.Instant = .now, sampling: () -> Sample) {
         let elapsed: Duration = now - time
-        guard elapsed >= Self.interval else { return }
+        guard elapsed >= interval else { return }
         let sample: Sample = sampling()
         let used: Duration = max(.zero, sample.processorTime - (processorTime ?? sample.processorTime))
         // The cap on sleep leaves out the time for which this process was suspended.
-        charged += min(elapsed, sample.isBusy ? used : max(used, Self.interval * 2))
+        charged += min(elapsed, sample.isBusy ? used : max(used, interval * 2))
         (time, processorTime) = (now, sample.processorTime)
     }
 }
 
-extension StepClock.Sample {
-    init(of processes: [pid_t]) {
+extension WorkClock.Sample {
+    package init(of processes: [pid_t]) {
         self.init()
         for process in processes {
             // Fields 14 to 17 in proc(5): its own time, and that of the children that it has waited for.

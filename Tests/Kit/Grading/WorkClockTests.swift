@@ -1,15 +1,15 @@
 import XCTest
 
-@testable import ProgramHost
+@testable import Spawning
 
-final class StepClockTests: XCTestCase {
+final class WorkClockTests: XCTestCase {
     /// What is charged after 101 samples, which are `interval` milliseconds apart.
     private func charge(interval: Int = 100, using used: Int, isBusy: Bool) -> Duration {
         let start = ContinuousClock.now
-        var clock = StepClock(at: start)
+        var clock = WorkClock(at: start)
         for count in 1...101 {
             clock.advance(to: start + .milliseconds(count * interval)) {
-                StepClock.Sample(processorTime: .seconds(500) + .milliseconds(count * used), isBusy: isBusy)
+                WorkClock.Sample(processorTime: .seconds(500) + .milliseconds(count * used), isBusy: isBusy)
             }
         }
         return clock.charged
@@ -29,10 +29,10 @@ final class StepClockTests: XCTestCase {
 
     func testASampleSeesThisProcessCompute() throws {
         try XCTSkipUnless(FileManager.default.fileExists(atPath: "/proc/self/stat"), "needs /proc")
-        let before = StepClock.Sample(of: [getpid()])
+        let before = WorkClock.Sample(of: [getpid()])
         let start = clock()
         while clock() - start < 100_000 {}
-        let after = StepClock.Sample(of: [getpid()])
+        let after = WorkClock.Sample(of: [getpid()])
         XCTAssert(after.isBusy)
         XCTAssertGreaterThanOrEqual(after.processorTime - before.processorTime, .milliseconds(50))
     }

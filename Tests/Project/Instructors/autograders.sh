@@ -18,7 +18,7 @@ read -r points _ < <(worth Lab2A)
 cp -R Sources/Kit/Grading/Examples "$work/examples"
 find "$work/examples" -type f -exec sed -i -E "s#\bLab2\b#Lab2A#; s#\"--solution\"#\"--seeds\", \"1\", \"--home\", \"@HOME@\", &#; s# --solution # --home @HOME@&#
     s#(/opt/quorum|/autograder/quorum|\{KIT\})/\.build/debug/labs#@LABS@#; s#/autograder/quorum/exam#@WORK@/exam#
-    s#/opt/quorum|/autograder/quorum#@KIT@#; s#--kit \. #--kit @KIT@ #; s#/(autograder|grade)/#@WORK@/\1/#g; s#/tmp/quorum-grade#@HOME@#
+    s#/opt/quorum|/autograder/quorum#@KIT@#; s#--kit \. #--kit @KIT@ #; s#/(autograder|grade)/#@WORK@/\1/#g; s#.HOME/.cache/quorum-grade/.HOSTNAME#@HOME@#
     s#@LABS@#$labs#; s#@KIT@#$kit#; s#@WORK@#$work#g; s#@HOME@#${GRADE_HOME:-$kit/.build/grade}#" {} +
 echo 42 >"$work/exam.seeds"
 mkdir -p "$work"/{correct,refused,broken}/Labs/Lab2Raft
@@ -84,7 +84,7 @@ for system in gradescope classroom50 autolab prairielearn; do try "$system" corr
 for system in gradescope classroom50 autolab; do try "$system" refused 0 "main.swift"; done
 for system in autolab prairielearn; do try "$system" broken 0 "Raft.swift:1"; done
 
-# When the script's own time runs out, Gradescope must find results and the status 0. Here the compiler hangs.
+# When the real time runs out, Gradescope must find results and the status 0. Here the compiler hangs.
 mkdir "$work/slow"
 cat >"$work/slow/swift" <<END
 #!/bin/sh
@@ -92,8 +92,8 @@ cat >"$work/slow/swift" <<END
 exec $(command -v swift) "\$@"
 END
 chmod +x "$work/slow/swift"
-sed -i 's/ 560 / 20 /' "$work/examples/gradescope/run_autograder"
-PATH=$work/slow:$PATH try gradescope correct 0 "0 of $points points"
+sed -i 's/ 540 / 10 /' "$work/examples/gradescope/run_autograder"
+PATH=$work/slow:$PATH try gradescope correct 0 "Grading did not finish"
 
 # Slurm runs one task again: it must grade that shard only.
 mkdir -p "$work/cluster/Submissions"
@@ -101,3 +101,21 @@ cp "$work/exam.seeds" "$work/cluster"
 for name in alice bob; do cp -R "$work/refused" "$work/cluster/Submissions/$name"; done
 PATH=$(dirname "$labs"):$PATH expect 0 "1 of 1: bob" env -C "$work/cluster" SLURM_ARRAY_TASK_ID=2 SLURM_ARRAY_TASK_COUNT=1 \
     "$work/examples/slurm.sh"
+
+# A public image takes only what students have.
+mkdir -p "$work/release/Labs/Lab2Raft"
+cd "$work/release"
+public=$kit/Sources/Kit/Grading/Examples/is-public.sh
+commit() { git add --all && git -c user.name=test -c user.email=test@localhost commit --quiet --message "$1"; }
+expect 1 "no clone of a release" "$public"
+echo '// TODO' >Labs/Lab2Raft/Raft.swift
+echo "$(git hash-object Labs/Lab2Raft/Raft.swift) Labs/Lab2Raft/Raft.swift" >.release
+git init --quiet && commit Release
+holds "a release is public" "$public"
+for file in Labs/Lab2Raft/Raft.swift Tests/Hidden/Exam/Exam.swift Sources/Lab2Raft/Reference/Raft.swift exam.seeds; do
+    mkdir -p "$(dirname "$file")" && echo 42 >"$file"
+    expect 1 "$file" "$public"
+    commit Secret
+    expect 1 "$file" "$public"
+    git reset --quiet --hard HEAD^
+done

@@ -95,7 +95,7 @@ else
     "$examples/parallel.sh" : >"$work/parallel.log" 2>&1
     same "GNU parallel grades a class" "$work/parallel.log"
 fi
-rm -rf /tmp/quorum-grade
+rm -rf "$HOME/.cache/quorum-grade"
 
 echo "$passed passed, $failed failed, $skipped skipped"
 [ "$failed" -eq 0 ]

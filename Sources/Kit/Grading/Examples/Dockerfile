@@ -1,15 +1,22 @@
-# An image for Autolab, Classroom 50 and PrairieLearn. Build it in the top folder of a kit:
+# An image for Autolab, Classroom 50 and PrairieLearn. Build it in a fresh clone of the students' release:
 #
 #   docker build --platform linux/amd64 --tag course/labs --file Sources/Kit/Grading/Examples/Dockerfile .
 #
-# Everything in that folder goes into the image. If the image will be public, as Classroom 50 requires, build it in the
-# students' release, which has no reference, hidden tests or seeds.
+# Classroom 50 needs a public image, so the build stops if the folder holds anything that students do not have. For an
+# image that stays private, and may hold hidden tests, add --build-arg PRIVATE=yes and build it in any kit.
+FROM swift:6.3.1 AS kit
+ARG PRIVATE=no
+COPY . /opt/quorum
+WORKDIR /opt/quorum
+RUN if [ "$PRIVATE" != yes ]; then sh Sources/Kit/Grading/Examples/is-public.sh; fi && rm -rf .git .build
+
+# A second stage, because an image keeps deleted files in its layers.
 FROM swift:6.3.1
 RUN apt-get update && apt-get install --yes --no-install-recommends bzip2 make python3 xz-utils zstd \
     && rm -rf /var/lib/apt/lists/*
-COPY . /opt/quorum
+COPY --from=kit /opt/quorum /opt/quorum
 WORKDIR /opt/quorum
 # The graders are built here, so that a submission waits only for its own code. Autolab grades as an ordinary user.
-RUN rm -rf .build && swift build --product labs \
-    && .build/debug/labs grade Lab2 --solution Labs --seeds 1 \
+RUN swift build --product labs \
+    && .build/debug/labs grade Lab2 --solution Labs --seeds 1 --allow-partial-sandbox \
     && chmod -R a+rwX .build

@@ -3,7 +3,7 @@
 # Grades a class on a Slurm cluster, one shard in each task. Run it in the kit's top folder. Every machine must see that
 # folder, and have labs in PATH.
 #
-#   shuf -i 1-9223372036854775807 -n 10 >exam.seeds      # once; keep it secret
+#   (umask 077; shuf -i 1-9223372036854775807 -n 10 >exam.seeds)  # once
 #   sbatch --wait Sources/Kit/Grading/Examples/slurm.sh
 #   labs merge Grades-* --to Grades
 #
@@ -12,5 +12,7 @@
 
 # Keep this equal to the end of --array above. SLURM_ARRAY_TASK_COUNT would be 1 when one task runs again.
 shards=2
+# Slurm's log of this task will hold grades.
+if [ -f /dev/stdout ]; then chmod go= /dev/stdout; fi
 exec labs grade Lab2 --kit . --class Submissions --seeds-file exam.seeds \
-    --shard "$SLURM_ARRAY_TASK_ID/$shards" --to "Grades-$SLURM_ARRAY_TASK_ID" --home /tmp/quorum-grade
+    --shard "$SLURM_ARRAY_TASK_ID/$shards" --to "Grades-$SLURM_ARRAY_TASK_ID" --home "$HOME/.cache/quorum-grade/$HOSTNAME"

@@ -14,6 +14,6 @@ import sys
 KIT = "/opt/quorum"
 
 command = [f"{KIT}/.build/debug/labs", "--kit", KIT, "grade", "Lab2", "--solution", "."]
-command += ["--build-seconds", "120", "--minutes", "5"]
+command += ["--real-seconds", "720", "--allow-partial-sandbox"]
 command += ["--format", "classroom50", "--out", "result.json", "--exit-zero"]
 sys.exit(subprocess.run(command).returncode)

@@ -5,7 +5,8 @@
 #
 # On Docker Hub, give the user gradescopeecs access to the image, or Gradescope cannot pull it.
 #
-# The graders are built here, so that a submission waits only for its own code.
+# The graders are built here, so that a submission waits only for its own code. Submitted code runs as another user,
+# to whom the kit and its secrets are closed.
 FROM gradescope/autograder-base:ubuntu-22.04
 RUN apt-get update && apt-get install --yes --no-install-recommends \
         binutils ca-certificates curl git libc6-dev libcurl4-openssl-dev libedit2 libgcc-11-dev libncurses-dev \
@@ -18,5 +19,6 @@ RUN curl --fail --location --silent \
 COPY . /autograder/quorum
 WORKDIR /autograder/quorum
 RUN rm -rf .build && swift build --product labs \
-    && .build/debug/labs grade Lab2 --solution Labs --seeds 1 \
+    && .build/debug/labs grade Lab2 --solution Labs --seeds 1 --allow-partial-sandbox \
+    && chmod 700 . \
     && install Sources/Kit/Grading/Examples/gradescope/run_autograder /autograder/run_autograder

@@ -4,5 +4,5 @@
 set -eu
 mkdir -p /grade/results
 exec /opt/quorum/.build/debug/labs --kit /opt/quorum grade Lab2 --solution /grade/student \
-    --seeds-file /grade/tests/exam.seeds --build-seconds 120 --minutes 5 \
+    --seeds-file /grade/tests/exam.seeds --real-seconds 540 --allow-partial-sandbox \
     --format prairielearn --out /grade/results/results.json --exit-zero

@@ -35,8 +35,8 @@ final class OutdatedInputTests: ClassTestCase {
         options.course.partPoints["Lab2A"] = 60
         try merge([], to: grades)
         assertSaid(
-            "adjusted to 30 of 30 -> no submission, adjusted to 30 of 60 (the points changed)",
-            "in the gradebook, 30 -> 15", "written for a maximum of 30 points, not 60")
+            "adjusted to 30 of 30 -> no submission, adjusted to 30 of 60, open (the points changed)",
+            "without 1 open grade", "written for a maximum of 30 points, not 60")
         XCTAssertEqual(try lines("Grades/changes.csv").last?.suffix(6), ",30,15")
         options.course.partPoints = [:]
         try merge([], to: grades)

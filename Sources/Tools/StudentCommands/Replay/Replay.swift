@@ -150,6 +150,7 @@ package func recordRun(
 ) throws -> Data {
     let folder: TemporaryFolder = try TemporaryFolder()
     defer { folder.remove() }
+    _ = try FailedRun.seed(in: seed)
     note.say("running \(test), seed \(seed)")
     let (_, output) = try Shell.run(
         [bundle, test],
@@ -157,6 +158,10 @@ package func recordRun(
             "LAB_TRACE": folder.path, "LAB_SEED": seed, "LAB_RESULTS": "", "LAB_PICTURES": "", "LAB_EVENTS": "",
             "LAB_REPLAY": shrunk ?? "",
         ].merging(environment) { $1 })
+    // A record that was cut short could pass for a shorter run.
+    guard (try? Data("probe".utf8).write(to: folder.url(of: "probe"))) != nil else {
+        throw CommandError("the disk of the temporary folder is full. Free some space, or set TMPDIR.", status: 2)
+    }
     let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     guard let file = files.first(where: { $0.hasSuffix(".jsonl") }) else {
         throw CommandError("\(test) wrote no record. Its output was:\n\(output.suffix(2000))", status: 2)

@@ -14,6 +14,7 @@ struct Premises: Codable {
             case (.submission, .points): source
             case (.submission, .submitted), (.submission, .punctual), (.submission, .score):
                 grade.submissions.isEmpty ? noWork : source
+            case (.maximum, .score(0)): nil
             case (.maximum, .score), (.maximum, .points): grade.maximum.map(decimalText)
             default: nil
             }
@@ -48,7 +49,7 @@ struct Premises: Codable {
                     guard let then = outdated(premise, of: row, in: grade, last: last) else { continue }
                     let start: String = "\(path):\(row.line): the row was written for \(then)."
                     let remedy: String = "Correct or delete it, or edit its reason to keep it."
-                    if premise == .maximum || row.change.kind == .points {
+                    if row.change.kind == .points {
                         lines.add(.check, "\(start) It still applies to \(grades.name) of \(grade.student). \(remedy)")
                     } else if !row.change.isTime || !rows.contains(where: \.change.replacesScore) {
                         open[grade.student] = "\(start) \(remedy)"

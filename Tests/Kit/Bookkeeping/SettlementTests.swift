@@ -16,6 +16,7 @@ final class SettlementTests: ClassTestCase {
         try useCourse(course)
         try useRoster(canvas())
         options.writesFeedbackArchive = true
+        try adjust("all,Lab2A,submitted,on time,this does not cover LATE")
         try preview(["doejo_LATE_12_1_a.zip": "30", "roeal_13_2_a.zip": "22"])
         XCTAssertEqual(open.count, 1)
         try grade()
@@ -176,7 +177,7 @@ final class SettlementTests: ClassTestCase {
         XCTAssertEqual(try open(), ["Grades/adjustments.csv"])
         try shell("chmod -R a+rX Grades")
         try GradesFolder(grades).closeFiles()
-        XCTAssertEqual(try open(), ["Grades/adjustments.csv", "Grades/matching.csv"])
+        XCTAssertEqual(try open(), ["Grades/adjustments.csv"])
     }
 
     func testAChosenGroupKeepsItsAccess() throws {

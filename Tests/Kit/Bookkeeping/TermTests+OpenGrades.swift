@@ -62,7 +62,7 @@ extension TermTests {
         }
         for cause in [
             "as late", "is unknown", "another submission", "missing work", "not finished", "the reference",
-            "this doubt",
+            "also covers",
         ] {
             XCTAssert(lines.contains { $0.contains(cause) }, "No term reached \(cause).")
         }

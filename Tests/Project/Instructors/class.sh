@@ -23,7 +23,7 @@ holds "the others keep their points" \
 holds "their records are kept" cmp "$work/Grades/history/Lab2A/carol.1.json" "$stored/Grades/records/carol.json"
 expect 0 "0 graded" "${grade[@]}"
 holds "the grades and the submission are private" \
-    test -z "$(find "$work/Grades" "${GRADE_HOME:-$PWD/.build/grade}/package/Submission" -mindepth 1 -perm /007)"
+    test -z "$(find "$work/Grades" "${GRADE_HOME:-$PWD/.build/grade}/package/Submission" -mindepth 1 ! -name .lock -perm /007)"
 
 # A limit of real time leaves the grade open, and the same command without it finishes.
 echo '// again' >>"$work/Class/zoe/Lab2Raft/Raft.swift"

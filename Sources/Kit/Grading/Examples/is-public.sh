@@ -9,7 +9,7 @@ refuse() {
 if [ ! -f .release ] || [ ! -d .git ]; then refuse "it is no clone of a release."; fi
 added=$(git ls-files --others --modified --exclude=/.build --exclude=/.swiftpm)
 # These may have been committed after the release.
-secret=$(git ls-files -- 'Sources/*/Reference*' 'Tests/Hidden/*/*' '*.seeds' seeds '*/seeds')
+secret=$(git ls-files -- ':(glob)Sources/*/Reference*/**' 'Tests/Hidden/*/*' '*.seeds' seeds '*/seeds')
 solved=$(git ls-files -- 'Labs/*.swift' | while IFS= read -r file; do
     grep -qxF "$(git hash-object --no-filters -- "$file") $file" .release || echo "$file"
 done)

@@ -23,7 +23,10 @@ package enum Secrets {
     /// Creates a folder and its missing parents. An existing folder keeps its mode.
     package static func createFolder(_ path: String) throws {
         guard !FileManager.default.fileExists(atPath: path) else { return }
-        try createFolder(parent(of: path))
+        // Each prefix is created as written, because `..` needs the folder before it.
+        if let slash = path.dropLast().lastIndex(of: "/"), slash > path.startIndex {
+            try createFolder(String(path[..<slash]))
+        }
         guard mkdir(path, 0o700) == 0 else {
             if errno == EEXIST { return }
             throw Problem(errno: errno, "\(path) can't be written")

@@ -29,6 +29,8 @@ struct AllowList {
             "Sources/Kit/Analysis/RunRecord/README.md", "Sources/Kit/Testing/Experiments/README.md",
             "Sources/Kit/Interface/LabKit/*.docc/*.md", "Sources/Docs/README.md", pageOfLabs,
             "Sources/Docs/untested.md", "Sources/Kit/Servers/README.md",
+            // A public image is built in a release.
+            "Sources/Kit/Grading/Examples/Dockerfile", "Sources/Kit/Grading/Examples/is-public.sh",
         ]
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [

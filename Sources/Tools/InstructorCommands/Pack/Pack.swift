@@ -34,6 +34,8 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     } catch let problem as Problem {
         throw CommandError(problem.description, status: 2)
     }
+    let untouched: Set<String> = submission.labs.filter { asked.isEmpty && Skeleton.isUntouched($0, in: solution) }
+    if untouched != submission.labs { submission.remove(labs: untouched) }
     for text in submission.notes { note("warning: \(text)") }
     let tested: String = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
     let places: [String] = [solution, Kit.path(tested)].map { URL(fileURLWithPath: $0).resolvingSymlinksInPath().path }
@@ -63,11 +65,8 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
 }
 
 /// The labs to pack by default: all graded labs and, if the course lists no labs, any optional labs in the solution.
-/// Those that the student has not begun are left out, unless that would leave none.
 private func unnamedLabs(of all: [CourseLab], in solution: String) -> [String] {
     let isPresent = { (lab: CourseLab) -> Bool in FileManager.default.fileExists(atPath: "\(solution)/\(lab.name)") }
     let optional = Course.current.labs == nil ? all.filter { LabName.isOnRequest($0.name) && isPresent($0) } : []
-    let labs: [CourseLab] = all.filter(Course.current.grades) + optional
-    let begun: [CourseLab] = labs.filter { !Skeleton.isUntouched($0, in: solution) }
-    return (begun.isEmpty ? labs : begun).map(\.number)
+    return (all.filter(Course.current.grades) + optional).map(\.number)
 }

@@ -5,12 +5,10 @@ enum Skeleton {
     /// The lists of blob IDs and paths that a release and a clone have.
     private static let lists: [String] = [".release", "Tests/Project/published.txt"]
 
-    /// Whether each Swift file of a lab's folders is the skeleton's. False if git cannot tell.
-    static func isUntouched(_ lab: CourseLab, in solution: String) -> Bool {
-        let files: [String] = lab.codeFolders.flatMap { folder in
-            (FileManager.default.subpaths(atPath: "\(solution)/\(folder)") ?? []).filter { $0.hasSuffix(".swift") }
-                .map { "\(folder)/\($0)" }
-        }
+    /// Whether each Swift file of a lab's folder is the skeleton's. False if git cannot tell.
+    static func isUntouched(_ lab: String, in solution: String) -> Bool {
+        let files: [String] = (FileManager.default.subpaths(atPath: "\(solution)/\(lab)") ?? [])
+            .filter { $0.hasSuffix(".swift") }.map { "\(lab)/\($0)" }
         guard !files.isEmpty,
             let list = lists.lazy.compactMap({ try? String(contentsOfFile: Kit.path($0), encoding: .utf8) }).first,
             let hashed = try? Shell.run(["git", "hash-object", "--no-filters", "--"] + files, in: solution),

@@ -39,12 +39,14 @@ extension GradesFolder {
         }
         for assignment in chosen { facts[assignment.key] = try adopting(options, for: assignment, of: chosen.count) }
         state.roster = options.roster?.table ?? state.roster
-        for test in options.confirmed { try confirm(test, in: chosen) }
+        for test in options.confirmed { try confirm(test, in: chosen, of: options.course) }
     }
 
-    private func confirm(_ test: String, in chosen: [Assignment]) throws {
+    private func confirm(_ test: String, in chosen: [Assignment], of course: Course) throws {
         let faults: [(key: String, fault: HiddenTestFault)] = chosen.flatMap { assignment in
-            HiddenTestFault.all(in: records(of: assignment).map(\.sheet)).map { (assignment.key, $0) }
+            // The course may have given a test its points since it ran.
+            let rules = CourseRules(course, for: assignment, records: records(of: assignment), cap: nil, last: nil)
+            return HiddenTestFault.all(in: records(of: assignment).map(rules.sheet)).map { (assignment.key, $0) }
         }
         let named = faults.filter { $1.name == test || TestName($1.test.name).method == test }
         guard !named.isEmpty else {

@@ -289,7 +289,9 @@ package final class GradesFolder {
     /// Closes what earlier kits have left open to other users. The folder itself and the instructor's files stay as
     /// they are.
     package func closeFiles() {
-        let tables: [String] = ["scores", "gradebook", "changes", LateHoursLedger.tableName].map { $0 + ".csv" }
+        let tables: [String] = ["scores", "gradebook", "matching", "changes", LateHoursLedger.tableName].map {
+            $0 + ".csv"
+        }
         for name in ["records", "reports", "facts", "shards", "history", "seeds", "feedback.zip", "class.html"] + tables
         {
             Secrets.close("\(path)/\(name)")

@@ -105,7 +105,7 @@ struct Settlement {
             "\(doubt.cause). \(doubt.remedy.map { "\($0), or add" } ?? "Add") \(row("submitted", "TIME"))"
         guard doubt.cause == SubmissionTimes.unknownTime else { return start }
         if let line = grades.classRow?.line {
-            return "\(start). Line \(line) was written before this doubt arose."
+            return "\(start). Or edit the reason in line \(line) of that file, so that it also covers this work."
         }
         return "\(start) for late work. For all other work, add \(row("submitted", "on time", for: "all"))"
     }

@@ -8,7 +8,7 @@ struct SubmissionTimes {
         let cause: String
         /// What settles it, besides a row with the time.
         var remedy: String?
-        /// Whether no source gives a late time, so that the instructor can call the work punctual with the class.
+        /// Whether no source says that it is late, so that the instructor can call the work punctual with the class.
         var mayBePunctual: Bool = true
     }
 
@@ -135,7 +135,9 @@ struct SubmissionTimes {
 
     /// Nil for work that Canvas did not mark as late.
     private mutating func missingTime(of submission: Submitted, _ isMarkedLate: Bool) -> Doubt? {
-        if isMarkedLate { return Doubt(cause: "the course system marks the work as late, but gives no time") }
+        if isMarkedLate {
+            return Doubt(cause: "the course system marks the work as late, but gives no time", mayBePunctual: false)
+        }
         // A name that was matched by its words fits Canvas's pattern only by chance.
         guard submission.author.system == .canvas, match.matches[submission.name]?.first?.status != .byWords else {
             return Doubt(cause: Self.unknownTime)

@@ -42,6 +42,10 @@ package struct Submission: Sendable {
         return changed
     }
 
+    package mutating func remove(labs: Set<String>) {
+        files = files.filter { !labs.contains(String($0.key.prefix { $0 != "/" })) }
+    }
+
     /// Adds the solutions of puzzles.
     package mutating func add(moves: Data, named name: String) { files["\(Course.puzzlePart)/\(name)"] = moves }
 

@@ -6,7 +6,7 @@ func bench(_ arguments: inout Arguments) throws {
     let graders = try arguments.option("--graders")
     let json = try arguments.option("--json")
     let lab = try arguments.option("--lab")
-    let html = try arguments.option("--html")
+    let html = try arguments.page()
     let isFloorOnly = arguments.flag("--floor")
     try arguments.finish()
     var chosen: [any Benchmark.Type] = isFloorOnly ? [] : try benchmarks(of: lab)

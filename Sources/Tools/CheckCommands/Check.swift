@@ -54,7 +54,7 @@ struct CheckOptions {
                 "--budget \(budgetText) is not a number of steps; write a positive integer.", status: 2)
         }
         self.budget = budget
-        let html = try arguments.option("--html")
+        let html = try arguments.page()
         files = try arguments.rest()
         guard !files.isEmpty else { throw CommandError("a file to check is missing. Run labs help check.", status: 2) }
         pages = try html.map { [files] in try Self.pages(at: $0, for: files) } ?? [:]

@@ -186,6 +186,12 @@ struct CheckedFile: Encodable {
         var doubt: String?
         if history.allSatisfy({ $0.end == nil || object.direct?.isIndefinite($0.output) == true }) {
             doubt = "No operation is known to have completed, so nothing was checked. Record a history with answers."
+        } else if let line = parsed.tiedLine {
+            if case .linearizable = verdict, byTime?.word != verdict.word {
+                doubt =
+                    "Some operations, first on line \(line), begin at the time at which their client's last one ends. "
+                    + "An order was found only by letting such operations overlap. Record finer times."
+            }
         } else if let byTime {
             let remark: String = JepsenTimes.remark(byFile: verdict.word, byTime: byTime.word)
             if byTime.word == verdict.word { warnings?.append(remark) } else { doubt = remark }

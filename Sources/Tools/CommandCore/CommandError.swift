@@ -14,6 +14,7 @@ package struct CommandError: Error {
 
 /// Runs a command and ends the process with its status. An error becomes one line on the standard error stream.
 package func exit(after command: () throws -> Int32) -> Never {
+    reserveStandardDescriptors()
     do {
         let status: Int32 = try command()
         try finishStandardOutput()

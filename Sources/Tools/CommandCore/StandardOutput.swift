@@ -15,3 +15,9 @@ func finishStandardOutput() throws {
         "the standard output can't be written, so it is incomplete. Check that it is open, and its disk has space.",
         status: 2)
 }
+
+/// Fills each closed standard descriptor, or the next file to be opened, such as a server's journal, would get its
+/// number and all that is printed. The stand-in is read-only, so that printing still fails.
+func reserveStandardDescriptors() {
+    for descriptor: Int32 in 0...2 where fcntl(descriptor, F_GETFD) == -1 { _ = open("/dev/null", O_RDONLY) }
+}

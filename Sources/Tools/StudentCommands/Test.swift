@@ -24,6 +24,7 @@ func test(_ arguments: inout Arguments) throws -> Int32 {
         ? try Grader(bundle: bundle).listedTests().filter { $0.range(of: words[0], options: .regularExpression) != nil }
         : [try TestBundle.find(words[0], in: bundle)]
     guard !tests.isEmpty else { throw CommandError("no test matches \(words[0]). Try Lab2A.", status: 2) }
+    setenv("QUORUM_CHECKS_OUTPUT", "1", 1)
     execv(bundle, [strdup(bundle), strdup(tests.joined(separator: ",")), nil])
     throw CommandError("\(bundle) cannot be started: \(String(cString: strerror(errno))).")
 }

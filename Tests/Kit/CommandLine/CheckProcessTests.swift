@@ -83,6 +83,26 @@ final class CheckProcessTests: ProcessTestCase {
             ])
     }
 
+    func testAClientsOwnOperationsNeverOverlap() throws {
+        let put = #"{"client":0,"op":"put","key":"x","value":"a","call":1,"end":2}"#
+        for (name, client, output) in [("stale", 0, ""), ("fresh", 0, "a"), ("wrong", 0, "b"), ("other", 1, "")] {
+            let get = #"{"client":\#(client),"op":"get","key":"x","output":"\#(output)","call":2,"end":3}"#
+            let between = #"{"client":0,"op":"put","key":"y","value":"a","call":2,"end":2}"#
+            try write([put, between, get].joined(separator: "\n"), to: name)
+        }
+        try expect(
+            labs: "check",
+            [
+                (["stale"], 4, "first on line 3"), (["fresh"], 0, "linearizable"), (["other"], 0, "linearizable"),
+                (["wrong"], 1, "not linearizable"),
+            ])
+    }
+
+    func testAnEventWithoutItsColonIsNotSkipped() throws {
+        try write("0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 ok :read 5\n", to: "typo.txt")
+        try expect(labs: "check", [(["typo.txt"], 1, "not linearizable")])
+    }
+
     func testWorstVerdictDeterminesExitStatus() throws {
         try expect(
             labs: "check",

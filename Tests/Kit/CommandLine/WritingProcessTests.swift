@@ -27,6 +27,16 @@ final class WritingProcessTests: ProcessTestCase {
         try shell(#""$0" check missing.edn 2>&-"#, 2)
     }
 
+    func testAClosedStandardOutputFailsTheCommand() throws {
+        try shell(#""$0" replay "$1" <&- >&-"#, 2, "the standard output can't be written")
+    }
+
+    func testAPageReplacesNoOtherKindOfFile() throws {
+        try shell(#"echo '{}' >a.edn && "$0" check --html a.edn "$1""#, 2, "not a page")
+        try shell(#""$0" replay "$1" --html a.edn"#, 2, "not a page")
+        XCTAssertEqual(try contents(of: "a.edn"), "{}\n")
+    }
+
     func testAReplacedFileKeepsItsModeAndAStreamKeepsItsText() throws {
         try shell(#"touch a && chmod 640 a && "$0" replay "$1" --html a && stat -c 'mode %a' a"#, 0, "mode 640")
         try shell(#"ln -s new link && "$0" replay "$1" --html link && test -L link && test -s new"#, 0)

@@ -200,7 +200,9 @@ struct GradedTest {
 
     /// Fails the test if a file that the user has asked for cannot be written.
     private func write(to destination: String, _ body: () throws -> Void) {
-        do { try body() } catch { XCTFail("\(destination) can no longer be written: \(error)") }
+        do { try body() } catch {
+            XCTFail("\(destination) can no longer be written: check its path and the free space.")
+        }
     }
 
     private func report(

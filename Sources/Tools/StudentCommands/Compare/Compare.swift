@@ -142,7 +142,7 @@ struct CompareOptions {
         other = try arguments.option("--with") ?? "reference"
         graders = try arguments.option("--graders")
         seed = try arguments.option("--seed")
-        html = try arguments.option("--html")
+        html = try arguments.page()
         json = try arguments.option("--json")
         shown = try arguments.option("--show")?.uppercased().replacing("KIT.", with: "Kit.")
         guard shown == nil || (seed ?? html ?? json) == nil else {

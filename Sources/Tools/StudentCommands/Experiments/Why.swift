@@ -6,7 +6,7 @@ import RunRecord
 /// `labs why`: marks the step at which a run went wrong, or says why it cannot.
 /// - Returns: the exit status: 0 if a report was printed, 1 if the run passes.
 func why(_ arguments: inout Arguments) throws -> Int32 {
-    let html = try arguments.option("--html")
+    let html = try arguments.page()
     let file = try arguments.option("--to")
     guard let failed = try FailedRun(&arguments) else { return 1 }
     defer { failed.end() }

@@ -41,7 +41,9 @@ struct ReplayOptions {
         let seed = try arguments.option("--seed")
         graders = try arguments.option("--graders")
         var outputs: [Output: String] = [:]
-        for output in Output.allCases { outputs[output] = try arguments.option("--\(output.rawValue)") }
+        for output in Output.allCases {
+            outputs[output] = try output == .html ? arguments.page() : arguments.option("--\(output.rawValue)")
+        }
         self.outputs = outputs
         let filter: RecordFilter? = try Self.filter(&arguments)
         self.filter = filter

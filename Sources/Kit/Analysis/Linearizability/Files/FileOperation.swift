@@ -55,6 +55,8 @@ struct FileOperations {
     var operations: [FileOperation] = []
     /// If the events' times contradict their order, each operation's call and end in the order of those times.
     var intervalsByTime: [(call: Int, end: Int?)] = []
+    /// The first operation that begins as its client's last one ends. `intervalsByTime` then separates all such pairs.
+    var tiedLine: Int?
     var times: TimeUnit = .plain
     var skipped: ParsedHistory.Skipped = ParsedHistory.Skipped()
     var warnings: [String] = []

@@ -121,6 +121,7 @@ struct OperationLines {
                     : "client \(operation.client) begins this operation while an earlier one of its own is open; "
                         + "give concurrent operations different clients.")
         }
+        file.separateTies()
         if !ignored.isEmpty { file.warnings.append("Ignored fields: \(ignored.map(quoted).joined(separator: ", ")).") }
         return file
     }

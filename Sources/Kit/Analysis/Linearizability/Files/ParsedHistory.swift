@@ -44,8 +44,11 @@ public struct ParsedHistory: Sendable {
 
     /// The operations that took effect or may have.
     public let content: Content
-    /// The same in the order of the events' times, if those contradict the order of the file.
+    /// The same in the order of the events' times, if those contradict the order of the file. For JSON lines, the
+    /// same with each client's operations in order, if some of them share an instant.
     public let contentByTime: Content?
+    /// The first line with such an operation.
+    package let tiedLine: Int?
     /// The history's model, or nil if the history is empty.
     public let model: FileModel?
     /// The unit of the operations' times.
@@ -67,6 +70,7 @@ public struct ParsedHistory: Sendable {
             file.operations[index].end = interval.end
         }
         contentByTime = file.intervalsByTime.isEmpty ? nil : try file.content()
+        tiedLine = file.tiedLine
         model = file.model
         times = file.times
         skipped = file.skipped

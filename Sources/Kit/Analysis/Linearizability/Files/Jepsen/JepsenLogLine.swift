@@ -47,12 +47,16 @@ struct JepsenLogLine {
         var scanner = line
         let process = scanner.skip { !$0.isSpace }
         scanner.skip(while: \.isSpace)
-        guard scanner.take(":"), scanner.current?.isLetter == true else { return false }
-        if scanner.smallInteger(process) != nil { return true }
+        let hasColon: Bool = scanner.take(":")
+        guard scanner.current?.isLetter == true else { return false }
+        let isNumbered: Bool = scanner.smallInteger(process) != nil
+        if isNumbered, hasColon { return true }
         let type = scanner.skip { !$0.isSpace }
         guard let kind = (try? scanner.text(type)).flatMap(JepsenEvent.Kind.init) else { return false }
-        // Pretty-printed results have lines such as `:type :ok,` and `{:type :info`, which are not events.
         scanner.skip(while: \.isSpace)
+        // Skipping a mistyped `1 ok :read 5` could hide a violation.
+        guard hasColon else { return isNumbered && scanner.current == .ascii(":") }
+        // Pretty-printed results have lines such as `:type :ok,` and `{:type :info`, which are not events.
         let isField = scanner.bytes[process].reversed().starts(with: ":type".utf8.reversed())
         return !isField && (kind == .info ? !scanner.isAtEnd : scanner.current == .ascii(":"))
     }

@@ -59,8 +59,9 @@ struct KitSearch {
         defer { try? files.removeItem(atPath: partial) }
         do {
             try files.createDirectory(atPath: "\(cache)/quorum", withIntermediateDirectories: true)
-            try files.copyItem(atPath: kit, toPath: partial)
-            guard try Shell.run(["chmod", "-R", "u+w", partial]).status == 0, rename(partial, copy) == 0 || isKit(copy)
+            // `copyItem` fails on a folder that belongs to another user.
+            guard try Shell.run(["cp", "-Rp", kit, partial]).status == 0,
+                try Shell.run(["chmod", "-R", "u+w", partial]).status == 0, rename(partial, copy) == 0 || isKit(copy)
             else { throw CocoaError(.fileWriteUnknown) }
         } catch is CocoaError {
             throw CommandError(

@@ -100,11 +100,10 @@ extension TermTests {
 
     private func settle(_ truth: inout Truth, reason: String) throws {
         for line in attention where line.hasPrefix("open:") {
-            if line.contains("not finished") {
-                cutOff = []
-            } else if line.contains("the reference") {
+            if line.contains("not finished") { cutOff = [] }
+            if line.contains("the reference") {
                 editHiddenTest(isFaulty: false)
-            } else {
+            } else if line.contains(" row ") {
                 for name in Truth.students where line.contains("of \(name) (") {
                     let days = truth.uploads[name]!.daysLate
                     let isCovered = days == 0 && line.contains("`all,Lab2A,submitted,on time,REASON`")

@@ -30,6 +30,12 @@ echo '// again' >>"$work/Class/zoe/Lab2Raft/Raft.swift"
 expect 4 "open: Lab2A of zoe: grading has not finished" "${grade[@]}" --real-seconds 1
 expect 0 "zoe has $points of $points points" "${grade[@]}"
 
+# Without namespaces, root runs a submission as a user to whom the home is closed.
+if [ "$(id -u)" -eq 0 ]; then
+    expect 0 "zoe: $points of $points points" setpriv --bounding-set -sys_admin --inh-caps -sys_admin \
+        "${grade[@]:0:5}" --solution "$work/Class/zoe" --seeds 1 "${grade[@]:9}"
+fi
+
 mkdir "$work/bin"
 printf '#!/bin/sh\nexit 1\n' >"$work/bin/unshare"
 chmod +x "$work/bin/unshare"

@@ -122,6 +122,19 @@ holds "hidden tests did not rebuild the kit" test -z "$(
         -name '*.o' -newer before
 )"
 
+# Another user gets a working copy, and shares the grades through a group.
+if [ "$(id -u)" -eq 0 ]; then
+    install -d -o 61001 ann && install -d -o 61002 bob
+    as() { setpriv --reuid "$(stat -c %u "$1")" --regid 61000 --groups 50 env XDG_CACHE_HOME="$work/$1" "${@:2}"; }
+    expect 2 "cannot be" as ann labs merge Grades --to Grades
+    chgrp -R 50 Grades && chmod -R g+rwX Grades
+    for user in ann bob; do
+        printf 'student,assignment,kind,value,reason\ncarol,all,points,1,%s\n' "$user" >Grades/adjustments.csv
+        expect 0 "Lab2A" as "$user" labs merge Grades --to Grades
+    done
+    holds "the group keeps its access" test -z "$(find Grades/{history,reports,scores.csv} ! -group 50 -o ! -perm -060)"
+fi
+
 # --- Which kit
 
 cp -R prefix/share/quorum course

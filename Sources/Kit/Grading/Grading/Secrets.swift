@@ -39,13 +39,18 @@ package enum Secrets {
     package static func write(_ data: Data, to path: String) throws {
         try createFolder(parent(of: path))
         var old = stat()
-        guard stat(path, &old) != 0 || old.st_uid != geteuid() else { return try data.save(to: path) }
+        let exists: Bool = stat(path, &old) == 0
+        guard !exists || old.st_uid != geteuid() && old.st_mode & S_IFMT == S_IFREG else {
+            return try data.save(to: path)
+        }
         let partial: String = "\(parent(of: path))/.\(UUID().uuidString)"
         let descriptor: Int32 = open(partial, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw Problem(errno: errno, "\(path) can't be written") }
         let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
         defer { unlink(partial) }
-        if let shared = sharing(of: parent(of: path)), fchown(descriptor, uid_t.max, shared.st_gid) == 0 {
+        // Another user's file keeps its group.
+        if let shared = exists ? old : sharing(of: parent(of: path)), fchown(descriptor, uid_t.max, shared.st_gid) == 0
+        {
             fchmod(descriptor, 0o600 | shared.st_mode & 0o060)
         }
         guard (try? file.write(contentsOf: data)) != nil, rename(partial, path) == 0 else {
@@ -61,8 +66,10 @@ package enum Secrets {
     /// The status of a folder that is shared with a chosen group; otherwise nil.
     private static func sharing(of folder: String) -> stat? {
         var status = stat()
-        // The group of /tmp or /scratch is the administrator's choice, and not the instructor's.
-        guard stat(folder, &status) == 0, status.st_mode & 0o002 == 0, status.st_uid != 0 || geteuid() == 0 else {
+        // The group of a folder for everybody, such as /tmp or /scratch, is not the instructor's choice.
+        guard stat(folder, &status) == 0, status.st_mode & 0o1002 == 0,
+            status.st_uid != 0 || geteuid() == 0 || status.st_mode & 0o007 == 0
+        else {
             return nil
         }
         return hasChosenGroup(folder, status) ? status : nil

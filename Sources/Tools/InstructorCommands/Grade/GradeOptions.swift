@@ -53,9 +53,7 @@ struct GradeOptions: BuildOptions {
         let kept: String? = try given.complete(from: grades, for: meant)
         hidden = given.values["--hidden"] ?? []
         try Course.load(hidden: hidden)
-        for folder in hidden where !FileManager.default.fileExists(atPath: folder) {
-            throw CommandError("--hidden \(folder): there is no such folder.", status: 2)
-        }
+        try Self.check(hidden: hidden)
         labs = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !hidden.isEmpty)
         requested = try Assignment(grading: labs)
         // A stored --hidden can widen a command that names no lab.
@@ -100,6 +98,23 @@ struct GradeOptions: BuildOptions {
     func limit(for exam: Exam) -> Duration {
         minutes.map { .seconds(60 * $0) }
             ?? Examiner.limit(forRuns: exam.tests.count * seeds.count) * (isolatedLab == nil ? 1 : 6)
+    }
+
+    /// - Throws: `CommandError` if a folder is missing, or the kit has a copy of its tests.
+    private static func check(hidden: [String]) throws {
+        for folder in hidden where !FileManager.default.fileExists(atPath: folder) {
+            throw CommandError("--hidden \(folder): there is no such folder.", status: 2)
+        }
+        guard !hidden.isEmpty, !TestCatalogue(kit: Kit.root).hiddenFolders.isEmpty else { return }
+        let keys: [[String]] = [[], hidden].map {
+            TestCatalogue(kit: Kit.root, hidden: $0).tests().filter(\.isHidden).map(\.key)
+        }
+        guard let twice = keys[0].first(where: { key in keys[1].count { $0 == key } > keys[0].count { $0 == key } })
+        else { return }
+        throw CommandError(
+            "\(twice) is both in \(Kit.path("Tests/Hidden")) and in a --hidden folder, so it would count twice. "
+                + "Remove or rename one of them.",
+            status: 2)
     }
 
     /// The name of the requested lab, which must support `--isolate`.

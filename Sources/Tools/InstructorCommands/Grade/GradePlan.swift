@@ -91,6 +91,9 @@ struct GradePlan {
         print(
             "plan: grade \(options.assignment.title)\(options.isOfPuzzles ? "" : runs)"
                 + (options.seedChoice.unsaved.map { ", and store the seeds in \($0.path)" } ?? ""))
+        if !options.isOfPuzzles, options.sandbox != .any, !Sandbox.canCreateNamespaces {
+            note("note: this machine gives the sandbox no namespaces, so it will refuse to grade.")
+        }
         switch work {
         case .solution(let name, let intake): return Self.list([(name, intake)])
         case .all(let own):

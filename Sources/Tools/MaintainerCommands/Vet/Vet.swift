@@ -15,15 +15,18 @@ func vet(_ arguments: inout Arguments) throws -> Int32 {
         throw CommandError(
             "this kit has no reference. Name a correct solution of your own with --solution DIR.", status: 2)
     }
-    // What is compiled from the tests is as secret as they are.
+    try FileManager.default.createDirectory(atPath: Kit.path(".build"), withIntermediateDirectories: true)
+    // The copies of the tests, and what is compiled from them, are as secret as they are.
     Secrets.closeNewFiles(in: Kit.root)
     let own: SourceTree? = try solution.map(ownSolution)
     Interruption.watch()
     let outside: [HiddenFolder] = try folders.filter { try !$0.isInKit() }
     defer { for folder in outside { try? FileManager.default.removeItem(atPath: folder.pathInKit) } }
     for folder in outside {
-        try FileManager.default.copyItem(atPath: folder.path, toPath: folder.pathInKit)
-        Secrets.close(folder.pathInKit)
+        let copied: (status: Int32, output: String) = try Shell.run(["cp", "-R", folder.path, folder.pathInKit])
+        guard copied.status == 0 else {
+            throw CommandError("\(folder.path) cannot be copied: \(copied.output)", status: 2)
+        }
     }
 
     // The course decides the profile, but a test that it turns off is vetted too.

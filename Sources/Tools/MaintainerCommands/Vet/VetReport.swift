@@ -39,10 +39,12 @@ struct VetReport {
 
     /// The commands to run before replaying a failure.
     private var preparation: [String] {
-        var commands: [String] = outside.map { "  cp -R \($0.path.shellQuoted) Tests/Hidden" }
+        var commands: [String] = outside.map { "  (umask 077; cp -R \($0.path.shellQuoted) Tests/Hidden)" }
         if Kit.root != FileManager.default.currentDirectoryPath {
             commands.insert("  cd \(Kit.root.shellQuoted)", at: 0)
         }
-        return commands.isEmpty ? [] : ["", "Before a replay, run:"] + commands
+        let removals: [String] = outside.map { "  rm -r \($0.pathInKit.shellQuoted)" }
+        return (commands.isEmpty ? [] : ["", "Before a replay, run:"] + commands)
+            + (removals.isEmpty ? [] : ["Afterwards, run:"] + removals)
     }
 }

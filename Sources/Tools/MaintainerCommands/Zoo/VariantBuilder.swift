@@ -39,7 +39,10 @@ final class VariantBuilder {
 
     /// - Throws: `CommandError` if the tests do not compile.
     func buildReference(of lab: String, or own: SourceTree? = nil) throws -> Program {
-        switch try build(own ?? .reference(for: CourseLab.number(in: lab)), named: "the reference", for: lab) {
+        switch try build(
+            own ?? .reference(for: CourseLab.number(in: lab)), named: own == nil ? "the reference" : "your solution",
+            for: lab)
+        {
         case .built(let program): return program
         case .failed(let outcome):
             let errors: [String] = Set(outcome.errors.filter { !$0.contains("`- error:") }).sorted()

@@ -74,6 +74,7 @@ package final class GradesFolder {
     /// - Throws: `Problem` if its stored state or facts are damaged, or if a later kit wrote it.
     package init(_ path: String) throws {
         self.path = path
+        try checkAccess()
         try readRecords()
         for key in stored.keys.sorted() {
             guard let data = FileManager.default.contents(atPath: factsPath(key)) else { continue }
@@ -88,6 +89,15 @@ package final class GradesFolder {
         earlierRosters = ([state.roster] + facts.sorted { $0.key < $1.key }.map(\.value.roster)).compactMap(\.self)
         try readShards()
         rememberRevealedSeeds()
+    }
+
+    /// What cannot be read would otherwise count as missing, and be overwritten.
+    private func checkAccess() throws {
+        let facts: [String] = (try? FileManager.default.contentsOfDirectory(atPath: "\(path)/facts")) ?? []
+        for name in ["records", "shards", "history/state.json", "changes.csv", "facts"] + facts.map({ "facts/\($0)" })
+        where access("\(path)/\(name)", R_OK) != 0 && errno == EACCES {
+            throw Problem("\(path)/\(name) cannot be read. Ask its owner to share the folder with a group of yours.")
+        }
     }
 
     private func readRecords() throws {

@@ -65,8 +65,10 @@ struct Settlement {
         let own: [Submitted] = grades.match.submissions[student] ?? []
         if rows.contains(.excused) { return nil }
         let isScored: Bool = rows.contains(where: \.replacesScore)
-        // The time comes first, so that the instructor sees all work that a row for the class would cover.
-        if !isScored, let reason = own.compactMap(missingRuns).first { return timeReason(of: student) ?? reason }
+        if !isScored, let reason = own.compactMap(missingRuns).first {
+            // The instructor must see all work that a row for the class would cover.
+            return reason + (timeReason(of: student).map { " Also, \($0)" } ?? "")
+        }
         guard grade.value != nil || grade.isPending else { return nil }
         if let reason = outdated[grade.student] { return reason }
         if isScored { return obstacleInMoodle(to: grade, of: student) }
@@ -80,11 +82,12 @@ struct Settlement {
     private func missingRuns(of submission: Submitted) -> String? {
         let sheet: ScoreSheet? = submission.record?.sheet
         if sheet?.status == .incomplete || behind.contains(submission.name) {
-            return "grading has not finished. Repeat the labs grade that includes this work."
+            return
+                "grading has not finished. Repeat the labs grade that includes this work, and raise any --real-seconds."
         }
         guard sheet?.hasLostToRealTime == true else { return nil }
         return "an earlier kit stopped the tests after a limit of real time. Grade with --regrade, or add "
-            + row("score", "POINTS")
+            + row("score", "POINTS") + "."
     }
 
     private func hiddenTestReason(for own: [Submitted]) -> String? {

@@ -20,5 +20,5 @@ COPY . /autograder/quorum
 WORKDIR /autograder/quorum
 RUN rm -rf .build && swift build --product labs \
     && .build/debug/labs grade Lab2 --solution Labs --seeds 1 --allow-partial-sandbox \
-    && chmod 700 . \
+    && find . -mindepth 1 -maxdepth 1 ! -name .build -exec chmod go= {} + \
     && install Sources/Kit/Grading/Examples/gradescope/run_autograder /autograder/run_autograder

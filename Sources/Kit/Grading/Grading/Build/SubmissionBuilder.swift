@@ -265,12 +265,21 @@ package final class SubmissionBuilder {
         try Mirror.write(submission.files, to: "\(package)/Submission")
         if !isSkeleton { Secrets.close("\(package)/Submission") }
         try compile(submission, isFast: false, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
-        guard isolated != nil else { return RunProgram(bundle: product) }
+        guard isolated != nil else { return RunProgram(bundle: try staged(product, as: "submission.xctest")) }
         guard try isolatesItselfFirst(product) else {
             throw BuildFailure(
                 sentence: "it has code that runs before its process is isolated.", errors: [])
         }
-        return RunProgram(bundle: ownBundle, guest: product)
+        return RunProgram(bundle: ownBundle, guest: try staged(product, as: "submission"))
+    }
+
+    /// Puts a program beside the one that the self-test runs. Without namespaces, a run's user must be able to find the
+    /// program's folder, and a closed `package` hides all folders below it.
+    private func staged(_ program: String, as name: String) throws -> String {
+        guard !sandbox.hasNamespaces else { return program }
+        try Mirror.removeLeftover("\(own)/\(name)")
+        try FileManager.default.copyItem(atPath: program, toPath: "\(own)/\(name)")
+        return "\(own)/\(name)"
     }
 
     /// Copies the program of the submission that was built last, so that it can still run after later builds.
@@ -289,7 +298,7 @@ package final class SubmissionBuilder {
     ) throws -> RunProgram? {
         do {
             try compile(submission, isFast: true, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
-            return RunProgram(bundle: fastGraders.path)
+            return RunProgram(bundle: try staged(fastGraders.path, as: "fast.xctest"))
         } catch is BuildFailure {
             return nil
         }

@@ -100,7 +100,7 @@ final class CheckProcessTests: ProcessTestCase {
 
     func testAnEventWithoutItsColonIsNotSkipped() throws {
         try write("0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 ok :read 5\n", to: "typo.txt")
-        try expect(labs: "check", [(["typo.txt"], 1, "not linearizable")])
+        try expect(labs: "check", [(["typo.txt"], 2, "typo.txt:4: the type 'ok' lacks its colon")])
     }
 
     func testWorstVerdictDeterminesExitStatus() throws {

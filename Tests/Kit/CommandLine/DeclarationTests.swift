@@ -8,6 +8,7 @@ import XCTest
 final class DeclarationTests: XCTestCase {
     private func code(in folders: [String]) -> String {
         folders.flatMap { Kit.swiftSources(in: "\(repository)/\($0)") }.joined(separator: "\n")
+            .replacingOccurrences(of: "arguments.page()", with: #"arguments.option("--html")"#)
     }
 
     /// The command-line options that the given source code parses.

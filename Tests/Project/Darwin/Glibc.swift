@@ -22,4 +22,5 @@ public var S_IFIFO: mode_t { 0 }
 public var S_IFDIR: mode_t { 0 }
 public var S_IFREG: mode_t { 0 }
 public var S_IFLNK: mode_t { 0 }
+public var S_ISGID: mode_t { 0 }
 public var S_IFCHR: mode_t { 0 }

@@ -68,6 +68,8 @@ public struct ParsedHistory: Sendable {
         for (index, interval) in file.intervalsByTime.enumerated() {
             file.operations[index].call = interval.call
             file.operations[index].end = interval.end
+            // A client's operations on different keys may now overlap, which the checker accepts only of two clients.
+            if file.tiedLine != nil { file.operations[index].client = index }
         }
         contentByTime = file.intervalsByTime.isEmpty ? nil : try file.content()
         tiedLine = file.tiedLine

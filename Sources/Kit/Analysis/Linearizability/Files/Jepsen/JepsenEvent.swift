@@ -28,8 +28,10 @@ package struct JepsenEvent {
                 line: line, reason: "the process \(quoted(process.edn)) is not an integer; number the clients.")
         }
         guard let kind = type.name.flatMap(Kind.init(rawValue:)) else {
-            throw HistoryFileError(
-                line: line, reason: "the type \(quoted(type.edn)) is unknown; use invoke, ok, fail or info.")
+            let fault: String =
+                Kind(rawValue: type.edn) == nil
+                ? "is unknown; use invoke, ok, fail or info." : "lacks its colon; write :\(type.edn)."
+            throw HistoryFileError(line: line, reason: "the type \(quoted(type.edn)) \(fault)")
         }
         self.line = line
         self.process = number

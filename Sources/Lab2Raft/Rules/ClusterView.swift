@@ -289,8 +289,13 @@ package final class ClusterView {
     /// Some libraries keep the first configuration there.
     func hasInitialEntries(_ server: Int) -> Bool {
         let seen: Server = servers[server]
-        return server == newServer && seen.state.lastTerm > 0 && seen.state.commitIndex == seen.state.lastIndex
+        return server == newServer && seen.state.lastIndex > 0 && seen.state.commitIndex == seen.state.lastIndex
             && initialTerms ?? seen.logTerms == seen.logTerms
+    }
+
+    /// Whether an entry may have term 0: it is one of the initial entries, or a sole voter has led in that term.
+    func allowsTermZero(at index: Int, on server: Int) -> Bool {
+        leaders[0] != nil || hasInitialEntries(server) || index <= initialTerms?.count ?? 0
     }
 
     func noteCrash(of server: Int) {

@@ -25,7 +25,8 @@ final class MonotonicTerms: ChangeRule {
         for index in change.newEntries {
             let term = cluster.term(at: index, on: change.server) ?? 0
             let previous = index == 1 ? 0 : cluster.term(at: index - 1, on: change.server) ?? 0
-            guard term < previous || term > after.term || term < 1 else { continue }
+            let isTooLow: Bool = term < 0 || term == 0 && !cluster.allowsTermZero(at: index, on: change.server)
+            guard term < previous || term > after.term || isTooLow else { continue }
             let predecessor: String = index == 1 ? "" : ", after one of term \(previous)"
             throw LabFailure(
                 .termWentBack, nodes: [change.server], term: after.term, index: index, section: "5.3",

@@ -151,8 +151,13 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         if !isRestart { monitor?.cluster.newServer = server }
         look(at: server, isRestart: isRestart)
         interrupted.remove(server)
-        if isRestart, lastSeen(server).term > 0 { hasRestoredTerm = true }
+        if isRestart { noteRestored(lastSeen(server)) }
         monitor?.serverDidStart(server, time: world.now)
+    }
+
+    private func noteRestored(_ state: RaftState) {
+        // A sole voter that leads in term 0 has only its log to show.
+        if state.term > 0 || state.lastIndex > 0 && monitor?.cluster.leaders[0] != nil { hasRestoredTerm = true }
     }
 
     package func serverWillLosePower(_ server: Int) {
@@ -227,7 +232,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         let storage = disks[server].storage
         tryStart(server, storage) { trial in
             let restored: RaftState = trial.state()
-            if restored.term > 0 { hasRestoredTerm = true }
+            noteRestored(restored)
             check { (monitor) throws(LabFailure) in
                 try monitor.checkTrial(of: server, restored, logTerm: trial.logTerm)
             }

@@ -52,10 +52,13 @@ struct StateOutsideDisk {
         _ server: Int, _ raft: RaftState, service: any Equatable & Sendable, against initial: InitialState
     ) throws(LabFailure) {
         let expected = initial.service ?? service
-        guard raft != initial.raft || !service.isEqual(to: expected) else { return }
+        let differs: Bool =
+            raft != initial.raft && raft != initial.raft.afterTimeout(of: server)
+            && raft.afterTimeout(of: server) != initial.raft
+        guard differs || !service.isEqual(to: expected) else { return }
         let disk = initial.isEmpty ? "an empty disk" : "its disk as it was earlier"
         let words =
-            raft != initial.raft
+            differs
             ? "\(describe(raft, beside: initial.raft)), but with that disk it should start "
                 + describe(initial.raft, beside: raft)
             : "with \(service), but with that disk it should start with \(expected)"
@@ -79,6 +82,15 @@ struct StateOutsideDisk {
             \(role)in term \(state.term) with \(vote), a log up to \(state.lastIndex)\(lastTerm)\(snapshot) and a \
             commit index of \(state.commitIndex)
             """
+    }
+}
+
+extension RaftState {
+    /// The state of a server whose first election timeout is 0. Each copy draws its own, so only some may have it.
+    fileprivate func afterTimeout(of server: Int) -> RaftState {
+        RaftState(
+            role: .candidate, term: term &+ 1, votedFor: server, lastIndex: lastIndex, lastTerm: lastTerm,
+            commitIndex: commitIndex, snapshotIndex: snapshotIndex)
     }
 }
 

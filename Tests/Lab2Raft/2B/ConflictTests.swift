@@ -204,7 +204,9 @@ extension RaftCluster {
         secondCandidate.reach(if: hasVoteLeft && [voter, candidate].allSatisfy { inspect($0)?.term == term })
         guard let candidateState = inspect(candidate), let voterState = inspect(voter),
             candidateState.role == .candidate, candidateState.term == term,
-            voterState.term == term, voterState.votedFor == nil
+            voterState.term == term, voterState.votedFor == nil,
+            // The voter may have appended a no-op that the candidate lacks.
+            (candidateState.lastTerm, candidateState.lastIndex) >= (voterState.lastTerm, voterState.lastIndex)
         else { return }
         var failure = LabFailure(
             .voteRefused, nodes: [voter, candidate], term: term, since: world.now, section: "5.2",

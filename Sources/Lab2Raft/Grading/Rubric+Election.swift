@@ -116,9 +116,8 @@ extension Rubric {
         Requirement(
             "2A.19",
             """
-            A candidate may give up in its first 100 ms only if it has lost or its term has changed; a leader must \
-            stay in office until it sees or begins a newer term, provided that a majority has kept replying to it \
-            for the last 1 s, or ever since its election.
+            A server keeps its role within a term, except that a candidate may give up once it has lost or has waited \
+            100 ms, and a leader may step down if its majority has stopped replying at some time in the last 1 s.
             """,
             kinds: [.candidacyGivenUp, .leaderSteppedDown], isGeneral: true,
             tests: ["testASlowRivalOfTheSameTerm", "testOverlappingElections"]),

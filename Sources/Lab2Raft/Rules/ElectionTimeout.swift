@@ -96,6 +96,16 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
         // Allow an election just after the server granted a vote, if its PreVote round was already under way.
         if let preVote, last.cause == .vote, preVote <= last.time { return }
         if let transfer = transferRequests[server], change.time - transfer < Self.shortest { return }
+        if seesVotes, let vote = change.newVote, vote != server {
+            throw LabFailure(
+                .electionTooSoon, nodes: [server], term: term, section: "5.2",
+                message:
+                    "\(cluster.name(server)) voted for \(cluster.name(vote)) in term \(term), but is not a follower.",
+                question: """
+                    Does a server become a follower when it sees a newer term? Does a new candidate increment its \
+                    term, and vote for itself?
+                    """)
+        }
         throw LabFailure(
             .electionTooSoon, nodes: [server], term: term, section: "5.2",
             message: """

@@ -82,6 +82,14 @@ extension ShardCluster {
         }
         let bound = bounds.upperBound
         guard total > bound else { return hasMetSizeLimit = true }
+        let deletion: String = """
+            Does a group delete a shard once the new owner has it? Does the deletion go through the log, so that \
+            every server performs it?
+            """
+        let snapshots: String = """
+            Can the commands of a migration cause a snapshot, as those of clients do? A deleted shard stays on the \
+            disk until the next one.
+            """
         try world.report(
             LabFailure(
                 .stateTooLarge, nodes: sizes.filter { $0.1 > bound / sizes.count }.map(\.0),
@@ -89,10 +97,7 @@ extension ShardCluster {
                     all disks together hold \(total) bytes; the limit is \(bound), because only one group needs each \
                     key: \(words).
                     """,
-                question: question ?? """
-                    Does a group delete a shard once the new owner has it? Does the deletion go through the log, \
-                    so that every server performs it?
-                    """))
+                question: (question ?? deletion) + (maxRaftState == nil ? "" : " " + snapshots)))
     }
 
     /// Checks that no server keeps more than it needs. Call it when no client is waiting.

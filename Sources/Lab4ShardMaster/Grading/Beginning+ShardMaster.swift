@@ -14,6 +14,7 @@ extension Beginning {
 extension MasterCluster {
     /// The parts of the lab that the student has started to implement, inferred from their effects in this run.
     package var begun: Set<Beginning> {
-        world.begunParts.union(configurations.log.latest.number > 0 ? [.log, .service, .shardMaster] : [])
+        world.begunParts.union(
+            configurations.log.latest.number > 0 || hasRebalanced ? [.log, .service, .shardMaster] : [])
     }
 }

@@ -25,6 +25,8 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
     public let world: World
     package let configurations: Configurations
     private(set) var raftRules: RaftRules?
+    /// Whether a direct call of `rebalanced` has moved a shard.
+    var hasRebalanced: Bool = false
     private let administratorsLetter: String
     private var administrators = 0
     /// The number of configurations that each server had when it was last inspected. Most inspections find no new one.

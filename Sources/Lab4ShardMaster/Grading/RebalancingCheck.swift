@@ -8,6 +8,8 @@ import Simulation
 struct RebalancingCheck<Master: ShardMasterServer> {
     private let world: World
     private var random: SeededGenerator
+    /// Whether the function has code, because the skeleton's moves nothing.
+    private(set) var hasMovedAShard: Bool = false
 
     /// - Parameter world: receives the findings, and supplies the seed.
     init(world: World) {
@@ -31,6 +33,7 @@ struct RebalancingCheck<Master: ShardMasterServer> {
 
     private mutating func check(_ shards: [Int], among groups: [Int]) throws(LabFailure) {
         let result = Master.rebalanced(shards, among: dictionary(of: groups, capacity: 0))
+        hasMovedAShard = hasMovedAShard || result != shards
         let words = "rebalanced(\(shards), among: \(groups))"
         try checkOwners(result, of: shards, among: groups, words)
         for _ in 0..<4 {
@@ -103,6 +106,7 @@ extension MasterCluster {
     /// Checks the shard master's `rebalanced` on many random assignments.
     package func tryRebalancing(divisions count: Int) throws {
         var check = RebalancingCheck<Master>(world: world)
+        defer { hasRebalanced = check.hasMovedAShard }
         try check.run(divisions: count)
     }
 }

@@ -74,6 +74,18 @@ final class ShrinkerTests: XCTestCase {
         XCTAssertEqual(try leaveOut(isOfRule: false).outcome.eventCount, 45)
     }
 
+    func testShrinkingTurnsNoCrashIntoAnother() throws {
+        func crash(_ message: String, steps: Int) -> Outcome {
+            Outcome(failure: .init(rule: "crashed", message: message), steps: steps, script: ChoiceScript())
+        }
+        for (message, steps) in [("S2: KeyError", 100), ("S2: IndexError", 5)] {
+            var original = crash("S1: IndexError", steps: 100)
+            original.script?["test of 20"] = [1]
+            var shrinker = Shrinker(seed: 1, original: original) { $0.map { _ in crash(message, steps: 5) } }
+            XCTAssertEqual(try shrinker.shrink().outcome.steps, steps)
+        }
+    }
+
     func testShrinkingPreservesFailureKind() throws {
         let original = Outcome(failure: failure, steps: 100, script: ChoiceScript())
         var shrinker = Shrinker(seed: 1, original: original) { experiments in

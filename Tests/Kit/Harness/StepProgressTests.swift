@@ -109,7 +109,22 @@ final class StepProgressTests: XCTestCase {
         XCTAssertEqual(words(progress), "Steps 1 and 2 pass. Next is step 3, send `it`, twice (1 of 2 tests done):")
         let command = SuggestedCommand(variables: ["LAB_STEP=3"], filter: "Lab2A").line
         XCTAssertEqual(progress.next?.lines, ["  \(Self.page.path)#step-3-send-it-twice", command])
-        XCTAssertFalse(progress.needsLatestReport)
+        XCTAssertFalse(self.progress("ABCD", ["B": .noLeader, "D": .noLeader]).needsLatestReport)
+    }
+
+    func testASolutionThatPassesMostTestsGetsItsMostSeriousFailure() {
+        var progress = progress("ABCD", ["B": .noLeader, "D": .votedTwice])
+        XCTAssert(progress.needsLatestReport)
+        progress = StepProgress(entries: progress.entries + [entry("Lab2ATests.T/testE", nil)]) { _ in Self.page }
+        XCTAssertEqual(progress.focus?.test, tests[3])
+        XCTAssert(words(progress).contains("which matters most. Its test belongs to step 4"), words(progress))
+    }
+
+    func testUnsafeCodeNeverEndsOnASlip() {
+        let slip = LabFailure.Kind(rawValue: "tooEager", severity: .convention)
+        XCTAssertEqual(progress("ABCD", ["A": slip, "B": slip, "D": .votedTwice]).focus?.test, tests[3])
+        XCTAssertEqual(progress("ABCD", ["A": slip, "B": .noLeader, "D": .votedTwice]).focus?.test, tests[1])
+        XCTAssertEqual(progress("ABCD", ["A": slip, "B": .noLeader, "D": .noLeader]).focus?.test, tests[0])
     }
 
     func testAMuchSmallerTestOfTheStepThatTeachesTheRuleIsShown() {

@@ -59,6 +59,13 @@ package struct Outcome: Codable, Sendable {
             self.isOfRule = isOfRule
         }
 
+        /// Whether another failure is of the same kind. All crashes share one kind, so their messages must also agree,
+        /// apart from numbers.
+        package func isLike(_ other: Failure?) -> Bool {
+            guard let other, rule == other.rule, isOfRule == other.isOfRule else { return false }
+            return rule != "crashed" || message.filter { !$0.isNumber } == other.message.filter { !$0.isNumber }
+        }
+
         /// Whether another failure has the same kind, servers, term and index.
         package func isSame(as other: Failure?) -> Bool { other.map { rule == $0.rule && place == $0.place } ?? false }
     }

@@ -250,8 +250,7 @@ package struct Shrinker {
         var smaller: Set<Experiment> = []
         for (experiment, outcome) in zip(new, try outcomes(of: new)) {
             patience -= outcome.steps + Self.overhead
-            guard outcome.failure?.rule == known.outcome.failure?.rule,
-                outcome.failure?.isOfRule == known.outcome.failure?.isOfRule,
+            guard known.outcome.failure?.isLike(outcome.failure) == true,
                 outcome.eventCount <= known.outcome.eventCount, let script = outcome.script
             else { continue }
             let run = Run(seed: experiment.seed, script: script, outcome: outcome)

@@ -10,7 +10,7 @@ package struct Diagnosis {
         let time: UInt64
     }
 
-    /// Nil if no step is marked.
+    /// Nil if the cause is unknown.
     let step: Step?
     /// The conclusion and its reason.
     package let text: String
@@ -28,7 +28,7 @@ package struct Diagnosis {
         }
         let isInvariant = evidence.outcome.failure?.isOfRule == true
         if isCertain {
-            let advice = isInvariant ? "Work backwards from the last event below." : "Follow the report's Check."
+            let advice = isInvariant ? "Work backwards from the last event below." : "Follow the check below."
             self.init(
                 unknown: """
                     this run fails in the same way with all \(MomentSearch.seeds) other seeds that were tried, so no \
@@ -54,9 +54,8 @@ package struct Diagnosis {
     /// Diagnoses a violated invariant. Invariants are checked after every step, so the last step is the suspect, but
     /// that step may only have exposed a mistake made before a crash or on another machine.
     private init(ofViolationAt time: UInt64, in run: RecordedRun) {
-        let involved = run.failure?["on"]?.list?.compactMap(\.text) ?? []
-        guard let machine = run.events.last(where: { $0.time == time && involved.contains($0.machine ?? "") })?.machine
-        else {
+        let involved: [String] = run.involved
+        guard let machine = run.violatingStep(at: time)?.machine else {
             self.init(unknown: "the violation was not detected in a step of a machine that it involves.")
             return
         }
@@ -82,7 +81,7 @@ package struct Diagnosis {
 
     private init(unknown reason: String) {
         step = nil
-        text = "No step is marked: \(reason)"
+        text = "The step with the mistake is not known: \(reason)"
     }
 
     private init(_ step: Step, in run: RecordedRun, because reason: String) {
@@ -99,6 +98,17 @@ extension RecordedRun {
     /// Those that a report shows.
     var departures: [Departure] {
         Array(Conformance(verdict: verdict?.fields)?.departures.prefix(Conformance.mostShown) ?? [])
+    }
+
+    /// The machines that the failure names.
+    fileprivate var involved: [String] { failure?["on"]?.list?.compactMap(\.text) ?? [] }
+
+    /// The step at this time of a machine that the failure names.
+    func violatingStep(at time: UInt64) -> Diagnosis.Step? {
+        let machines: [String] = involved
+        return events.last { $0.time == time && machines.contains($0.machine ?? "") }?.machine.map {
+            .init(machine: $0, time: time)
+        }
     }
 
     fileprivate func isServer(_ machine: String) -> Bool { servers.contains { $0.name == machine } }

@@ -1,6 +1,7 @@
 import Experiments
 import Foundation
 import GradePolicy
+import RunRecord
 import Simulation
 
 /// A failed run, which can be repeated with different random choices within a budget of processor time.
@@ -10,6 +11,8 @@ package final class FailedRun {
         package let run: Shrinker.Run
         /// False if the time ran out while smaller runs were still being tried.
         package let isComplete: Bool
+        /// Whether a smaller run was dropped, because it shows no departure.
+        var isWhole: Bool = false
     }
 
     /// The default limit in processor seconds. It leaves room for starting the command and printing the result.
@@ -158,6 +161,23 @@ package final class FailedRun {
         let share = failure.isOfRule || failure.isUnsafe ? share : share / 4
         var shrinker = Shrinker(seed: seed, original: original, steps: .max) { try self.run($0, share: share) }
         return Shrunk(run: try shrinker.shrink(), isComplete: shrinker.isComplete)
+    }
+
+    /// The shrunk run, unless only the whole run shows a departure, which the ordinary report would point at.
+    func keepingDeparture(in shrunk: Shrunk) throws -> Shrunk {
+        let folder: TemporaryFolder = try TemporaryFolder()
+        defer { folder.remove() }
+        let whole = Shrinker.Run(seed: seed, script: original.script ?? ChoiceScript(), outcome: original)
+        guard shrunk.run.outcome.digest != original.digest else { return shrunk }
+        for (index, run) in [shrunk.run, whole].enumerated() {
+            let path: String = folder.url(of: "run.json").path
+            try file(of: run).writeWithFolder(to: path)
+            guard let record = try record(run, savedIn: path, isOptional: false),
+                try !RecordedRun(reading: Array(record)).departures.isEmpty
+            else { continue }
+            return Shrunk(run: run, isComplete: shrunk.isComplete || index > 0, isWhole: index > 0)
+        }
+        return shrunk
     }
 
     /// Writes a shrunk run to a file, after repeating it exactly as a replay will.

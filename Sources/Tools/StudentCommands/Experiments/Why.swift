@@ -10,9 +10,9 @@ func why(_ arguments: inout Arguments) throws -> Int32 {
     let file = try arguments.option("--to")
     guard let failed = try FailedRun(&arguments) else { return 1 }
     defer { failed.end() }
-    let shrunk = try failed.shrink(share: Evidence.shareOfShrinking)
+    let shrunk = try failed.keepingDeparture(in: failed.shrink(share: Evidence.shareOfShrinking))
     let path = try failed.save(shrunk.run, to: file)
-    let evidence = try Evidence(about: shrunk.run, savedIn: path, failed, needsRecord: html != nil)
+    let evidence = try Evidence(about: shrunk.run, savedIn: path, failed, needsRecord: true)
     failed.end()
     let report = WhyReport(evidence)
     let departure: [String] =

@@ -9,30 +9,45 @@ struct WhyReport {
 
     private let evidence: Evidence
     private let diagnosis: Diagnosis
+    /// The cause, or else the step that violates an invariant, which the ordinary report marks too.
+    private let marked: Diagnosis.Step?
 
     init(_ evidence: Evidence) {
         self.evidence = evidence
         diagnosis = Diagnosis(evidence)
+        let isAtStep: Bool = evidence.outcome.failure.map { $0.isOfRule || $0.isUnsafe } == true
+        marked = diagnosis.step ?? (isAtStep ? evidence.run?.violatingStep(at: evidence.harm) : nil)
     }
 
     var lines: [String] {
-        Array([Terminal.paragraph(diagnosis.text), events, bars].filter { !$0.isEmpty }.joined(separator: [""]))
+        let mark: String = diagnosis.isMarked || marked == nil ? "" : " Below, > marks the violating step."
+        return Array(
+            [Terminal.paragraph(diagnosis.text + mark), advice, events, bars].filter { !$0.isEmpty }.joined(separator: [
+                ""
+            ]))
     }
 
-    /// The events leading up to the step marked as the cause or, if none is marked, up to the violation. Messages
+    /// What the ordinary report says about the failure.
+    private var advice: [String] {
+        func field(_ name: String) -> String? { evidence.run?.failure?[name]?.text }
+        let requirement: String? = field("requirement").map { "Requirement \($0): \(field("requirementText") ?? "")" }
+        return [requirement, field("question").map { "Check: \($0)" }].compactMap(\.self).flatMap(Terminal.paragraph)
+    }
+
+    /// The events leading up to the marked step or, if there is none, up to the failure. Messages
     /// before that step are omitted, because most are heartbeats.
     private var events: [String] {
         guard let run = evidence.run else { return [] }
         let text = ColumnText(run, width: Terminal.width - 4, isColoured: Terminal.isColoured)
         let time =
-            diagnosis.step?.time ?? run.events.last { $0.time <= evidence.harm && $0.kind != .verdict }?.time ?? 0
+            marked?.time ?? run.events.last { $0.time <= evidence.harm && $0.kind != .verdict }?.time ?? 0
         var filter = RecordFilter()
         filter.last = 0
         let heading = text.lines(filter)
         filter.times = time...time
         filter.last = Self.eventsShown
-        filter.machines = diagnosis.step.map { [$0.machine] } ?? []
-        let step = text.lines(filter).dropFirst(heading.count).map { diagnosis.isMarked ? "  > \($0)" : "    \($0)" }
+        filter.machines = marked.map { [$0.machine] } ?? []
+        let step = text.lines(filter).dropFirst(heading.count).map { marked != nil ? "  > \($0)" : "    \($0)" }
         filter.times = 0...max(time, 1) - 1
         filter.machines = []
         filter.levels.remove(.messages)

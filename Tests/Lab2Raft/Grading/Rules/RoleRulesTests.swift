@@ -82,6 +82,15 @@ final class RoleRulesTests: XCTestCase {
         ) { try story.step(2, term: 2, vote: 0) }
     }
 
+    func testACandidateThatVotesForAnotherHasStartedNoElection() throws {
+        var story = Story()
+        for server in 0..<3 { try story.step(server, term: 0) }
+        try story.step(0, .candidate, term: 1, vote: 0)
+        assertViolates(
+            .electionTooSoon, nodes: [1], term: 1, section: "5.2", says: ["S1 voted for S0 in term 1, but is not a"]
+        ) { try story.step(1, .candidate, term: 1, vote: 0) }
+    }
+
     func testReportElectionBeforeTimeout() throws {
         var story = Story()
         story.pace = .milliseconds(60)

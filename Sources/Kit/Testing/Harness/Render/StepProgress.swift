@@ -17,11 +17,27 @@ struct StepProgress {
 
     // MARK: - The failure to work on
 
-    /// The earliest failure, or the same violation in a much smaller test.
+    /// The leading failure, or the same violation in a much smaller test.
     var focus: Gradebook.Entry? {
-        guard let earliest else { return nil }
-        return entries.filter { $0.report?.hasEvidence == true && isSmaller($0, than: earliest) }
-            .min { $0.worst?.steps ?? 0 < $1.worst?.steps ?? 0 } ?? earliest
+        guard let leading else { return nil }
+        return entries.filter { $0.report?.hasEvidence == true && isSmaller($0, than: leading) }
+            .min { $0.worst?.steps ?? 0 < $1.worst?.steps ?? 0 } ?? leading
+    }
+
+    /// If most of the lab passes, its most serious failure. Otherwise the earliest one, but never a slip while the code
+    /// is unsafe.
+    private var leading: Gradebook.Entry? {
+        guard let earliest, chosen == nil, earliest.beginning == nil else { return earliest }
+        let lab: [Gradebook.Entry] = entries.filter { LabName.lab(of: $0.part) == LabName.lab(of: earliest.part) }
+        guard let worst = lab.compactMap(severity).min(), worst != severity(of: earliest) else { return earliest }
+        if 2 * lab.count(where: isOpen) < lab.count { return first(among: lab.filter { severity(of: $0) == worst }) }
+        guard worst == .safety, severity(of: earliest)?.isSlip == true else { return earliest }
+        return first(among: lab.filter { severity(of: $0)?.isSlip == false })
+    }
+
+    /// Nil unless the test has failed in code that the student has written.
+    private func severity(of entry: Gradebook.Entry) -> Severity? {
+        entry.beginning == nil && !isExpected(entry) ? entry.worst?.citation.severity : nil
     }
 
     /// Whether a test violates the same safety requirement in at most half as many steps. It must belong to the same
@@ -45,7 +61,11 @@ struct StepProgress {
         let graded: [Gradebook.Entry] = open.filter { entry in
             !hasPoints || entries.contains { $0.part == entry.part && $0.points > 0 }
         }
-        guard let first = (graded.isEmpty ? open : graded).min(by: precedes) else { return nil }
+        return first(among: graded.isEmpty ? open : graded)
+    }
+
+    private func first(among open: [Gradebook.Entry]) -> Gradebook.Entry? {
+        guard let first = open.min(by: precedes) else { return nil }
         guard first.beginning == nil, first.report?.hasEvidence == false else { return first }
         return open.filter {
             $0.report?.hasEvidence == true && $0.part == first.part && step(for: $0)?.number == step(for: first)?.number
@@ -56,7 +76,15 @@ struct StepProgress {
     /// Whether the latest test's report may be the one to show. Making a report takes another run.
     var needsLatestReport: Bool {
         guard let latest = entries.last else { return false }
-        if let earliest, isSmaller(latest, than: earliest) { return true }
+        if let leading, isSmaller(latest, than: leading) { return true }
+        // Later tests decide whether most of the lab passes, and with that whether severity comes first.
+        if chosen == nil, let own = severity(of: latest),
+            !entries.dropLast().contains(where: {
+                $0.part == latest.part && severity(of: $0) ?? .convention <= own && isOpen($0) && !precedes(latest, $0)
+            })
+        {
+            return true
+        }
         // Only a failure in a part without points can lose its precedence later.
         return !entries.dropLast().contains {
             ($0.part == latest.part || $0.points > 0) && isOpen($0) && !precedes(latest, $0)
@@ -271,12 +299,16 @@ struct StepProgress {
             return advice(sentence, read: early, run: following)
         }
         if let advice = adviceOnRule(at: step) { return advice }
-        if let first = earliest.flatMap({ own.step(of: $0.test) }), first.number != step.number {
+        if let first = leading.flatMap({ own.step(of: $0.test) }), first.number != step.number {
             return advice(
                 "A test of step \(first.number) violates this rule too. It is taught in step \(step.number), "
                     + "\(step.title):", read: step, run: step)
         }
         let name: String = "step \(step.number), \(step.title)"
+        guard leading?.test == earliest?.test else {
+            return advice(
+                "Next, fix this failure, which matters most. Its test belongs to \(name):", read: step, run: step)
+        }
         guard let results = completeSteps(of: own)[step.number] else {
             return advice("Next, fix this failure. Its test belongs to \(name):", read: step, run: step)
         }

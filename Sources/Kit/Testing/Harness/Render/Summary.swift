@@ -192,7 +192,8 @@ struct Summary {
                 part: entry.part, worth: entry.points, isMITs: entry.isMITs, runs: entry.tally,
                 isCutShort: stopsEarly && entry.seeds < seeds)
         }
-        return Totals(items, profile: profile, safetyCap: safetyCap, scales: course.partPoints)
+        // The cap is a share of the whole lab, so it means nothing for one step.
+        return Totals(items, profile: profile, safetyCap: step == nil ? safetyCap : 100, scales: course.partPoints)
     }
 
     /// A crash is in code that the student has already written, even if only a later step's test reaches it.

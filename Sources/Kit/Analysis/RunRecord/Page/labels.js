@@ -99,7 +99,9 @@ function drawLabels() {
     });
     if (!forms.length) continue;
     const placed = { ...request, ...forms.reduce((best, form) => (form.text.length > best.text.length ? form : best)) };
-    for (const strip of stripsOf(placed)) strip.push(placed);
+    // The box behind a label is wider than its text.
+    const taken = request.fill ? { ...placed, left: placed.left - 2, right: placed.right + 2 } : placed;
+    for (const strip of stripsOf(placed)) strip.push(taken);
     drawLabel(placed);
   }
   pen.globalAlpha = 1;

@@ -250,6 +250,7 @@ function drawCursor() {
   pen.beginPath();
   pen.arc(place, height, 6, 0, 7);
   pen.stroke();
+  keepClear({ left: place - 7, right: place + 7, top: height - 7, bottom: height + 7 }, ranks.selection);
   const moment = momentOf(event);
   if (moment.length < 2) return;
   const text = `${moment.indexOf(event) + 1} of ${moment.length}`;

@@ -96,7 +96,7 @@ final class ElectionTimeout: StartRule, RequestRule, ReplyRule, ChangeRule {
         // Allow an election just after the server granted a vote, if its PreVote round was already under way.
         if let preVote, last.cause == .vote, preVote <= last.time { return }
         if let transfer = transferRequests[server], change.time - transfer < Self.shortest { return }
-        if seesVotes, let vote = change.newVote, vote != server {
+        if seesVotes, let vote = change.newVote, vote != server, cluster.servers.indices.contains(vote) {
             throw LabFailure(
                 .electionTooSoon, nodes: [server], term: term, section: "5.2",
                 message:

@@ -44,15 +44,17 @@ final class FirstStartTests: XCTestCase {
     }
 
     func testServersMayBeginWithTheSameCommittedEntries() {
-        XCTAssertNil(
-            kind { story in
-                for server in 0..<3 { try story.begin(server, term: 1, log: [1], commit: 1) }
-            })
+        for term in [0, 1] {
+            XCTAssertNil(
+                kind { story in
+                    for server in 0..<3 { try story.begin(server, term: term, log: [term], commit: 1) }
+                })
+        }
     }
 
     func testOtherEntriesWithoutALeaderAreForeign() {
         XCTAssertEqual(kind { try $0.begin(0, term: 1, log: [1]) }, "foreignEntry")
-        XCTAssertEqual(kind { try $0.begin(0, term: 0, log: [0], commit: 1) }, "foreignEntry")
+        XCTAssertEqual(kind { try $0.begin(0, term: 0, log: [0]) }, "foreignEntry")
         for first in [[], [1, 1]] {
             let found = kind {
                 try $0.begin(0, term: 1, log: first, commit: first.count)

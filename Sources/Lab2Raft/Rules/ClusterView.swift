@@ -65,6 +65,8 @@ package final class ClusterView {
         /// Whether it has crashed since it was last seen.
         var isDown: Bool = false
         var crashes: Int = 0
+        /// Its term when it last lost power in the middle of a step.
+        var interruptedTerm: Int = 0
     }
 
     /// Where a log ended.
@@ -108,6 +110,8 @@ package final class ClusterView {
     package private(set) var beginnings: [Int: (server: Int, time: VirtualTime)] = [:]
     /// The leader of each term, or a candidate that had the votes and may have led within a single step.
     package private(set) var leaders: [Int: Int] = [:]
+    /// The leaders that won without setting `votedFor`, by their term. Each may have counted its own vote.
+    private(set) var countedThemselves: [Int: Int] = [:]
     /// The terms in which the leader has sent a request.
     package private(set) var announcedTerms: Set<Int> = []
     private(set) var unseenVotes: UnseenVotes
@@ -188,7 +192,10 @@ package final class ClusterView {
 
     /// Whether the votes that were seen, or may have been missed, elect a candidate.
     func mayBeElected(_ candidate: Int, in term: Int) -> Bool {
-        isQuorum(for: candidate) { votes[term]?[$0] == candidate || unseenVotes.contains($0, for: candidate, in: term) }
+        isQuorum(for: candidate) { voter in
+            // A candidate that has voted for nobody else may count itself without setting `votedFor`.
+            (votes[term]?[voter] ?? voter) == candidate || unseenVotes.contains(voter, for: candidate, in: term)
+        }
     }
 
     /// Whether a former leader can safely discard an entry: it appended the entry itself, and no commit relies on its
@@ -298,6 +305,17 @@ package final class ClusterView {
         leaders[0] != nil || hasInitialEntries(server) || index <= initialTerms?.count ?? 0
     }
 
+    func notePowerFailure(of server: Int, in term: Int) { servers[server].interruptedTerm = term }
+
+    /// The newest term that a server's entries may have. If the power fails between two saves, another leader's entries
+    /// may reach the disk without their term. The server cannot win an election before that term, which a majority has
+    /// reached.
+    func newestTermOfEntries(after change: Change) -> Int {
+        let term: Int = servers[change.server].interruptedTerm
+        guard change.isRestart, let leader = leaders[term], leader != change.server else { return change.after.term }
+        return max(term, change.after.term)
+    }
+
     func noteCrash(of server: Int) {
         servers[server].isDown = true
         servers[server].crashes += 1
@@ -377,6 +395,9 @@ package final class ClusterView {
             noteUnseenTerms(of: server, from: change.before, through: state.term - 1)
         }
         if change.isElection { leaders[state.term] = server }
+        if change.isElection, state.votedFor == nil, votes[state.term]?[server] == nil, !isSoleVoter(server) {
+            countedThemselves[state.term] = server
+        }
         releaseVote(of: server, state)
         if let candidate = change.newVote, votes[state.term]?[server] == nil,
             candidate == server || leaders[state.term] != candidate

@@ -83,7 +83,8 @@ struct Durability {
     private func current(_ server: Int, in cluster: ClusterView) -> Revealed {
         let state = cluster.servers[server].state
         return Revealed(
-            term: state.term, votedFor: cluster.votes[state.term]?[server],
+            term: state.term,
+            votedFor: cluster.countedThemselves[state.term] == server ? server : cluster.votes[state.term]?[server],
             lastIndex: state.role == .leader ? 0 : state.lastIndex)
     }
 

@@ -110,7 +110,8 @@ extension LabFailure.Kind {
     /// A candidate became leader without the votes of a majority (section 5.2).
     ///
     /// Sound because the checker counts every reported vote, and every vote that could have been granted unobserved
-    /// between two inspections. It skips a step that may contain an unobserved membership change.
+    /// between two inspections. It also counts the candidate, unless that has voted for another. It skips a step
+    /// that may contain an unobserved membership change.
     public static let unelectedLeader = Self(precursor: "unelectedLeader")
     /// A server voted for a candidate whose log is less up-to-date than its own (section 5.4.1).
     ///

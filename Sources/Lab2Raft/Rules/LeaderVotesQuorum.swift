@@ -22,7 +22,7 @@ final class LeaderVotesQuorum: ChangeRule {
             .unelectedLeader, nodes: ([change.server] + lost).uniqued(), term: term, section: "5.2",
             message: """
                 \(cluster.name(change.server)) became leader of term \(term) with the votes of \(names) (according to \
-                their votedFor), but \(cluster.quorum(for: change.server)).\(losses)
+                their votedFor and their replies), but \(cluster.quorum(for: change.server)).\(losses)
                 """,
             question: !lost.isEmpty
                 ? "Does a server save its term and its vote before it replies, and restore both?"

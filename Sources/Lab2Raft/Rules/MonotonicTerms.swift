@@ -26,14 +26,14 @@ final class MonotonicTerms: ChangeRule {
             let term = cluster.term(at: index, on: change.server) ?? 0
             let previous = index == 1 ? 0 : cluster.term(at: index - 1, on: change.server) ?? 0
             let isTooLow: Bool = term < 0 || term == 0 && !cluster.allowsTermZero(at: index, on: change.server)
-            guard term < previous || term > after.term || isTooLow else { continue }
+            guard term < previous || term > cluster.newestTermOfEntries(after: change) || isTooLow else { continue }
             let predecessor: String = index == 1 ? "" : ", after one of term \(previous)"
             throw LabFailure(
                 .termWentBack, nodes: [change.server], term: after.term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(change.server)), in term \(after.term), has an entry of term \(term) at index \
-                    \(index)\(predecessor). The terms in a log must never decrease, be less than 1 or exceed the \
-                    server's own term.
+                    \(index)\(predecessor). The terms in a log must never decrease or exceed the server's own term, \
+                    and the first election is for term 1.
                     """,
                 question:
                     "Does a server adopt the newer term of a request before it does anything else with the request?"

@@ -23,6 +23,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     package private(set) var monitor: SafetyMonitor?
     package var areChecked: Bool { monitor != nil }
     private var outside: StateOutsideDisk
+    private var unwrittenCommits: UnwrittenCommits
     /// Nil until a message seems to have left before a save.
     private var durableQuorum: DurableQuorum?
     /// Each server's disk when its latest message left.
@@ -82,6 +83,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         probes = Array(repeating: nil, count: group.size)
         monitor = stage.map { SafetyMonitor(names: group.names, stage: $0, checks: group.world.checks) }
         outside = StateOutsideDisk(names: group.names)
+        unwrittenCommits = UnwrittenCommits(size: group.size)
         trialChoices = group.world.stream(for: "trials")
         sent = Array(repeating: nil, count: group.size)
         earlierDisks = Array(repeating: nil, count: group.size)
@@ -168,6 +170,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     package func serverDidCrash(_ server: Int) {
         probes[server] = nil
         sent[server] = nil
+        monitor?.refusedVotes.stepDidEnd(on: server)
         record?.serverDidCrash(server)
         monitor?.cluster.noteCrash(of: server)
     }
@@ -188,6 +191,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         if areChecked {
             let request = takeRequest(of: server)
             look(at: server, handling: request)
+            monitor?.refusedVotes.stepDidEnd(on: server)
             if let message = sent[server] {
                 sent[server] = nil
                 remember(message, of: server)
@@ -203,8 +207,9 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     /// Inspects a server, records its state and checks the invariants.
     private func look(at server: Int, isRestart: Bool = false, handling request: Request? = nil) {
         guard areChecked || record != nil, let probe = probes[server] else { return }
-        let state = probe.state()
+        var state = probe.state()
         record?.look(at: server, state, probe, isHandling: request != nil)
+        if !isRestart { hideUnwrittenCommit(in: &state, of: server) }
         if request == nil, !isRestart, monitor?.isIdle(server, in: state) == true { return }
         let before = durableQuorum?.cluster.committed.count
         check { (monitor) throws(LabFailure) in
@@ -213,6 +218,15 @@ package final class RaftRules: LifecycleObserver, StepObserver {
                 logTerm: probe.logTerm)
         }
         if let before, commitCount > before { checkDisks(afterCommitBy: server, from: before) }
+    }
+
+    private func hideUnwrittenCommit(in state: inout RaftState, of server: Int) {
+        guard let monitor, monitor.followsCrashes else { return }
+        let before: RaftState = monitor.cluster.servers[server].state
+        guard unwrittenCommits.isSuspect(state, of: server, after: before, saves: disks[server].saves),
+            let saved = stateAfterRestart(of: server)
+        else { return }
+        unwrittenCommits.correct(&state, of: server, after: before, saved: saved)
     }
 
     /// The request that a server began to handle in the step that has just ended, if any.
@@ -319,6 +333,7 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     package func didApply(_ command: [UInt8], index: Int, term: Int, by server: Int) throws(LabFailure) {
+        unwrittenCommits.didAct(server)
         try monitor?.didApply(command, index: index, term: term, by: server)
     }
 
@@ -327,10 +342,12 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     /// The sender's state is inspected when the step has ended.
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
         guard areChecked else { return }
+        monitor?.refusedVotes.server(server, didSend: message.contents)
         if message.isReply {
             monitor?.didAnswer(server, time: world.now)
         } else {
             monitor?.willSend(message, from: server)
+            unwrittenCommits.didAct(server)
         }
         guard belongsToRaft(message.method, message.arguments), message.isReply || sent[server]?.isReply != true else {
             return

@@ -21,7 +21,8 @@ package final class SafetyMonitor {
     private let electionTimeout: ElectionTimeout
     private let falseLeader: FalseLeader
     private let acknowledgedCommands: AcknowledgedCommands = AcknowledgedCommands()
-    // These two correct what a server reports before the rules see it.
+    // These three correct what a server reports before the rules see it.
+    var refusedVotes: RefusedVotes
     private var keptVotes: KeptVotes = KeptVotes()
     private var highestCommitIndex: HighestCommitIndex = HighestCommitIndex()
     /// Receives minor violations, so that the other invariants are still checked. If it is nil, they are thrown.
@@ -33,6 +34,7 @@ package final class SafetyMonitor {
     init(names: [String], stage: Stage, checks: SafetyChecks = .all) {
         self.checks = checks
         cluster = ClusterView(names: names)
+        refusedVotes = RefusedVotes(size: names.count)
         cluster.reliesOnLogMatching = checks == .all
         // The lists are written out, because building them with dynamic casts would take a quarter of a short test.
         let termExchange = TermExchange(size: names.count)
@@ -106,6 +108,7 @@ package final class SafetyMonitor {
         handling request: Request? = nil, logTerm: (Int) -> Int?
     ) throws(LabFailure) {
         var state = state
+        refusedVotes.correct(&state, of: server, after: cluster.servers[server].state)
         let vote = keptVotes.correct(&state, of: server, isRestart: isRestart, sender: request?.sender, in: cluster)
         if keepsVotes { electionTimeout.seesVotes = false }
         let commit = highestCommitIndex.correct(&state, of: server, isRestart: isRestart, in: cluster)
@@ -242,6 +245,7 @@ package final class SafetyMonitor {
         // Messages that the server sent in that step before the save may still arrive.
         cluster.noteUnseenTerms(of: server, from: cluster.servers[server].state, through: state.term)
         if state.role == .leader { cluster.noteLeader(server, inTerm: state.term) }
+        cluster.notePowerFailure(of: server, in: state.term)
         durability?.powerDidFail(on: server, state, in: cluster, logTerm: logTerm)
     }
 

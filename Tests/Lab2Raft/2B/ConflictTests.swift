@@ -195,7 +195,7 @@ extension RaftCluster {
     /// - Parameter refused: the candidate that the voter has rejected in that term.
     fileprivate func expectVote(of voter: Int, for candidate: Int, in term: Int, after refused: Int) async throws {
         let secondCandidate = world.mark("a server rejects one candidate, and another asks it in the same term")
-        let hasVoteLeft = inspect(voter).map { $0.term == term && $0.votedFor == nil } ?? false
+        let hasVoteLeft = inspect(voter).map { $0.term == term && [nil, refused].contains($0.votedFor) } ?? false
         // The voter may time out first, and move to a newer term.
         try await world.wait(within: .seconds(2), lookingEvery: .milliseconds(1)) {
             status(of: candidate)?.term == term || status(of: voter)?.term != term
@@ -204,7 +204,7 @@ extension RaftCluster {
         secondCandidate.reach(if: hasVoteLeft && [voter, candidate].allSatisfy { inspect($0)?.term == term })
         guard let candidateState = inspect(candidate), let voterState = inspect(voter),
             candidateState.role == .candidate, candidateState.term == term,
-            voterState.term == term, voterState.votedFor == nil,
+            voterState.term == term, [nil, refused].contains(voterState.votedFor),
             // The voter may have appended a no-op that the candidate lacks.
             (candidateState.lastTerm, candidateState.lastIndex) >= (voterState.lastTerm, voterState.lastIndex)
         else { return }
@@ -217,7 +217,7 @@ extension RaftCluster {
                 """,
             question: """
                 Does the vote depend only on the term, votedFor and the two logs (Figure 2)? The server may have \
-                entered the term before this candidate's request arrived.
+                entered the term before this candidate's request arrived. Does a refusal leave votedFor unchanged?
                 """)
         // A server may ignore candidates while it believes that a leader is alive, itself included (section 6).
         let time = world.now

@@ -211,8 +211,9 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
         guard let reply else { return }
         count(reply, isReply: true)
         recordSending(.replySent, of: reply, by: to)
-        network.messageDidLeave(
-            to, LeavingMessage(call.method, arguments: call.arguments, handledSince: firstStep))
+        var message = LeavingMessage(call.method, arguments: call.arguments, handledSince: firstStep)
+        message.contents = reply
+        network.messageDidLeave(to, message)
     }
 
     /// - Parameter isSilent: whether the handler chose not to answer, which to the caller is a lost reply.

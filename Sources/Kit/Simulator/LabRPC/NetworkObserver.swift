@@ -29,6 +29,8 @@ public struct LeavingMessage {
     public let arguments: [UInt8]
     /// For a reply, the simulator step in which its handler started.
     public let handledSince: Int?
+    /// The encoded reply, or for a request its arguments.
+    package var contents: [UInt8]
 
     /// Whether this is a reply.
     public var isReply: Bool { handledSince != nil }
@@ -38,6 +40,7 @@ public struct LeavingMessage {
         self.method = method
         self.arguments = arguments
         self.handledSince = handledSince
+        contents = arguments
     }
 }
 

@@ -9,7 +9,7 @@ extension RaftCluster {
     /// The extra time that a test allows for a slower published design.
     package static var grace: Duration { .seconds(40) }
 
-    private func number(of requirement: String) -> String { renumbering[requirement] ?? requirement }
+    func number(of requirement: String) -> String { renumbering[requirement] ?? requirement }
 
     /// The newest term observed on any server. Reading it does not call `inspect()`.
     package var lastSeenTerm: Int { (0..<size).map { rules.lastSeen($0).term }.max() ?? 0 }
@@ -47,6 +47,12 @@ extension RaftCluster {
         conditions.setUnreliable(false)
         conditions.setLongReordering(false)
         return true
+    }
+
+    /// The time that a leader may need for its followers' logs if it steps back by one entry with each heartbeat, as
+    /// dqlite does.
+    var timeForRepair: Duration {
+        .milliseconds(200) * (rules.monitor?.cluster.longestRepair(among: connectedServers) ?? 0)
     }
 
     /// The paper and hashicorp/raft decrement `nextIndex`, which takes a round trip for each entry.

@@ -231,7 +231,8 @@ extension RaftCluster {
         while true {
             if world.now - start >= allowed {
                 guard retry, allowed == limit, try excusesSlowAgreement(sinceTerm: term) else { break }
-                allowed += Self.grace
+                allowed += Self.grace + timeForRepair
+                world.simulator.extendTimeLimit(by: timeForRepair)
             }
             guard let index = submitToLeader(command, startingAt: &candidate) else {
                 try await sleep(for: .milliseconds(50))
@@ -371,17 +372,20 @@ extension RaftCluster {
 
     package func waitForLeader(within limit: Duration) async throws -> Int {
         world.enforces(limit, .notRecovered)
-        var leader: Int?
-        try await world.wait(within: limit) {
-            leader = newestLeaders.first
-            return leader != nil
+        let term: Int = lastSeenTerm
+        var allowed: Duration = limit
+        try await world.wait(within: limit) { !newestLeaders.isEmpty }
+        if newestLeaders.isEmpty, try excusesSlowElection(among: connectedServers, sinceTerm: term) {
+            allowed += Self.grace
+            world.simulator.extendTimeLimit(by: Self.grace)
+            try await world.wait(within: Self.grace) { !newestLeaders.isEmpty }
         }
-        if let leader { return leader }
+        if let leader = newestLeaders.first { return leader }
         throw LabFailure(
             .notRecovered, nodes: connectedServers, section: "5.2",
             message: """
                 all faults have ended and all servers are running and connected, but no server was seen to lead the \
-                newest term within \(limit.inSeconds) seconds. \(situation) \(obstacles(among: connectedServers))
+                newest term within \(allowed.inSeconds) seconds. \(situation) \(obstacles(among: connectedServers))
                 """,
             question: """
                 Does the election timer run in every follower and candidate, including a former leader? Does a server \

@@ -17,17 +17,23 @@ extension LabTestCase {
 }
 
 extension RaftCluster {
-    package static func searchTarget(stage: Stage, hasSnapshots: Bool = false) -> SearchTarget {
+    package static func searchTarget(stage: Stage, hasSnapshots: Bool = false, renumbering: [String: String] = [:])
+        -> SearchTarget
+    {
         SearchTarget(RaftCluster.self) { random in
             let isTiny = stage > .election && random.chance(0.06)
-            return Setup(servers: isTiny ? random.pick(1, 2) : random.pick(3, 3, 3, 4, 5, 5, 5, 5, 7), stage: stage)
+            var setup = Setup(servers: isTiny ? 2 : random.pick(3, 3, 3, 4, 5, 5, 5, 5, 7), stage: stage)
+            setup.renumbering = renumbering
+            return setup
         } attack: { cluster in
             var model = FaultModel(.log, crashes: stage == .persistence)
             model.hasRivals = !hasSnapshots
             let adversary = Adversary(against: [cluster.target], within: model, in: cluster.world)
             if hasSnapshots { cluster.snapshotInterval = adversary.dice.pick(1, 2, 3, 5, 10) }
             let submit = cluster.randomCommands(adversary.dice)
-            let demand = stage > .election ? cluster.newCommand(citing: "2B.1") { cluster.situation } : cluster.leader
+            let demand =
+                stage > .election
+                ? cluster.newCommand(citing: cluster.number(of: "2B.1")) { cluster.situation } : cluster.leader
             try await adversary.run(demanding: demand) { server, _ in if stage > .election { submit(server) } }
         }
     }

@@ -1,8 +1,8 @@
 import Harness
 import LabKit
 
-/// MIT's tests of Raft, whose bodies are in Tests/Lab2Raft/MIT. Labs 2 and 3 and the 6.5840 track run them, each with
-/// its own points and rubric.
+/// The tests of Raft that both tracks have, whose bodies are in Tests/Lab2Raft/MIT. Labs 2 and 3 and the 6.5840 track
+/// run them, each with its own points and rubric.
 ///
 /// A test calls the method of the same name. That method's comment describes the test in reports and on pages.
 package struct RaftScenarios<Raft: RaftPeer> {
@@ -20,13 +20,15 @@ package struct RaftScenarios<Raft: RaftPeer> {
 
     /// Like `LabTestCase.raft`. A failure is reported at the caller, which is the scenario.
     package func run(
-        servers: Int, isUnreliable: Bool = false, stage: Stage = .persistence, file: StaticString = #filePath,
+        servers: Int, isUnreliable: Bool = false, stage: Stage = .persistence, timeLimit: Duration = .seconds(120),
+        file: StaticString = #filePath,
         line: UInt = #line, _ body: @escaping @Sendable (RaftCluster<Raft>) async throws -> Void
     ) {
         var setup = RaftCluster<Raft>.Setup(servers: servers, stage: stage)
         setup.renumbering = renumbering
         test.grade(
-            RaftCluster<Raft>.self, setup, isUnreliable: isUnreliable || losesMessages, points: points, file: file,
+            RaftCluster<Raft>.self, setup, isUnreliable: isUnreliable || losesMessages, points: points,
+            timeLimit: timeLimit, file: file,
             line: line, body)
     }
 }

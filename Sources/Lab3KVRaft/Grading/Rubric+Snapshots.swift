@@ -6,7 +6,10 @@ extension Rubric {
     package static let smallSnapshots: String = "3B.18"
 
     /// Lab 3B: snapshots.
-    static let snapshotRequirements: [Requirement] = [
+    static let snapshotRequirements: [Requirement] =
+        compaction + installation(numbered: ["3B.9", "3B.10", "3B.11", "3B.12"]) + restoration
+
+    private static let compaction: [Requirement] = [
         Requirement(
             "3B.1",
             """
@@ -85,36 +88,9 @@ extension Rubric {
             """,
             kinds: [.applyOrder], isGeneral: true,
             tests: ["testRepeatedAndLateSnapshots", "testOneSnapshotAfterAnother"]),
-        Requirement(
-            "3B.9",
-            """
-            A follower that installs a snapshot keeps the entries after it if, and only if, its entry at the \
-            snapshot's index has the snapshot's term.
-            """,
-            kinds: [.logMismatch, .notDurable], tests: ["testSnapshotsOfOneLeaderAfterAnother"]),
-        Requirement(
-            "3B.10",
-            """
-            A follower skips the entries of an AppendEntries that its snapshot covers and accepts the rest, so the \
-            leader commits with it within 30 s, and any other command is applied within 10 s.
-            """,
-            kinds: [.noAgreement],
-            tests: [
-                "testRequestsBeginBeforeTheSnapshot", "testASnapshotEndsWhereTheTermChanges",
-                "testLateRequestsAcrossSnapshots",
-            ]),
-        Requirement(
-            "3B.11",
-            "InstallSnapshot from the current leader resets the election timer, as AppendEntries does.",
-            kinds: [.timerIgnoresSnapshot], tests: ["testAMuteFollowerThatNeedsASnapshot"],
-            alsoIn: ["testOneSnapshotAfterAnother"]),
-        Requirement(
-            "3B.12",
-            """
-            InstallSnapshot from an older term is refused and does not reset the election timer, so its receiver \
-            still starts two elections in 4 s.
-            """,
-            kinds: [.staleSnapshotAccepted], tests: ["testSnapshotsOfAnOlderTermChangeNothing"]),
+    ]
+
+    private static let restoration: [Requirement] = [
         Requirement(
             "3B.13",
             "A server's commit index is at least the index of its snapshot, even after a restart.",

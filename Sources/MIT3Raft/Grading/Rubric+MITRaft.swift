@@ -5,9 +5,14 @@ extension Rubric {
     /// The requirements that can fail one of MIT's Raft tests. Other efficiency and convention violations remain
     /// warnings, and keep their Lab 2 numbers.
     package static let mitRaft: Rubric = Rubric(
-        lab: "MIT3Raft", buildsOn: [.raft], requirements: raft.requirements.compactMap(renumbered) + compaction,
-        mitTests: raft.mitTests + compaction.flatMap(\.tests).filter { $0 != "testOldRequestsAfterRestarts" },
-        advice: raft.advice.compactMap { mitRaftNumbers[$0] } + ["MIT3D.7"],
+        lab: "MIT3Raft", buildsOn: [.raft],
+        requirements: raft.requirements.compactMap(renumbered) + compaction
+            + installation(numbered: ["MIT3D.8", "MIT3D.9", "MIT3D.10", "MIT3D.11"]) + promptness,
+        mitTests: raft.mitTests + [
+            "testSnapshotBasic", "testSnapshotInstall", "testSnapshotInstallUnreliable", "testSnapshotInstallCrash",
+            "testSnapshotInstallUnCrash", "testSnapshotAllCrash", "testSnapshotInit",
+        ],
+        advice: raft.advice.compactMap { mitRaftNumbers[$0] } + ["MIT3D.7", "MIT3D.12"],
         work: ["MIT3A": .election, "MIT3C": .persistence, "MIT3D": .snapshot])
 
     /// Maps the number of each requirement inherited from Lab 2 to its number in this rubric.
@@ -66,22 +71,31 @@ extension Rubric {
             A snapshot replaces only committed entries, never gives way to an older one, and is saved, sent and \
             applied together with the index and term of its own last entry.
             """,
-            kinds: [.wrongSnapshot], isGeneral: true, tests: ["testSnapshotBasic"]),
+            kinds: [.wrongSnapshot], isGeneral: true,
+            tests: [
+                "testSnapshotBasic", "testASnapshotOvertakesTheService", "testASnapshotIsTakenWhileOneLeaves",
+                "testASnapshotIsPassedOn", "testOneSnapshotAfterAnother", "testSnapshotsInChaos",
+                "testSearchSnapshots",
+            ]),
         Requirement(
             "MIT3D.3", "With a snapshot after every tenth entry, Raft's saved state takes at most 2,000 bytes.",
             kinds: [.stateTooLarge], tests: ["testSnapshotBasic"],
             alsoIn: [
                 "testSnapshotInstall", "testSnapshotInstallUnreliable", "testSnapshotInstallCrash",
-                "testSnapshotInstallUnCrash",
+                "testSnapshotInstallUnCrash", "testRepeatedAndLateSnapshots",
             ], isMITs: true),
         Requirement(
             "MIT3D.4",
             """
             A follower that lacks compacted entries gets the leader's snapshot, hands it to its service and goes on \
-            from there, so it applies a new command within 10 s.
+            from there, so it catches up within 30 s and applies a new command within 10 s.
             """,
             kinds: [.noAgreement],
-            tests: ["testSnapshotInstall", "testSnapshotInstallUnreliable", "testOldRequestsAfterRestarts"],
+            tests: [
+                "testSnapshotInstall", "testSnapshotInstallUnreliable", "testOldRequestsAfterRestarts",
+                "testASnapshotReachesAnIdleService", "testASnapshotReplacesALongerLog",
+                "testTheLeaderGoesOnBeforeTheAnswer", "testRepeatedAndLateSnapshots",
+            ],
             alsoIn: ["testSnapshotInstallCrash", "testSnapshotInstallUnCrash"]),
         Requirement(
             "MIT3D.5",
@@ -97,5 +111,19 @@ extension Rubric {
         Requirement(
             "MIT3D.7", "A server's commit index is at least the index of its snapshot, even after a restart.",
             kinds: [.commitBelowSnapshot], isGeneral: true, tests: ["testSnapshotInit"]),
+    ]
+
+    private static let promptness: [Requirement] = [
+        Requirement(
+            "MIT3D.12",
+            """
+            A leader sends its snapshot promptly: a follower catches up within 6 s after it is reconnected, 4 s after \
+            it starts, or 2 s if it has the snapshot already.
+            """,
+            kinds: [.tooSlow], tests: ["testASnapshotReplacesALongerLog"],
+            alsoIn: [
+                "testASnapshotReachesAnIdleService", "testTheLeaderGoesOnBeforeTheAnswer",
+                "testRepeatedAndLateSnapshots", "testASnapshotEndsWhereTheTermChanges",
+            ])
     ]
 }

@@ -30,6 +30,7 @@ enum ProgramChoice {
             throw CommandError(
                 "a program is a solution of its own, so unset LAB_SOLUTION and leave out --graders.", status: 2)
         }
+        arguments = Arguments(arguments.words.map(TestedProgram.name))
         return true
     }
 

@@ -1,4 +1,3 @@
-import Lab2RaftSolution
 import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
@@ -99,18 +98,6 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
         }
     }
 
-    /// Raft only: the leader changes every few round trips, with frequent snapshots. Followers must install them
-    /// correctly over longer, shorter and newer logs.
-    ///
-    /// Invariants check each snapshot (`wrongSnapshot`), and the entries that a follower keeps after it (`logMismatch`,
-    /// `notDurable`).
-    func testSnapshotsOfOneLeaderAfterAnother() {
-        raft(Raft.self, servers: 3, points: 4, timeLimit: .seconds(800)) { cluster in
-            cluster.snapshotInterval = 2 + cluster.random(below: 3)
-            try await cluster.runLeaderChurn(elections: 150, crashes: true)
-        }
-    }
-
     /// The leader changes every few round trips while clients use a store that takes snapshots. The history must be
     /// linearizable.
     func testClientsOfOneLeaderAfterAnother() {
@@ -118,25 +105,6 @@ final class AdverseSnapshotTests: LabTestCase, HasRubric {
             KVServer.self, Clerk.self, servers: 3, maxRaftState: 200, isTimed: true, points: 3, timeLimit: .seconds(400)
         ) {
             try await $0.runLeaderChurn(elections: 50)
-        }
-    }
-
-    /// Raft only: random crashes, including crashes between saves, combine with partitions and lost, duplicated and
-    /// late messages. Raft's invariants must hold.
-    ///
-    /// The invariants check that each snapshot matches its index (`wrongSnapshot`), and is saved with its log
-    /// (`notDurable`).
-    func testSnapshotsInChaos() {
-        raft(Raft.self, servers: 5, points: 6) { cluster in
-            // Servers take frequent snapshots, and sometimes crash right after a save.
-            cluster.snapshotInterval = 7
-            cluster.conditions.repliesOutliveServers = true
-            cluster.nemesis.crashAfterSave = 0.002
-
-            // Clients submit commands during 12 s of random faults.
-            async let clients: Void = cluster.submitCommands(for: .seconds(12))
-            try await cluster.run([.crashes, .messages], for: .seconds(12))
-            try await clients
         }
     }
 }

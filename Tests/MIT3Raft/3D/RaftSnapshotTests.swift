@@ -15,10 +15,5 @@ final class RaftSnapshotTests: LabTestCase, HasRubric {
     func testSnapshotInstallUnCrash() { mitScenario(Raft.self, points: 4).testSnapshotInstallUnCrash() }
     func testSnapshotAllCrash() { mitScenario(Raft.self, points: 4).unreliable.testSnapshotAllCrash() }
     func testSnapshotInit() { mitScenario(Raft.self, points: 4).unreliable.testSnapshotInit() }
-
-    /// Raft only: copies of old requests of every kind are the first to reach a restarted follower. It must keep its
-    /// snapshot, its log and its vote.
-    func testOldRequestsAfterRestarts() {
-        mitScenario(Raft.self, points: 0).run(servers: 3) { try await $0.runOldRequestsAfterRestarts() }
-    }
+    func testOldRequestsAfterRestarts() { mitScenario(Raft.self, points: 0).testOldRequestsAfterRestarts() }
 }

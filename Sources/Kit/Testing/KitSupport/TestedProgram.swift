@@ -13,6 +13,13 @@ package enum TestedProgram {
     /// The kit that `labs` has found. An installed test program is not where it was built.
     package static let kit: String? = command == nil ? nil : value(of: "QUORUM_KIT")
 
+    /// The name under which a program runs a part or a test. MIT3D has the tests of Lab 3B that need only Raft.
+    package static func name(for word: String) -> String {
+        if word == "Lab3B" { return "MIT3D" }
+        return word.hasPrefix("Lab3BTests.")
+            ? word.split(separator: "/").dropFirst().first.map(String.init) ?? word : word
+    }
+
     /// The path that leads a user to a file of the kit. A program is often tested from a folder of its own.
     package static func path(_ file: String) -> String {
         guard let kit else { return file }

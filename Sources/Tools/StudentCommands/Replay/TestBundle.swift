@@ -97,7 +97,8 @@ enum TestBundle {
             !labs.contains(where: TestedProgram.labs.contains)
         {
             let accepted: String = TestedProgram.labs.joined(separator: " and ")
-            throw CommandError("a program can solve only \(accepted), and not \(lab). Try Lab2A.", status: 2)
+            let remedy: String = lab == "Lab3" ? "Try Lab3B, for its tests of Raft alone." : "Try Lab2A."
+            throw CommandError("a program can solve only \(accepted), and not \(lab). \(remedy)", status: 2)
         }
         if LabName(name) != nil {
             try Kit.check(lab: name)

@@ -5,6 +5,11 @@ extension LabFailure.Kind {
     public static let stoppedServing = Self(rawValue: "stoppedServing")
     /// A group skipped a configuration. Other checks detect any harm that results.
     public static let configurationSkipped = Self(rawValue: "configurationSkipped", severity: .convention)
+    /// A group waits for a shard whose data no server has any more.
+    ///
+    /// Sound because the shard never arrives, every group's leader has committed its whole log, and no server's
+    /// variables hold a completed write. Earlier in the run, the same search found a shard that had been set aside.
+    public static let shardDestroyed = Self(harm: "shardDestroyed")
     /// A group serves a shard that it does not own.
     ///
     /// Sound because one call of `inspect()` reported both the configuration and the shard that it assigns to another

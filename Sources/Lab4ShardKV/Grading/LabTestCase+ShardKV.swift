@@ -82,7 +82,7 @@ extension ShardCluster: Cluster {
         startAll()
     }
 
-    package var verdict: LabFailure? { clients.failure }
+    package var verdict: LabFailure? { clients.failure ?? destroyedShard }
 
     package var figures: Figures {
         Figures(

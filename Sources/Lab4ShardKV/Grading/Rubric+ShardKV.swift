@@ -41,10 +41,10 @@ extension Rubric {
             Requirement(
                 "4B.5",
                 """
-                What clients observe is linearizable, and each operation takes effect exactly once, even when its \
-                shard moves.
+                What clients observe is linearizable, no shard is destroyed, and each operation takes effect exactly \
+                once, even when its shard moves.
                 """,
-                kinds: [.wrongValue, .notLinearizable], isGeneral: true,
+                kinds: [.wrongValue, .notLinearizable, .shardDestroyed], isGeneral: true,
                 tests: [
                     "testSnapshot", "testConcurrent1", "testConcurrent2", "testConcurrent3", "testUnreliable1",
                     "testUnreliable2", "testUnreliable3", "testChallenge1Concurrent", "testConcurrentMoves",
@@ -110,7 +110,7 @@ extension Rubric {
                 tests: ["testClientsRestart"]),
             Requirement(
                 "4B.12", "Raft's state on a disk is at most 8 times `maxRaftState`, also during a migration.",
-                kinds: [.stateTooLarge], tests: ["testSnapshot"],
+                kinds: [.stateTooLarge], tests: ["testSnapshot", "testAWaitingClerkAsksSeldom"],
                 alsoIn: ["testStaticShards", "testJoinLeave", "testChallenge2Unaffected", "testChallenge2Partial"]),
             Requirement(
                 "4B.13", "A server takes no snapshots if `maxRaftState` is nil.",

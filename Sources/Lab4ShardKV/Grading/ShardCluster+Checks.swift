@@ -34,7 +34,7 @@ extension ShardCluster {
                         """,
                     question: """
                         Does the server check whether a snapshot is due after every command, including the commands of \
-                        a migration?
+                        a migration, and those that it refuses?
                         """
                 ).citing("4B.12"))
         }
@@ -142,6 +142,10 @@ extension ShardCluster {
             guard let self else { return }
             let now = self.progress
             let since = now == progress ? since : self.world.now
+            // The search is slow, so it is repeated only every few seconds of a stall.
+            if (self.world.now - since).components.seconds % 4 == 3, self.destroyedShard == nil {
+                self.destroyedShard = self.findDestroyedShard()
+            }
             if let waiting = self.clients.longestWaiting {
                 self.didWait?(waiting.machineNumber, self.world.now - waiting.since)
                 let standstill = max(waiting.since, since)
@@ -268,7 +272,10 @@ extension ShardCluster {
                 try await client.get("\(shard)")
             }
         }
-        if isDone { return try await expectServedShardsReported() }
+        if isDone {
+            destroyedShard = nil
+            return try await expectServedShardsReported()
+        }
         let joined: String = isStatic ? "no shard has to move" : "all groups were asked to join"
         throw LabFailure(
             .notRecovered, nodes: machines(of: groupNumbers), section: "8",

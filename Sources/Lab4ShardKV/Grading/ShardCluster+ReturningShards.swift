@@ -13,7 +13,6 @@ import LabKit
 extension ShardCluster {
     /// Sends a few shards away and back, and interrupts their groups before they have arrived.
     func attackReturningShards() async throws {
-        world.findings.circumstances.insert(.underAdversary)
         try await join(groupNumbers)
         let writer: KVClient<Clerk> = makeClient()
         let clients: BackgroundClients<KVClient<Clerk>> = BackgroundClients(
@@ -46,7 +45,7 @@ extension ShardCluster {
     }
 
     /// Writes so much to a shard that its group takes a snapshot now, and has room in its log for what follows.
-    private func provokeSnapshot(of shard: Int, by client: KVClient<Clerk>) async throws {
+    func provokeSnapshot(of shard: Int, by client: KVClient<Clerk>) async throws {
         guard let maxRaftState, let key = (10..<100).first(where: { self.shard(of: $0) == shard }) else { return }
         try await client.put("\(key)", String(repeating: "x", count: maxRaftState))
     }

@@ -17,34 +17,47 @@ extension LabTestCase {
         _ solution: Solution.Type, steps: Int, points: Int, file: StaticString = #filePath, line: UInt = #line
     ) {
         let target = SearchTarget(ShardCluster<Solution>.self) { random in
-            // Groups of one server make migrations cheap.
+            // Groups of two servers make migrations cheap.
             .init(
-                groups: random.pick(2, 2, 3), servers: random.pick(1, 3, 3),
+                groups: random.pick(2, 2, 3), servers: random.pick(2, 3, 3),
                 maxRaftState: random.pick(nil, 200, 1000), isTimed: true)
         } attack: {
             try await $0.attack()
         }
         let returns = SearchTarget(ShardCluster<Solution>.self) { random in
-            .init(groups: 2, servers: random.pick(1, 3, 3), maxRaftState: random.pick(1000, 3000), isTimed: true)
+            .init(groups: 2, servers: random.pick(2, 3, 3), maxRaftState: random.pick(1000, 3000), isTimed: true)
         } attack: {
-            // Only the adversary injects rare faults.
-            if $0.world.rareFault == nil { try await $0.attackReturningShards() } else { try await $0.attack() }
+            try await $0.attack(orFollow: $0.attackReturningShards)
         }
-        search([target, target, returns], steps: steps, points: points, file: file, line: line)
+        let transfers = SearchTarget(ShardCluster<Solution>.self) { random in
+            .init(groups: 3, servers: random.pick(2, 2, 3), maxRaftState: random.pick(nil, 1000, 1000), isTimed: true)
+        } attack: {
+            try await $0.attack(orFollow: $0.attackTransfers)
+        }
+        search([target, target, returns, transfers], steps: steps, points: points, file: file, line: line)
     }
 }
 
 extension ShardCluster {
+    fileprivate func attack(orFollow script: () async throws -> Void) async throws {
+        // Only the adversary injects rare faults.
+        guard world.rareFault == nil else { return try await attack() }
+        world.findings.circumstances.insert(.underAdversary)
+        try await script()
+    }
+
     fileprivate func attack() async throws {
         let targets = groupNumbers.compactMap(target)
         let shardMaster: Target = master.target
         shardMaster.isConfigurationService = true
+        var model = FaultModel(.service)
+        model.strandsLeaders = true
         // The shard master is attacked too, but less often than a group.
         let adversary = Adversary(
-            against: targets + targets + [shardMaster], within: FaultModel(.service), hasAdministration: true,
+            against: targets + targets + [shardMaster], within: model, hasAdministration: true,
             in: world)
         let keys = ["0", "5", "9"]
-        let workload = StoreWorkload(for: adversary, keys: keys, make: makeClient, restart: restart)
+        let workload = StoreWorkload(for: adversary, keys: keys, emptiesKeys: true, make: makeClient, restart: restart)
         let administrators = ClientPool(of: 1, for: adversary, make: { self.administrator }, machine: \.machineNumber)
         let dice = adversary.dice
         let mayBeEmpty = adversary.dice.chance(0.3)

@@ -49,6 +49,11 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     var isChecked = true
     /// Whether a check found that the disks hold no more than one group needs for each key.
     var hasMetSizeLimit: Bool = false
+    /// Whether a shard that was set aside has been found in its server's variables, and how many were searched for.
+    var showsDepartures: Bool = false
+    var departuresSeen: Int = 0
+    /// The reason for the current stall, if that is a shard whose data is gone.
+    var destroyedShard: LabFailure?
     /// Whether the run has only one assignment of shards, so that no shard ever moves.
     var isStatic: Bool = false
     /// Whether a group must serve the shards that it keeps without interruption (challenge 2).
@@ -133,6 +138,9 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
                     if last?.matches(state) == true {
                         self?.rules.noteSender(number, of: group, in: state.configuration.number)
                     } else {
+                        for shard in last?.serves ?? [] where !state.serves.contains(shard) {
+                            self?.noteDeparture(of: shard, from: server, in: group)
+                        }
                         last = ShardRules.ObservedState(number: state.configuration.number, serves: state.serves)
                         self?.check(state, of: server, in: group)
                     }
@@ -324,6 +332,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
                 defer { for finding in rules.takeFindings() { world.violate(finding) } }
                 return try rules.look(at: number, name, of: group, state, &log)
             }
+            if !new.isEmpty { destroyedShard = nil }
             for shard in new { didArrive?(shard, group) }
         } catch {
             world.fail(error)

@@ -19,7 +19,9 @@ extension LabTestCase {
         let target = SearchTarget(MasterCluster<Master, Clerk>.self) { random in
             .init(servers: random.pick(3, 3, 3, 5), shards: random.pick(10, 10, 3, 16), isTimed: true)
         } attack: { cluster in
-            let adversary = Adversary(against: [cluster.target], within: FaultModel(.service), in: cluster.world)
+            var model = FaultModel(.service)
+            model.strandsLeaders = true
+            let adversary = Adversary(against: [cluster.target], within: model, in: cluster.world)
             let workload = AdministratorWorkload(cluster, for: adversary)
             let demand = ProgressRequirement(
                 .unanswered, citing: "4A.10", lack: "a new client's query had no answer",

@@ -142,7 +142,13 @@ final class AdverseKeyValueTests: LabTestCase {
             // No request may still be waiting, and the linearizability check requires the value to survive a restart.
             try await cluster.expectBoundedMemory(clients: 4, after: .seconds(1))
             cluster.servers.restart(0)
-            try await cluster.makeClient().get("k")
+            let client = cluster.makeClient()
+            try await client.get("k")
+
+            // A write must also survive a restart right after its answer.
+            try await client.append("k", " last")
+            cluster.servers.restart(0)
+            try await client.get("k")
         }
     }
 }

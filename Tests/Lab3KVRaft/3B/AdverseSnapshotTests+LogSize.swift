@@ -1,4 +1,3 @@
-import Lab2RaftSolution
 import Lab3KVRaftGrading
 import Lab3KVRaftSolution
 
@@ -16,7 +15,8 @@ extension AdverseSnapshotTests {
         }
     }
 
-    /// The store grows to thirty times `maxRaftState`, and then gets long keys. The log must stay short.
+    /// The store grows to thirty times `maxRaftState`, gets long keys, and then restarts often. The log must stay
+    /// short.
     func testALargeStoreHasAShortLog() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 500, isTimed: true, points: 2) { cluster in
             let client = cluster.makeClient()
@@ -35,6 +35,14 @@ extension AdverseSnapshotTests {
                 try await cluster.sleep(for: .milliseconds(20))
                 try cluster.expectSizes()
             }
+
+            // It must also hold if the servers restart before they have added `maxRaftState` bytes to their logs.
+            for _ in 0..<16 {
+                for server in 0..<cluster.size { cluster.servers.restart(server) }
+                try await client.put("0", String(repeating: "v", count: 250))
+            }
+            try await cluster.sleep(for: .milliseconds(20))
+            try cluster.expectSizes()
         }
     }
 

@@ -97,7 +97,7 @@ extension AdverseShardKVTests {
     /// Clients wait several seconds for a shard. They must pause between retries, yet get their answers within 2 s
     /// after the shard is served.
     func testAWaitingClerkAsksSeldom() {
-        shardKV(Lab4.self, isTimed: true, points: 2) { cluster in
+        shardKV(Lab4.self, maxRaftState: 500, isTimed: true, points: 2) { cluster in
             // With fast replies, a clerk that does not pause sends very many requests.
             cluster.world.network.conditions.latency = .uniform(.microseconds(100) ... .microseconds(500))
             try await cluster.join(100, 101)
@@ -123,6 +123,9 @@ extension AdverseShardKVTests {
                 waiting.append(Task { _ = try await reader.get("\(key)") })
                 try await cluster.sleep(for: .milliseconds(1300))
             }
+
+            // Refused commands fill the log too, so the group must go on taking snapshots.
+            try cluster.expectSizes()
 
             // The group restarts and hands over the shard. All five clients must then be answered within 2 s.
             try await cluster.expectAnswers(to: waiting, onceServed: shard)

@@ -4,6 +4,6 @@ import Lab4ShardKVGrading
 final class SearchTests: LabTestCase {
     /// An adversary attacks the groups and the shard master while shards move. The history must be linearizable.
     func testSearchMigrations() {
-        searchShardKV(Lab4.self, steps: 180_000, points: 5)
+        searchShardKV(Lab4.self, steps: 240_000, points: 5)
     }
 }

@@ -8,19 +8,34 @@ extension Adversary {
     /// that time. No lab's requirement allows more time than this.
     private static let patience: (total: Duration, quiet: Duration) = (.seconds(30), .seconds(20))
 
+    private static let questionOfStranding: String = """
+        A leader that is cut off still accepts requests, but can commit none. Does its caller go on to the next \
+        server, both after no reply and after a reply such as "timed out"?
+        """
+
     /// Connects a smallest quorum of each group, cuts off the other servers, and ends all other faults.
     /// - Throws: the demand's failure if the connected servers make no progress.
     func healBareQuorums(demanding demand: ProgressRequirement) async throws {
         guard !world.leavesOut("faults") else { return }
-        let needed = hasTime && dice.chance(0.8) ? try await leaveBehind() : []
+        let strands: Bool = model.strandsLeaders && hasTime && dice.chance(0.4)
+        if strands { try await settle() }
+        let needed = !strands && hasTime && dice.chance(0.8) ? try await leaveBehind() : []
         let groups = targets.indices.filter { index in !targets[..<index].contains { $0 === targets[index] } }
             .map { targets[$0] }
         for group in groups { group.servers.forEach(group.boot) }
-        let quorums = groups.compactMap { bareQuorum(of: $0, with: needed.filter($0.contains)) }
+        let quorums = groups.compactMap { group in
+            bareQuorum(of: group, with: needed.filter(group.contains), without: strands ? group.leaders.first : nil)
+        }
         let connected = quorums.flatMap(\.self)
         let cutOff = groups.flatMap(\.servers).filter { !connected.contains($0) }
         guard quorums.count == groups.count, !cutOff.isEmpty else { return }
-        endFaults(except: cutOff, saying: "all faults end, but \(names(cutOff)) cannot communicate at all")
+        let lack: String =
+            strands
+            ? "can communicate only outside \(groups.count > 1 ? "their groups" : "the group")"
+            : "cannot communicate at all"
+        endFaults(
+            except: Isolation(of: cutOff, within: strands ? groups : nil),
+            saying: "all faults end, but \(names(cutOff)) \(lack)")
 
         let start = world.now
         let isDone = Flag()
@@ -40,14 +55,15 @@ extension Adversary {
         guard !isExcused(), demand.milestones() == milestones else { return }
         let problem = """
             \(names(connected)) were connected and formed a quorum\(groups.count > 1 ? " of each group" : ""), with \
-            \(names(cutOff)) cut off. All other faults had ended, but \(demand.lack) within \
+            \(names(cutOff)) cut off\(strands ? " from them, but still within the clients' reach" : ""). \
+            All other faults had ended, but \(demand.lack) within \
             \(Self.patience.total.inSeconds) s.
             """
         let waiting: [Int] = demand.waiting()
         throw LabFailure(
             demand.kind, nodes: waiting.isEmpty ? connected : waiting, since: start,
             message: [problem, demand.situation()].filter { !$0.isEmpty }.joined(separator: " "),
-            question: demand.question
+            question: strands ? "\(Self.questionOfStranding) \(demand.question)" : demand.question
         ).citing(demand.requirement)
     }
 
@@ -74,27 +90,34 @@ extension Adversary {
         return dice.chance(0.8) ? [laggard, leader] : [laggard]
     }
 
-    /// Draws a minimal quorum, with the given servers if possible. Nil if the group has none.
-    private func bareQuorum(of group: Target, with needed: [Int]) -> [Int]? {
+    /// Draws a minimal quorum, with and without the given servers if possible. Nil if the group has none.
+    private func bareQuorum(of group: Target, with needed: [Int], without avoided: Int?) -> [Int]? {
         let subsets = group.servers.reduce([[Int]()]) { subsets, server in subsets + subsets.map { $0 + [server] } }
         let quorums = subsets.filter(group.isQuorum)
         let bare = quorums.filter { quorum in !quorums.contains { $0 != quorum && $0.allSatisfy(quorum.contains) } }
-        return dice.pick(from: bare.filter { needed.allSatisfy($0.contains) }) ?? dice.pick(from: bare)
+        let preferred = bare.filter { needed.allSatisfy($0.contains) && avoided.map($0.contains) != true }
+        return dice.pick(from: preferred) ?? dice.pick(from: bare)
     }
 }
 
-/// Blocks every message to or from some servers. The isolation is total, because basic Raft need not make progress
-/// while a partly connected server can disrupt elections.
+/// Blocks the messages to and from some servers. Within a group the isolation is total, because basic Raft need not
+/// make progress while a partly connected server can disrupt elections.
 final class Isolation: ArrivalGate {
     private let servers: [Int]
+    private let groups: [Target]?
 
-    init(of servers: [Int]) { self.servers = servers }
-
-    func cutsOff(_ server: Int, from caller: Int) -> Bool {
-        servers.contains(server) || servers.contains(caller)
+    /// - Parameter groups: if given, only the messages within each of these are blocked.
+    init(of servers: [Int], within groups: [Target]?) {
+        self.servers = servers
+        self.groups = groups
     }
 
-    func blocks(_ message: Message) -> Bool { servers.contains(message.sender) || servers.contains(message.receiver) }
+    func cutsOff(_ server: Int, from caller: Int) -> Bool {
+        (servers.contains(server) || servers.contains(caller))
+            && groups?.contains { $0.contains(server) && $0.contains(caller) } != false
+    }
+
+    func blocks(_ message: Message) -> Bool { cutsOff(message.receiver, from: message.sender) }
 
     func fate(ofArriving message: Message) -> ArrivalFate { blocks(message) ? .blocked : .delivered }
 }

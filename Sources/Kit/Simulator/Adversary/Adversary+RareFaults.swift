@@ -19,7 +19,7 @@ extension Adversary {
         case .longOutage: try await longOutage()
         case .lateLinks: try await delayPairsOfLinks()
         }
-        endFaults(except: [], saying: "all faults end")
+        endFaults()
         let lastStep: Int = world.simulator.steps + Self.mostStepsOfReturn
         try await world.wait(within: RareFault.outage, lookingEvery: .milliseconds(100)) {
             busyClients.isEmpty || world.simulator.steps > lastStep

@@ -123,21 +123,20 @@ package final class Adversary: @unchecked Sendable {
         if let demand, model.separatesServers, dice.chance(0.7) {
             try await healBareQuorums(demanding: demand)
         }
-        endFaults(except: [], saying: "all faults end")
+        endFaults()
     }
 
     package func work(_ server: Int, _ kind: Request = .any) { request(server, kind) }
 
     var hasTime: Bool { world.now.seconds < Self.timeLimit && world.simulator.steps < model.stepLimit }
 
-    /// - Parameter cutOff: servers that can neither send nor receive from now on.
-    func endFaults(except cutOff: [Int], saying text: String) {
+    /// - Parameter isolation: the only fault that remains.
+    func endFaults(except isolation: Isolation? = nil, saying text: String = "all faults end") {
         say(text)
         isOver = true
-        let isolation = Isolation(of: cutOff)
-        releaseLate(dice.pick(0, 0.5, 1)) { !isolation.blocks($0.message) }
+        releaseLate(dice.pick(0, 0.5, 1)) { isolation?.blocks($0.message) != true }
         messages.end()
-        world.network.gate = cutOff.isEmpty ? nil : isolation
+        world.network.gate = isolation
         world.endFaults(among: targets.flatMap(\.servers))
         for client in busyClients { wake(client) }
         for target in targets { target.servers.forEach(target.boot) }

@@ -39,6 +39,8 @@ package final class StoreWorkload<Client: SearchClient>: @unchecked Sendable {
         case repeating
         /// Spaces, line breaks and accents, which break ad hoc encodings.
         case awkward
+        /// Most puts are empty, which a store may treat as a deletion. These runs have few clients too.
+        case emptied
         /// Up to 70 kB.
         case large
     }
@@ -59,20 +61,29 @@ package final class StoreWorkload<Client: SearchClient>: @unchecked Sendable {
 
     /// - Parameters:
     ///   - keys: the available keys. Each run uses only the first few.
+    ///   - emptiesKeys: whether some runs put empty values between unique ones.
     ///   - restart: crashes a client and returns its successor; nil if clients do not crash in this lab.
     package init(
-        for adversary: Adversary, keys: [String] = ["x", "x1", "y"], make: @escaping () -> Client,
+        for adversary: Adversary, keys: [String] = ["x", "x1", "y"], emptiesKeys: Bool = false,
+        make: @escaping () -> Client,
         restart: ((Client) -> Client)? = nil
     ) {
         let dice = adversary.dice
         self.adversary = adversary
         makeClient = make
         self.restart = restart
-        values = dice.chance(0.04) ? .large : dice.pick(.unique, .unique, .unique, .unique, .repeating, .awkward)
+        values =
+            emptiesKeys && dice.chance(0.15)
+            ? .emptied
+            : dice.chance(0.04) ? .large : dice.pick(.unique, .unique, .unique, .unique, .repeating, .awkward)
         self.keys = keys.prefix(dice.number(in: 1...keys.count)).map { [values] in values == .awkward ? "\($0) é" : $0 }
-        let size = values == .repeating ? 2 : dice.chance(0.15) ? 150 : dice.pick(3, 6, 12)
+        let isAmbiguous: Bool = values == .repeating || values == .emptied
+        let size = isAmbiguous ? 2 : dice.chance(0.15) ? 150 : dice.pick(3, 6, 12)
         clients = ClientPool(of: size, for: adversary, make: make, machine: \.machineNumber)
-        shares = (dice.pick(0.3, 0.5, 0.7), dice.pick(0, 0.2, 0.7), values == .repeating ? 0 : dice.pick(0, 0, 0.1))
+        shares = (
+            dice.pick(0.3, 0.5, 0.7), values == .emptied ? 0.5 : dice.pick(0, 0.2, 0.7),
+            isAmbiguous ? 0 : dice.pick(0, 0, 0.1)
+        )
         persistence = values == .large ? 0 : dice.pick(0, 0.3, 0.6)
     }
 
@@ -102,7 +113,7 @@ package final class StoreWorkload<Client: SearchClient>: @unchecked Sendable {
             return
         }
         if dice.chance(shares.puts) {
-            try await client.put(key, value())
+            try await client.put(key, values == .emptied && dice.chance(0.7) ? "" : value())
         } else {
             try await client.append(key, value())
         }
@@ -115,7 +126,7 @@ package final class StoreWorkload<Client: SearchClient>: @unchecked Sendable {
     private func value() -> String {
         writes += 1
         switch values {
-        case .unique: return "\(writes);"
+        case .unique, .emptied: return "\(writes);"
         case .repeating: return adversary.dice.pick("", "a", "b")
         case .awkward: return " \(writes)\n\"é,"
         case .large:

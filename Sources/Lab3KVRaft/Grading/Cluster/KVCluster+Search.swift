@@ -20,9 +20,11 @@ extension LabTestCase {
             let limit = hasSnapshots ? random.pick(200, 400, 1000) : nil
             return .init(servers: random.pick(3, 3, 3, 4, 5), maxRaftState: limit, isTimed: true)
         } attack: { cluster in
-            let adversary = Adversary(
-                against: [cluster.servers.target], within: FaultModel(.service), in: cluster.world)
-            let workload = StoreWorkload(for: adversary, make: cluster.makeClient, restart: cluster.restart)
+            var model = FaultModel(.service)
+            model.strandsLeaders = true
+            let adversary = Adversary(against: [cluster.servers.target], within: model, in: cluster.world)
+            let workload = StoreWorkload(
+                for: adversary, emptiesKeys: true, make: cluster.makeClient, restart: cluster.restart)
             let demand = ProgressRequirement.newClient(
                 citing: "3A.1",
                 question: """

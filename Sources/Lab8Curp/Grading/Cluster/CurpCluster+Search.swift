@@ -4,6 +4,7 @@ import KeyValueClients
 import Lab2RaftGrading
 import Lab7MembershipGrading
 import LabKit
+import Simulation
 
 extension LabTestCase {
     /// Lets an adversary search for a schedule in which CURP is unsafe, or does not recover when the faults end.
@@ -34,6 +35,11 @@ extension CurpClient: SearchClient {
 
 extension CurpCluster {
     fileprivate func attack(hasRecovery: Bool) async throws {
+        var scripts: ChoiceStream = world.stream(for: "scripts")
+        // Only the adversary injects rare faults.
+        if hasRecovery, !membersMayChange, world.rareFault == nil, scripts.chance(0.4, about: ChoiceTopic("backlog")) {
+            return try await recoverBacklog()
+        }
         let target = servers.target
         if membersMayChange {
             target.voters = { [unowned self] in

@@ -1,5 +1,6 @@
 import Adversary
 import Harness
+import Simulation
 
 extension LabTestCase {
     /// Lets an adversary search for a schedule in which transactions lack their isolation, or do not recover.
@@ -24,6 +25,11 @@ extension TransactionCluster {
     fileprivate func attack(hasFailures: Bool) async throws {
         // Only the adversary injects rare faults.
         let mayUseScript: Bool = world.rareFault == nil
+        var scripts: ChoiceStream = world.stream(for: "scripts")
+        if mayUseScript, hasFailures, history.isolation != .snapshot, scripts.chance(0.2, about: ChoiceTopic("readers"))
+        {
+            return try await restartReaders()
+        }
         if mayUseScript, world.random.chance(0.3) {
             return try await useArbitraryValues(rounds: 8, hasFailures: hasFailures)
         }

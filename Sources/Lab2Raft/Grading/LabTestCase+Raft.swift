@@ -33,7 +33,7 @@ extension RaftCluster: Cluster {
     package struct Setup: Sendable {
         var servers: Int
         let stage: Stage?
-        /// See `RaftCluster.renumbering`.
+        /// See `RaftRules.renumbering`.
         var renumbering: [String: String] = [:]
 
         /// - Parameters:
@@ -51,7 +51,7 @@ extension RaftCluster: Cluster {
 
     package convenience init(_ setup: Setup, in world: World) {
         self.init(size: setup.servers, world: world, stage: setup.stage)
-        renumbering = setup.renumbering
+        rules.renumbering = setup.renumbering
         world.network.conditions.setLongDelays(true)
     }
 

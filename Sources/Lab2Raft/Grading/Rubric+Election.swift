@@ -116,8 +116,8 @@ extension Rubric {
         Requirement(
             "2A.19",
             """
-            A server keeps its role within a term, except that a candidate may give up once it has lost or has waited \
-            100 ms, and a leader may step down if its majority has stopped replying at some time in the last 1 s.
+            Within a term, a candidate gives up only once it has lost or has waited 100 ms, and a leader steps down \
+            only if its majority has stopped replying at some time in the last 1 s.
             """,
             kinds: [.candidacyGivenUp, .leaderSteppedDown], isGeneral: true,
             tests: ["testASlowRivalOfTheSameTerm", "testOverlappingElections"]),

@@ -65,7 +65,7 @@ package final class ClusterView {
         /// Whether it has crashed since it was last seen.
         var isDown: Bool = false
         var crashes: Int = 0
-        /// Its term when it last lost power in the middle of a step.
+        /// The newest term of another leader in which it has lost power in the middle of a step.
         var interruptedTerm: Int = 0
     }
 
@@ -193,8 +193,10 @@ package final class ClusterView {
     /// Whether the votes that were seen, or may have been missed, elect a candidate.
     func mayBeElected(_ candidate: Int, in term: Int) -> Bool {
         isQuorum(for: candidate) { voter in
-            // A candidate that has voted for nobody else may count itself without setting `votedFor`.
-            (votes[term]?[voter] ?? voter) == candidate || unseenVotes.contains(voter, for: candidate, in: term)
+            if unseenVotes.contains(voter, for: candidate, in: term) { return true }
+            if let vote = votes[term]?[voter] { return vote == candidate }
+            // A candidate may count itself without setting `votedFor`, unless it has withdrawn that vote.
+            return voter == candidate && !hasReleased(voter, from: candidate, in: term)
         }
     }
 
@@ -305,15 +307,16 @@ package final class ClusterView {
         leaders[0] != nil || hasInitialEntries(server) || index <= initialTerms?.count ?? 0
     }
 
-    func notePowerFailure(of server: Int, in term: Int) { servers[server].interruptedTerm = term }
+    func notePowerFailure(of server: Int, in term: Int) {
+        guard let leader = leaders[term], leader != server else { return }
+        servers[server].interruptedTerm = max(servers[server].interruptedTerm, term)
+    }
 
     /// The newest term that a server's entries may have. If the power fails between two saves, another leader's entries
     /// may reach the disk without their term. The server cannot win an election before that term, which a majority has
     /// reached.
     func newestTermOfEntries(after change: Change) -> Int {
-        let term: Int = servers[change.server].interruptedTerm
-        guard change.isRestart, let leader = leaders[term], leader != change.server else { return change.after.term }
-        return max(term, change.after.term)
+        change.isRestart ? max(servers[change.server].interruptedTerm, change.after.term) : change.after.term
     }
 
     func noteCrash(of server: Int) {

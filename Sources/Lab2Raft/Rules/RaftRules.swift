@@ -57,6 +57,8 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         get { record?.didRecord }
         set { record?.didRecord = newValue }
     }
+    /// Maps the numbers of Quorum's requirements to those of the test's rubric, where they differ.
+    package var renumbering: [String: String] = [:]
     /// Whether every quorum is a majority of all servers.
     package private(set) var hasFixedMembers: Bool = true
     /// Each leader's last commit index, while the nemesis crashes leaders after commits.
@@ -342,9 +344,12 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     /// The sender's state is inspected when the step has ended.
     package func messageDidLeave(_ server: Int, _ message: LeavingMessage) {
         guard areChecked else { return }
-        monitor?.refusedVotes.server(server, didSend: message.contents)
+        monitor?.refusedVotes.server(server, didSend: message)
         if message.isReply {
             monitor?.didAnswer(server, time: world.now)
+            if !clientsRequests.isEmpty, clientsRequests.contains(ObjectIdentifier(message.method)) {
+                unwrittenCommits.didAct(server)
+            }
         } else {
             monitor?.willSend(message, from: server)
             unwrittenCommits.didAct(server)
@@ -414,7 +419,8 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     private func violate(_ failure: LabFailure) {
-        let failure: LabFailure = withTrueEntry(failure)
+        var failure: LabFailure = withTrueEntry(withTrueSnapshot(failure))
+        failure.requirement = failure.requirement.map { renumbering[$0] ?? $0 }
         world.recorder?.service.consensusViolations.append(failure.kind)
         world.violate(withMachineNumbers(failure))
     }
@@ -439,6 +445,24 @@ package final class RaftRules: LifecycleObserver, StepObserver {
                 """
             failure.question = "Does a follower delete a conflicting entry and all that follow it?"
         }
+        return failure
+    }
+
+    /// For the same reason, a correct snapshot seems to have the wrong term if the old entries after it have stayed.
+    @_optimize(none)
+    private func withTrueSnapshot(_ failure: LabFailure) -> LabFailure {
+        guard failure.kind == .wrongSnapshot, let index = failure.index, let server = failure.nodes.first,
+            let cluster = monitor?.cluster, let probe = probes[server], index > 0, index <= cluster.committed.count,
+            case let state = probe.state(), state.snapshotIndex == index, state.lastIndex > index,
+            let old = cluster.term(at: index, on: server), let new = probe.logTerm(index), new != old,
+            new == cluster.committed[index - 1].term
+        else { return failure }
+        var failure: LabFailure = failure.citing("3B.9")
+        failure.message = """
+            \(names[server]) installed a snapshot that ends with an entry of term \(new) at index \(index). Its own \
+            entry there was of term \(old), but it kept the entries that followed that one.
+            """
+        failure.question = "Does a follower discard its whole log unless it has the snapshot's last entry (Figure 13)?"
         return failure
     }
 

@@ -1,21 +1,20 @@
 import LabKit
+import LabRPC
 import Wire
 
 /// Recognises a `votedFor` that names a candidate whose request the server has refused.
 ///
 /// That is not a vote; at worst, it keeps the server from granting one. It is hidden from the other invariants until
-/// the server grants the vote in a message. If no field of its messages is named for a grant, `votedFor` alone decides.
+/// the server grants the vote in a message. If the messages have none of the usual names, `votedFor` alone decides.
 struct RefusedVotes {
-    /// Whether this solution is known to name refused candidates. A `votedFor` then counts only once a reply grants it.
+    /// Whether this solution is known to name refused candidates. A `votedFor` then counts only once it is granted.
     private var namesRefused: Bool = false
-    /// The contents of the messages that each server has sent since it was last inspected.
-    private var sent: [[[UInt8]]]
+    /// The messages that each server has sent in its current step.
+    private var sent: [[LeavingMessage]]
 
-    init(size: Int) {
-        sent = Array(repeating: [], count: size)
-    }
+    init(size: Int) { sent = Array(repeating: [], count: size) }
 
-    mutating func server(_ server: Int, didSend contents: [UInt8]) { sent[server].append(contents) }
+    mutating func server(_ server: Int, didSend message: LeavingMessage) { sent[server].append(message) }
 
     mutating func stepDidEnd(on server: Int) { sent[server].removeAll(keepingCapacity: true) }
 
@@ -24,22 +23,29 @@ struct RefusedVotes {
     mutating func correct(_ state: inout RaftState, of server: Int, after before: RaftState) {
         guard let candidate = state.votedFor, candidate != server, before.term < state.term || before.votedFor == nil
         else { return }
-        let answers: [Bool] = sent[server].compactMap(Self.grant)
+        let answers: [Bool] = sent[server].compactMap(Self.mayGrant)
         guard namesRefused || !answers.isEmpty, !answers.contains(true) else { return }
         namesRefused = true
         state.votedFor = nil
     }
 
-    /// The value of a message's field such as `voteGranted`; nil if it has none.
-    private static func grant(in contents: [UInt8]) -> Bool? {
+    /// Whether a message may grant a vote; nil if it is not known to be an answer to a candidate.
+    private static func mayGrant(_ message: LeavingMessage) -> Bool? {
         // A longer message carries entries.
-        guard contents.count < 500 else { return nil }
+        guard message.contents.count < 500 else { return nil }
         let text = JSONText()
-        text.append(wire: contents)
-        let fields: [Substring] = String(decoding: text.bytes, as: UTF8.self).lowercased().split { ",{}".contains($0) }
-        return fields.lazy.compactMap { field in
-            let value: Bool? = field.hasSuffix(":true") ? true : field.hasSuffix(":false") ? false : nil
-            return field.contains("grant") && !field.contains("not") ? value : nil
-        }.first
+        text.append(wire: message.contents)
+        let json: String = String(decoding: text.bytes, as: UTF8.self).lowercased()
+        let flags: [Substring] = json.split { ",{}".contains($0) }.filter {
+            $0.hasSuffix(":true") || $0.hasSuffix(":false")
+        }
+        // Replies to AppendEntries have fields such as `ok` too, so those count only in a type that is named for votes.
+        let isAboutVotes: Bool = message.isReply && message.method.name.lowercased().contains("vote")
+        let grants: [Substring] = flags.filter { flag in
+            flag.contains("grant") && !flag.contains("not")
+                || isAboutVotes && (flag.hasPrefix(#""ok""#) || flag.hasPrefix(#""success""#))
+        }
+        guard !grants.isEmpty else { return isAboutVotes ? true : nil }
+        return grants.contains { $0.hasSuffix(":true") }
     }
 }

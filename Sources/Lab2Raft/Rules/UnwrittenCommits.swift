@@ -18,7 +18,7 @@ struct UnwrittenCommits {
 
     init(size: Int) { servers = Array(repeating: Server(), count: size) }
 
-    /// A server has sent a request or applied an entry.
+    /// A server has sent a request, applied an entry or answered a client.
     mutating func didAct(_ server: Int) { servers[server].hasActed = true }
 
     /// - Parameters:

@@ -46,9 +46,10 @@ extension ShardCluster {
     }
 
     /// The state of a group's leader, if it has committed its whole log and is in the group's newest configuration.
-    /// Otherwise the log may hold data that the state lacks.
+    /// Otherwise the log may hold data that the state lacks, and so may a server that is down.
     private func stateOfCompleteLeader(of group: Int) -> ShardKVState? {
-        guard let leader = self[group].leader, let raft = raftRules[group]?.lastSeen(leader),
+        guard self[group].runningServers.count == self[group].size, let leader = self[group].leader,
+            let raft = raftRules[group]?.lastSeen(leader),
             raft.commitIndex == raft.lastIndex, let state = self[group].look(at: leader, { $0.inspect() }),
             state.configuration.number == reached(by: group)
         else { return nil }

@@ -15,12 +15,12 @@ extension Rubric {
         advice: raft.advice.compactMap { mitRaftNumbers[$0] } + ["MIT3D.7", "MIT3D.12"],
         work: ["MIT3A": .election, "MIT3C": .persistence, "MIT3D": .snapshot])
 
-    /// Maps the number of each requirement inherited from Lab 2 to its number in this rubric.
+    /// Maps the number of each requirement inherited from Labs 2 and 3 to its number in this rubric.
     static let mitRaftNumbers: [String: String] = [
         "A": [1, 2, 3, 4, 5, 6, 7, 22],
         "B": [1, 2, 3, 4, 5, 8, 9, 10, 11, 12, 13, 15, 16, 21, 23, 24, 26, 27, 28],
         "C": [1, 4, 8, 9],
-    ].reduce(into: [:]) { numbers, part in
+    ].reduce(into: ["3B.5": "MIT3D.5", "3B.9": "MIT3D.8"]) { numbers, part in
         for (offset, old) in part.value.enumerated() {
             numbers["2\(part.key).\(old)"] = "MIT3\(part.key).\(offset + 1)"
         }

@@ -30,7 +30,9 @@ enum ProgramChoice {
             throw CommandError(
                 "a program is a solution of its own, so unset LAB_SOLUTION and leave out --graders.", status: 2)
         }
-        arguments = Arguments(arguments.words.map(TestedProgram.name))
+        let words: [String] = arguments.words
+        arguments = Arguments(
+            zip([command.name] + words, words).map { command.takesValue($0) ? $1 : TestedProgram.name(for: $1) })
         return true
     }
 

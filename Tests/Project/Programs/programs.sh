@@ -10,6 +10,8 @@ expect 2 "needs a program" labs test Lab2A
 onto_a_full_disk() { "$@" >/dev/full; }
 expect 2 "output can't be written" onto_a_full_disk labs test testInitialElection --program "python3 '$kit/Labs/Python/raft.py'"
 expect 2 "only Lab2 and MIT3" labs test Lab3A --program true
+expect 1 "MIT3DTests.LateMessageTests/testASnapshotIsPassedOn" \
+    labs test Lab3BTests.LateMessageTests/testASnapshotIsPassedOn --program "python3 '$kit/Labs/Python/raft.py'"
 expect 2 "does not work with programs" labs grade Lab2A --program true
 LAB_PROGRAM=true expect 2 "only with solutions in Swift" labs grade Lab2A --solution .
 

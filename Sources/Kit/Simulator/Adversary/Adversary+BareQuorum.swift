@@ -29,6 +29,7 @@ extension Adversary {
         let connected = quorums.flatMap(\.self)
         let cutOff = groups.flatMap(\.servers).filter { !connected.contains($0) }
         guard quorums.count == groups.count, !cutOff.isEmpty else { return }
+        let hasStrandedLeader: Bool = strands && groups.flatMap(\.leaders).contains(where: cutOff.contains)
         let lack: String =
             strands
             ? "can communicate only outside \(groups.count > 1 ? "their groups" : "the group")"
@@ -63,7 +64,7 @@ extension Adversary {
         throw LabFailure(
             demand.kind, nodes: waiting.isEmpty ? connected : waiting, since: start,
             message: [problem, demand.situation()].filter { !$0.isEmpty }.joined(separator: " "),
-            question: strands ? "\(Self.questionOfStranding) \(demand.question)" : demand.question
+            question: hasStrandedLeader ? "\(Self.questionOfStranding) \(demand.question)" : demand.question
         ).citing(demand.requirement)
     }
 

@@ -16,8 +16,9 @@ package enum TestedProgram {
     /// The name under which a program runs a part or a test. MIT3D has the tests of Lab 3B that need only Raft.
     package static func name(for word: String) -> String {
         if word == "Lab3B" { return "MIT3D" }
-        return word.hasPrefix("Lab3BTests.")
-            ? word.split(separator: "/").dropFirst().first.map(String.init) ?? word : word
+        if word.hasSuffix("testSnapshotInstallUnreliableCrash") { return "testSnapshotInstallUnCrash" }
+        guard word.hasPrefix("Lab3BTests."), let slash = word.firstIndex(of: "/") else { return word }
+        return String(word[slash...].dropFirst())
     }
 
     /// The path that leads a user to a file of the kit. A program is often tested from a folder of its own.

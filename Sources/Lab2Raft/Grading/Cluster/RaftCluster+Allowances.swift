@@ -9,7 +9,7 @@ extension RaftCluster {
     /// The extra time that a test allows for a slower published design.
     package static var grace: Duration { .seconds(40) }
 
-    func number(of requirement: String) -> String { renumbering[requirement] ?? requirement }
+    func number(of requirement: String) -> String { rules.renumbering[requirement] ?? requirement }
 
     /// The newest term observed on any server. Reading it does not call `inspect()`.
     package var lastSeenTerm: Int { (0..<size).map { rules.lastSeen($0).term }.max() ?? 0 }

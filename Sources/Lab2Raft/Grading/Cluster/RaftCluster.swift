@@ -47,8 +47,6 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     let rules: RaftRules
     /// Selects the invariants to check; nil leaves only the scenario's own checks.
     package let stage: Stage?
-    /// Maps Lab 2's requirement numbers to the numbers in this test's rubric, where they differ.
-    var renumbering: [String: String] = [:]
     var connected: [Bool]
     /// The sides of the current partition; nil if there is none.
     var sides: [[Int]]?

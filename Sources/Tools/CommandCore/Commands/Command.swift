@@ -62,12 +62,16 @@ package struct Command: Sendable {
         throw CommandError("there is no command '\(name)'.\(suggestion) Run labs help for a list.", status: 2)
     }
 
+    /// Whether a word is an option that a value follows.
+    package func takesValue(_ word: String) -> Bool {
+        (options + Self.common).contains { $0.name == word && $0.value != nil }
+    }
+
     /// Refuses an empty word, which is usually a shell variable that is not set. As a path, it would mean the current
     /// folder or the root folder.
     func checkNoneIsEmpty(_ words: [String]) throws {
         for (previous, word) in zip([name] + words, words) where word.isEmpty {
-            let option: Option? = (options + Self.common).first { $0.name == previous }
-            let subject: String = option?.value == nil ? "an argument of labs \(name)" : "the value of \(previous)"
+            let subject: String = takesValue(previous) ? "the value of \(previous)" : "an argument of labs \(name)"
             throw CommandError("\(subject) is empty. If it comes from a shell variable, set that variable.", status: 2)
         }
     }

@@ -228,7 +228,8 @@ struct Summary {
             ? (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
             : ((listsLosses ? totals.losses : []) + totals.scalings).map { ($0, false) }
                 + totals.briefCaps.map { ($0, true) }
-        if hasFailureWithoutPoints, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
+        // A cap says more than this line, and seems to contradict it.
+        if hasFailureWithoutPoints, totals.caps.isEmpty, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
             lines.append(("A test of 0 points failed. It costs no points itself, but it has found a bug.", true))
         }
         lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]

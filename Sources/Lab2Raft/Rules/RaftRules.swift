@@ -419,51 +419,12 @@ package final class RaftRules: LifecycleObserver, StepObserver {
     }
 
     private func violate(_ failure: LabFailure) {
-        var failure: LabFailure = withTrueEntry(withTrueSnapshot(failure))
+        var failure: LabFailure =
+            monitor.map { OverwrittenEntries(cluster: $0.cluster, probes: probes, names: names).explain(failure) }
+            ?? failure
         failure.requirement = failure.requirement.map { renumbering[$0] ?? $0 }
         world.recorder?.service.consensusViolations.append(failure.kind)
         world.violate(withMachineNumbers(failure))
-    }
-
-    /// The invariants read a log from its end, so they miss an entry that is overwritten in the middle. A failure about
-    /// that index would quote the old term.
-    @_optimize(none)
-    private func withTrueEntry(_ failure: LabFailure) -> LabFailure {
-        guard [.commitMismatch, .logMismatch, .incompleteLeader].contains(failure.kind), let index = failure.index
-        else { return failure }
-        var failure: LabFailure = failure
-        for server in failure.nodes {
-            // This runs in graded runs too, so it must not ask for an index at which the solution may trap.
-            guard let probe = probes[server] else { continue }
-            let state: RaftState = probe.state()
-            guard index > state.snapshotIndex, index < state.lastIndex,
-                let old = monitor?.cluster.term(at: index, on: server), let new = probe.logTerm(index), new != old
-            else { continue }
-            failure.message = """
-                \(names[server]) overwrote its entry of term \(old) at index \(index) with one of term \(new), but \
-                kept entries that followed the old one.
-                """
-            failure.question = "Does a follower delete a conflicting entry and all that follow it?"
-        }
-        return failure
-    }
-
-    /// For the same reason, a correct snapshot seems to have the wrong term if the old entries after it have stayed.
-    @_optimize(none)
-    private func withTrueSnapshot(_ failure: LabFailure) -> LabFailure {
-        guard failure.kind == .wrongSnapshot, let index = failure.index, let server = failure.nodes.first,
-            let cluster = monitor?.cluster, let probe = probes[server], index > 0, index <= cluster.committed.count,
-            case let state = probe.state(), state.snapshotIndex == index, state.lastIndex > index,
-            let old = cluster.term(at: index, on: server), let new = probe.logTerm(index), new != old,
-            new == cluster.committed[index - 1].term
-        else { return failure }
-        var failure: LabFailure = failure.citing("3B.9")
-        failure.message = """
-            \(names[server]) installed a snapshot that ends with an entry of term \(new) at index \(index). Its own \
-            entry there was of term \(old), but it kept the entries that followed that one.
-            """
-        failure.question = "Does a follower discard its whole log unless it has the snapshot's last entry (Figure 13)?"
-        return failure
     }
 
     /// The invariants identify servers by their index in the group, and reports by their machine number.
@@ -472,32 +433,5 @@ package final class RaftRules: LifecycleObserver, StepObserver {
         var failure = failure
         failure.nodes = failure.nodes.filter(numbers.indices.contains).map { numbers[$0] }
         return failure
-    }
-}
-
-/// Reads the state of a running server.
-///
-/// The closures hide the solution's types. Generic code would look up type metadata after every step, which takes as
-/// long as the inspection itself.
-package final class RaftProbe {
-    package let raft: AnyObject
-    package let state: () -> RaftState
-    /// The term of its entry at an index; nil if it has none there.
-    let logTerm: (_ index: Int) -> Int?
-    /// A leader's `nextIndex` for each server; nil if the server is not the leader, or does not report it.
-    package let nextIndexes: () -> [Int]?
-    /// The state that the service on top of Raft reports; empty for the harness's own service.
-    let service: () -> any Equatable & Sendable
-
-    package init<Raft: RaftPeer>(
-        _ raft: Raft, on platform: SimulatedPlatform, in world: World,
-        service: @escaping () -> any Equatable & Sendable = { "" }
-    ) {
-        self.raft = raft
-        self.service = service
-        let inspect = world.visitor(of: raft, on: platform) { (raft, _: Void) in raft.inspect() }
-        state = { inspect(()) }
-        nextIndexes = { world.visit(raft, on: platform) { $0.nextIndexes() } }
-        logTerm = world.visitor(of: raft, on: platform) { $0.logTerm(at: $1) }
     }
 }

@@ -17,10 +17,7 @@ extension Rubric {
             replace.
             """,
             kinds: [.logNeverCompacted], isGeneral: true,
-            tests: [
-                "testSnapshotBasic", "testSnapshotsWhileClientsOnlyRead", "testALargeStoreHasAShortLog",
-                "testSnapshotsWhileOthersWait",
-            ]),
+            tests: ["testSnapshotBasic", "testSnapshotsWhileClientsOnlyRead", "testSnapshotsWhileOthersWait"]),
         Requirement(
             "3B.2",
             """
@@ -130,12 +127,13 @@ extension Rubric {
         Requirement(
             "3B.17",
             "Raft's saved state never takes more than 8 times `maxRaftState`, also while clients only read.",
-            kinds: [.stateTooLarge], tests: ["testSnapshotSize", "testSnapshotsWhileClientsOnlyRead"],
+            kinds: [.stateTooLarge],
+            tests: ["testSnapshotSize", "testSnapshotsWhileClientsOnlyRead", "testALargeStoreHasAShortLog"],
             alsoIn: [
                 "testSnapshotRPC", "testSnapshotRecover", "testSnapshotRecoverManyClients", "testSnapshotUnreliable",
                 "testSnapshotUnreliableRecover", "testSnapshotUnreliableRecoverConcurrentPartition",
                 "testSnapshotUnreliableRecoverConcurrentPartitionLinearizable", "testCrashDuringSnapshot",
-                "testALargeStoreHasAShortLog", "testSnapshotsWhileOthersWait",
+                "testSnapshotsWhileOthersWait",
             ], isMITs: true),
         Requirement(
             smallSnapshots,

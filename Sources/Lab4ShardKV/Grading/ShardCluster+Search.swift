@@ -95,6 +95,14 @@ extension ShardCluster {
             }
             return [master.latestNumber] + states.flatMap { [$0.configuration.number, $0.serves.count] }
         }
+        // MIT's own clerk takes a leader's word that its group lacks a shard.
+        demand.mayRefuse = { [self] leader in
+            groupNumbers.map { self[$0] }.contains { group in
+                guard let server = group.numbers.firstIndex(of: leader) else { return false }
+                func shards(of server: Int) -> Set<Int> { Set(group.look(at: server) { $0.inspect().serves } ?? []) }
+                return group.runningServers.contains { !shards(of: $0).isSubset(of: shards(of: server)) }
+            }
+        }
         return demand
     }
 

@@ -18,10 +18,10 @@ package struct Records {
         acceptances[witness, default: 0] += 1
     }
 
-    /// The commands that a witness accepted in its current view but no longer has on record.
+    /// The commands that have left a witness's record since its last check, one by one or through a marker.
     package func missing(in state: CurpState, of witness: Int) -> [CommandID] {
         let kept = Set(state.commands.map(\.id))
-        return (accepted[witness] ?? [:]).filter { $0.value.view == state.view && !kept.contains($0.key) }.map(\.key)
+        return (accepted[witness] ?? [:]).filter { $0.value.view <= state.view && !kept.contains($0.key) }.map(\.key)
     }
 
     /// Checks a witness's record.

@@ -72,8 +72,14 @@ final class KeyValueSnapshotTests: LabTestCase {
 
     /// All servers restart from snapshots between rounds of one client's operations. No write may be lost.
     func testSnapshotRecover() {
-        keyValue(KVServer.self, Clerk.self, maxRaftState: 1000, points: 3) {
-            try await $0.run(ClientLoad(crashes: true))
+        keyValue(KVServer.self, Clerk.self, maxRaftState: 1000, points: 3) { cluster in
+            try await cluster.run(ClientLoad(crashes: true))
+
+            // A service may wait until its log has eight times `maxRaftState`, and one client writes less than that.
+            guard !cluster.hasShown(.snapshot) else { return }
+            let client = cluster.makeClient()
+            for _ in 0..<8 { try await client.put("filler", String(repeating: "v", count: 1000)) }
+            try await cluster.run(ClientLoad(crashes: true), isSizeChecked: false)
         }
     }
 

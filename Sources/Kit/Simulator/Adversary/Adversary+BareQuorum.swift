@@ -54,6 +54,9 @@ extension Adversary {
         let milestones = demand.milestones()
         if try await world.wait(within: Self.patience.quiet, until: isExcused) { return }
         guard !isExcused(), demand.milestones() == milestones else { return }
+        if hasStrandedLeader, groups.flatMap(\.leaders).filter(cutOff.contains).contains(where: demand.mayRefuse) {
+            return
+        }
         let problem = """
             \(names(connected)) were connected and formed a quorum\(groups.count > 1 ? " of each group" : ""), with \
             \(names(cutOff)) cut off\(strands ? " from them, but still within the clients' reach" : ""). \

@@ -12,6 +12,8 @@ package struct ProgressRequirement {
     package var milestones: () -> [Int] = { [] }
     /// The machines that wait for the progress. If there are any, the report shows their events and not the servers'.
     package var waiting: () -> [Int] = { [] }
+    /// Whether a leader that is cut off may refuse the work in good faith, so that its callers stay with it.
+    package var mayRefuse: (_ leader: Int) -> Bool = { _ in false }
 
     /// - Parameters:
     ///   - kind: the failure if there is no progress.

@@ -130,7 +130,7 @@ extension CurpRules: StepObserver, LifecycleObserver {
     func serverDidStep(_ server: Int) { look(at: server) }
     func serverWillLosePower(_ server: Int) { powerless.insert(server) }
     func serverDidStart(_ server: Int, isRestart: Bool) {
-        // In its last, unobserved step, the server may have executed a command and removed it from its saved record.
+        // In its last, unobserved step, the server may have executed commands and a marker, and saved a smaller record.
         if powerless.remove(server) != nil, let state = probe.state(server) {
             commands.assumeExecuted(records.missing(in: state, of: server))
         }

@@ -14,19 +14,27 @@ final class Adapter: EffectHandler, @unchecked Sendable {
     private let size: Int
     private let apply: Apply
     /// What the service has not taken yet.
-    private var unapplied: ArraySlice<ApplyMessage> = []
+    private var unapplied: ArraySlice<(message: ApplyMessage, id: JSON?)> = []
     private var isApplying: Bool = false
     private var isSubmitting: Bool = false
-    private var acceptedIndex: Int?
+    private var accepted: (index: Int, term: Int?)?
     /// The background saves that have not ended, oldest first. One that a later save has overtaken has no contents.
     private var pendingSaves: [(id: JSON, contents: Storage?)] = []
+
+    /// The latest save of a program that saves bytes.
+    private var savedBytes: [UInt8]
 
     private var platform: SimulatedPlatform { server.platform }
 
     init(on node: Node, peers: [Peer], me: Int, apply: @escaping Apply) {
         let saved: JSON? = node.disk.raftState.isEmpty ? nil : JSON(wire: node.disk.raftState)
         server = ProgramServer(on: node, peers: peers)
-        log = ReportedLog(restoring: saved, snapshot: server.platform.storage.snapshot)
+        let snapshot: Block = server.platform.storage.snapshot
+        // A program that saves bytes restores its log itself, and reports it anew.
+        let bytes: [JSON.Field] =
+            saved?.bytes.map { [("bytes", .bytes($0)), ("snapshotBytes", .bytes(snapshot.bytes { _ in }))] } ?? []
+        log = ReportedLog(restoring: saved, snapshot: bytes.isEmpty ? snapshot : Block(bytes: []))
+        savedBytes = saved?.bytes ?? []
         size = peers.count
         self.apply = apply
         server.handler = self
@@ -34,14 +42,14 @@ final class Adapter: EffectHandler, @unchecked Sendable {
             ("version", .integer(1)), ("id", .integer(me)), ("servers", .integer(size)),
             ("state", saved?["state"] ?? .null), ("wantsVariables", .flag(server.wantsVariables)),
         ]
-        server.step("start", fields + log.fieldsOfStart)
+        server.step("start", fields + log.fieldsOfStart + bytes)
     }
 
     func submit(_ command: [UInt8]) -> Submission {
-        (isSubmitting, acceptedIndex) = (true, nil)
+        (isSubmitting, accepted) = (true, nil)
         server.step("command", [("command", .bytes(command))])
         isSubmitting = false
-        return Submission(index: acceptedIndex ?? 0, term: state.term, isLeader: acceptedIndex != nil)
+        return Submission(index: accepted?.index ?? 0, term: accepted?.term ?? state.term, isLeader: accepted != nil)
     }
 
     func perform(_ effect: Effect) throws(ProgramFault) {
@@ -50,10 +58,11 @@ final class Adapter: EffectHandler, @unchecked Sendable {
         case "save": try save(effect)
         case "apply": try queueForService(effect)
         case "accept":
-            guard isSubmitting, acceptedIndex == nil else {
+            guard isSubmitting, accepted == nil else {
                 throw effect.fault("accepts a command twice, or outside the event command")
             }
-            acceptedIndex = try effect.integer("index", in: ReportedLog.indexes)
+            let term: Int? = effect.has("term") ? try effect.integer("term") : nil
+            accepted = (try effect.integer("index", in: ReportedLog.indexes), term)
         default: try log.perform(effect)
         }
     }
@@ -73,7 +82,9 @@ final class Adapter: EffectHandler, @unchecked Sendable {
     // MARK: - The disk
 
     private func save(_ effect: Effect) throws(ProgramFault) {
-        let contents: Storage = log.storage(with: try effect.get("state", as: "a value") { $0 })
+        let contents: Storage =
+            effect.has("bytes")
+            ? try storage(ofBytesIn: effect) : log.storage(with: try effect.get("state", as: "a value") { $0 })
         guard effect.has("id") else {
             for index in pendingSaves.indices { pendingSaves[index].contents = nil }
             return platform.store(contents)
@@ -82,6 +93,25 @@ final class Adapter: EffectHandler, @unchecked Sendable {
         let delay: Duration = .microseconds(1000 + platform.nextRandom() % 4001)
         // Whichever timer expires ends the oldest save, so that saves keep their order.
         server.enqueue(at: platform.machine.localTime + delay) { [weak self] in self?.finishOldestSave() }
+    }
+
+    private func storage(ofBytesIn effect: Effect) throws(ProgramFault) -> Storage {
+        var bytes: [UInt8] = try effect.bytes("bytes")
+        if effect.has("keeps") {
+            let (place, kept): (Int, ArraySlice<UInt8>) = try effect.get("keeps", as: "a place and a range of the last save") {
+                guard let numbers = $0.list?.compactMap(\.integer), numbers.count == 3, (0...bytes.count).contains(numbers[0]),
+                    0 <= numbers[1], numbers[1] <= numbers[2], numbers[2] <= savedBytes.count
+                else { return nil }
+                return (numbers[0], savedBytes[numbers[1]..<numbers[2]])
+            }
+            bytes.insert(contentsOf: kept, at: place)
+        }
+        savedBytes = bytes
+        let state: JSON = .bytes(bytes)
+        let latest: Storage = pendingSaves.last?.contents ?? platform.storage
+        return Storage(
+            raftState: Block { state.wire },
+            snapshot: effect.has("snapshotBytes") ? Block(bytes: try effect.bytes("snapshotBytes")) : latest.snapshot)
     }
 
     private func finishOldestSave() {
@@ -99,17 +129,30 @@ final class Adapter: EffectHandler, @unchecked Sendable {
         }
         let index: Int = try effect.integer("index", in: ReportedLog.indexes)
         let term: Int = try effect.integer("term")
-        unapplied.append(
+        let message: ApplyMessage =
             effect.has("command")
-                ? .command(index: index, term: term, bytes: try effect.bytes("command"))
-                : .snapshot(index: index, term: term, bytes: try effect.bytes("snapshot")))
+            ? .command(index: index, term: term, bytes: try effect.bytes("command"))
+            : .snapshot(index: index, term: term, bytes: try effect.bytes("snapshot"))
+        var id: JSON? = effect.has("id") ? try effect.get("id", as: "a value") { $0 } : nil
+        if !platform.world.serviceTakesSnapshots, let id = id.take() { acknowledge(id) }
+        unapplied.append((message, id))
         guard !isApplying else { return }
         isApplying = true
         server.enqueue { [self] in platform.machine.runErrand { await self.feedService() } }
     }
 
+    private func acknowledge(_ id: JSON) {
+        server.enqueue { [weak self] in
+            guard let self else { return }
+            server.step("applied", [("id", id), ("snapshots", .flag(platform.world.serviceTakesSnapshots))])
+        }
+    }
+
     private func feedService() async {
-        while platform.machine.isRunning, let message = unapplied.popFirst() { await apply(message) }
+        while platform.machine.isRunning, let (message, id) = unapplied.popFirst() {
+            await apply(message)
+            if let id { acknowledge(id) }
+        }
         (unapplied, isApplying) = ([], false)
     }
 }

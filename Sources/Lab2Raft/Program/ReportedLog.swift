@@ -43,9 +43,11 @@ struct ReportedLog {
         return Storage(raftState: Block { saved.wire }, snapshot: snapshot)
     }
 
-    /// Carries out `append`, `truncate` or `compact`.
+    /// Carries out `append`, `truncate`, `compact` or `snapshotAt`.
     mutating func perform(_ effect: Effect) throws(ProgramFault) {
-        let index: Int = try effect.integer("index", in: Self.indexes.dropFirst())
+        // A program that saves its snapshots itself only describes them, and the invariants judge one that goes back.
+        let isDescription: Bool = effect.name == "snapshotAt"
+        let index: Int = try effect.integer("index", in: Self.indexes.dropFirst(isDescription ? 0 : 1))
         switch effect.name {
         case "append":
             guard index == lastIndex + 1 else {
@@ -66,14 +68,14 @@ struct ReportedLog {
             }
             entries.removeLast(max(0, lastIndex - index + 1))
         default:
-            guard index >= snapshotIndex else {
+            guard index >= snapshotIndex || isDescription else {
                 throw effect.fault(
                     "replaces a snapshot up to index \(snapshotIndex) with an older one",
                     remedy: "Ignore a snapshot that is older than the server's own.")
             }
             snapshotTerm = try effect.integer("term")
-            snapshot = Block(bytes: try effect.bytes("data"))
-            entries.removeFirst(min(entries.count, index - snapshotIndex))
+            if !isDescription { snapshot = Block(bytes: try effect.bytes("data")) }
+            entries.removeFirst(index < snapshotIndex ? entries.count : min(entries.count, index - snapshotIndex))
             snapshotIndex = index
         }
     }

@@ -96,7 +96,7 @@ struct KitSearch {
         path.split(separator: "/").starts(with: folder.split(separator: "/"))
     }
 
-    private static var cache: String {
+    static var cache: String {
         let environment = ProcessInfo.processInfo.environment
         if let chosen = environment["XDG_CACHE_HOME"], chosen.hasPrefix("/") { return chosen }
         // Root runs submissions as an unprivileged user, who cannot enter root's home.

@@ -2,13 +2,14 @@ import CommandCore
 import Foundation
 import KitSupport
 
-/// Passes `--program` or `LAB_PROGRAM` on to the commands that can test a program, and keeps it from the others.
+/// Passes `--program`, `--go` or `LAB_PROGRAM` on to the commands that can test a program, and keeps it from others.
 enum ProgramChoice {
     /// These would otherwise work on the code in Labs, which the user may mistake for the program.
     private static let refusing: [String] = ["checkoff", "grade", "pack", "play", "serve", "vet", "watch"]
 
+    /// - Parameter kit: finds the kit, which has what `--go` builds with.
     /// - Returns: whether the command is to test a program.
-    static func take(from arguments: inout Arguments, for command: Command) throws -> Bool {
+    static func take(from arguments: inout Arguments, for command: Command, kit: () throws -> String) throws -> Bool {
         let variable: String = TestedProgram.variable
         guard command.options.contains(where: { $0.name == "--program" }) else {
             if refusing.contains(command.name), !value(of: variable).isEmpty {
@@ -19,16 +20,24 @@ enum ProgramChoice {
             unsetenv(variable)
             return false
         }
+        let go: GoSolution? = try goSolution(in: &arguments)
         if let option = try arguments.option("--program") {
+            guard go == nil else {
+                throw CommandError("--go and --program both name a solution. Leave out one of them.", status: 2)
+            }
             guard option.contains(where: { !$0.isWhitespace }) else {
                 throw CommandError("--program needs a command, such as 'python3 raft.py'.", status: 2)
             }
             setenv(variable, option, 1)
         }
-        guard !value(of: variable).isEmpty else { return false }
+        guard go != nil || !value(of: variable).isEmpty else { return false }
         guard value(of: "LAB_SOLUTION").isEmpty, !arguments.words.contains("--graders") else {
             throw CommandError(
                 "a program is a solution of its own, so unset LAB_SOLUTION and leave out --graders.", status: 2)
+        }
+        if let go {
+            setenv(variable, "exec " + (try GoBuild.program(of: go, kit: try kit())).shellQuoted, 1)
+            for (name, value) in go.environment { setenv(name, value, 1) }
         }
         let words: [String] = arguments.words
         arguments = Arguments(
@@ -36,12 +45,19 @@ enum ProgramChoice {
         return true
     }
 
+    private static func goSolution(in arguments: inout Arguments) throws -> GoSolution? {
+        let view: String? = try arguments.option("--inspect")
+        if let folder = try arguments.option("--go") { return GoSolution(folder: folder, view: view) }
+        guard view == nil else { throw CommandError("--inspect needs --go, with the solution's folder.", status: 2) }
+        return nil
+    }
+
     /// Warns a user who may have forgotten `--program` that an installed kit is about to be compiled.
     static func remind(of command: Command, with arguments: Arguments) {
         guard command.options.contains(where: { $0.name == "--program" }), command.name != "test",
             value(of: "LAB_SOLUTION").isEmpty, !arguments.words.contains("--graders")
         else { return }
-        note("no --program was given, so this command needs Swift, and its first build takes minutes.")
+        note("neither --program nor --go was given, so this command needs Swift, and its first build takes minutes.")
     }
 
     /// Tells the tool where an installation has the tests, and how the user starts `labs`.

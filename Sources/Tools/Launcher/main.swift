@@ -12,7 +12,9 @@ exit {
     case .listLabs(let kit): print(TestCatalogue(kit: try KitSearch(option: kit).kit()).names.joined(separator: "\n"))
     case .run(let command, var arguments, let option):
         try command.checkPlatform()
-        let hasProgram: Bool = try ProgramChoice.take(from: &arguments, for: command)
+        let hasProgram: Bool = try ProgramChoice.take(from: &arguments, for: command) {
+            try KitSearch(option: option).kit()
+        }
         let isGrading: Bool = ["grade", "checkoff"].contains(command.name)
         let search = KitSearch(option: option, submissions: isGrading ? submissions(arguments) : [])
         let kit: String = try search.kit()

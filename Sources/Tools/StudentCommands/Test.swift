@@ -12,7 +12,8 @@ func test(_ arguments: inout Arguments) throws -> Int32 {
     }
     guard TestedProgram.command != nil else {
         throw CommandError(
-            "labs test needs a program, as in --program 'python3 raft.py'. For code in Swift, run swift test.",
+            "labs test needs a program, as in --program 'python3 raft.py', or a solution of MIT's lab, as in "
+                + "--go 6.5840/src/raft. For code in Swift, run swift test.",
             status: 2)
     }
     let note: ProgressNote = ProgressNote()

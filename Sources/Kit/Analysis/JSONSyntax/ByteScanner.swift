@@ -155,15 +155,14 @@ package struct ByteScanner<Syntax: Dialect> {
     /// Reads up to the closing quote if only printable ASCII without escapes precedes it, as in nearly every string.
     @inlinable
     mutating func plainString() -> String? {
-        let range: Range<Int> = position..<end
-        let text: String? = bytes.withUnsafeBufferPointer { buffer in
-            let rest = UnsafeBufferPointer(rebasing: buffer[range])
-            let stop: Int? = rest.firstIndex { !(0x20..<0x80).contains($0) || $0 == .ascii("\"") || $0 == .ascii("\\") }
-            guard let stop, rest[stop] == .ascii("\"") else { return nil }
-            return String(decoding: UnsafeBufferPointer(rebasing: rest[..<stop]), as: UTF8.self)
+        // A closure here would be linked in its unoptimised form.
+        var stop: Int = position
+        while stop < end, case let byte = bytes[stop], byte >= 0x20, byte < 0x80, byte != 0x22, byte != 0x5c {
+            stop += 1
         }
-        position += text?.utf8.count ?? 0
-        return text
+        guard stop < end, bytes[stop] == 0x22 else { return nil }
+        defer { position = stop }
+        return String(decoding: bytes[position..<stop], as: UTF8.self)
     }
 
     @inlinable

@@ -43,6 +43,9 @@ public final class World: @unchecked Sendable {
     /// The crash points that `atEveryCrashPoint` has collected so far; nil unless the scenario has called it.
     package internal(set) var crashPoints: [CrashPoint]?
 
+    /// Whether the harness's service above Raft takes snapshots.
+    package var serviceTakesSnapshots: Bool = false
+
     /// Nil unless the test allows files.
     package var files: (any FileSimulation)?
     /// Called at each change and sync of a file, while `atEveryCrashPoint` runs. It may crash the machine.

@@ -17,13 +17,17 @@ package struct CommandSetup: Sendable {
     package var options: [String] = []
     /// The value of `--graders`, which only `labs` accepts.
     package let graders: String?
-    /// The command of the program under test, and how the user starts `labs` for it if not with `swift run`.
-    fileprivate let testedProgram, launcher: String?
+    /// The options that name the program under test; nil if there is none.
+    fileprivate let testedProgram: [String]?
+    /// How the user starts `labs` for a program, if not with `swift run`.
+    fileprivate let launcher: String?
 
     package init(_ environment: [String: String] = [:], layout: BuildLayout? = nil, graders: String? = nil) {
         self.layout = layout
         self.graders = graders ?? environment[Self.gradersVariable]
-        testedProgram = environment[TestedProgram.variable].flatMap { $0.isEmpty ? nil : $0 }
+        testedProgram = environment[TestedProgram.variable].flatMap {
+            $0.isEmpty ? nil : GoSolution(environment)?.options ?? ["--program", $0]
+        }
         launcher = environment[TestedProgram.launcherVariable]
         apply(environment)
     }
@@ -75,14 +79,16 @@ package struct SuggestedCommand {
     package var line: String { line(testing: setup.testedProgram) }
 
     /// The line for a file. Files are passed around, so they never name a program to run.
-    package var storedLine: String { line(testing: setup.testedProgram.map { _ in "PROGRAM" }) }
+    package var storedLine: String {
+        line(testing: setup.testedProgram.map { $0[0] == "--go" ? ["--go", "FOLDER"] : ["--program", "PROGRAM"] })
+    }
 
-    private func line(testing tested: String?) -> String {
+    private func line(testing tested: [String]?) -> String {
         let kept: [String] = CommandSetup.names.compactMap { name in
             (name == "LAB_ONLY" ? builtLabs : setup.variables[name]).map { "\(name)=\($0.shellQuoted)" }
         }
         var start: [String] = [program] + setup.options + (setup.layout?.shellOptions ?? [])
-        var words: [String] = arguments + (tested.map { ["--program", $0] } ?? [])
+        var words: [String] = arguments + (tested ?? [])
         if tested != nil, let launcher = setup.launcher { (start, words[0]) = ([], launcher) }
         return [kept, variables, start, words.map(\.shellQuoted)].joined().joined(separator: " ")
     }

@@ -2,6 +2,7 @@ import RunRecord
 import XCTest
 import Experiments
 import Foundation
+import KitSupport
 
 /// Takes a test's scenario through the four stages, each of which has a folder: run, judge, explain and render.
 struct GradedTest {
@@ -81,11 +82,15 @@ struct GradedTest {
 
     /// Nil if the profile or the course leaves the test out.
     private var points: Int? {
-        TestName.isOwn(name) ? 0 : environment.course.points(of: TestName(name), usually: pointsInProfile)
+        if isLeftOutForGo { return nil }
+        return TestName.isOwn(name) ? 0 : environment.course.points(of: TestName(name), usually: pointsInProfile)
     }
 
+    private var isLeftOutForGo: Bool { TestedProgram.go != nil && GoSolution.leavesOut(test: name) }
+
     private var excluder: String {
-        pointsInProfile == nil ? "the profile \(environment.profile.rawValue)" : "the course"
+        if isLeftOutForGo { return "the tests for MIT's Go" }
+        return pointsInProfile == nil ? "the profile \(environment.profile.rawValue)" : "the course"
     }
 
     /// Whether to run a test that is left out. It runs only if it was picked by name.

@@ -5,10 +5,12 @@ package struct Effect {
 
     /// The fields of each effect, as Sources/Docs/protocol.md lists them. Ignoring another would hide a misspelling.
     private static let fields: [String: [String]] = [
-        "send": ["to", "message", "inReplyTo"], "timer": ["name", "after"], "append": ["index", "entries"],
-        "truncate": ["index"], "compact": ["index", "term", "data"], "save": ["state", "id"], "accept": ["index"],
-        "apply": ["index", "term", "command", "snapshot"], "log": ["text"],
-        "done": ["handle", "role", "term", "votedFor", "commitIndex", "variables"],
+        "send": ["to", "message", "inReplyTo", "call"], "timer": ["name", "after"], "append": ["index", "entries"],
+        "truncate": ["index"], "compact": ["index", "term", "data"], "snapshotAt": ["index", "term"],
+        "save": ["state", "id", "bytes", "keeps", "snapshotBytes"], "accept": ["index", "term"],
+        "apply": ["index", "term", "command", "snapshot", "id"], "log": ["text", "isAside"],
+        "abort": ["kind", "text", "advice", "lines"],
+        "done": ["handle", "role", "term", "votedFor", "commitIndex", "variables", "continues"],
     ]
 
     private static let adviceOnPrints: String =
@@ -41,6 +43,9 @@ package struct Effect {
 
     /// Whether an optional field has a value.
     package func has(_ field: String) -> Bool { value[field]?.isNull == false }
+
+    /// Whether an optional field is `true`.
+    func isSet(_ field: String) -> Bool { if case .flag(true) = value[field] { true } else { false } }
 
     /// - Parameter kind: what `read` accepts, such as "an integer".
     package func get<Value>(_ field: String, as kind: @autoclosure () -> String, _ read: (JSON) -> Value?)

@@ -11,6 +11,8 @@ final class Mailbox {
         let method: any LabRPC.Method.Type
         let fields: [JSON.Field]
         let request: Int?
+        /// Set if the program wants to know how the call ends.
+        let call: Int?
     }
 
     /// How long a request waits for its reply.
@@ -18,8 +20,8 @@ final class Mailbox {
     /// Each type needs a stand-in, and those are nested.
     private static let mostTypes: Int = 64
 
-    /// Receives the fields of the event for a reply.
-    var didReceiveReply: ([JSON.Field]) -> Void = { _ in }
+    /// Receives the event for a reply, or for a call that has failed.
+    var callDidEnd: (_ event: String, [JSON.Field]) -> Void = { _, _ in }
 
     private let platform: SimulatedPlatform
     /// The machine numbers, by server ID.
@@ -56,13 +58,16 @@ final class Mailbox {
     /// Keeps the message of a `send` until the step ends.
     func add(_ effect: Effect) throws(ProgramFault) {
         let receiver: Int = try effect.integer("to", in: peers.indices)
+        let request: Int? = effect.has("inReplyTo") ? try effect.integer("inReplyTo") : nil
         let (type, fields): (String, [JSON.Field]) = try effect.get("message", as: "an object with a string \"type\"") {
-            message in message["type"]?.text.flatMap { $0.isEmpty ? nil : ($0, message.fields ?? []) }
+            message in
+            // The reply to a call needs no type, because the caller knows what it has asked.
+            let type: String? = message["type"].map(\.text) ?? request.map { _ in "reply" }
+            return type.flatMap { type in type.isEmpty ? nil : message.fields.map { (type, $0) } }
         }
         guard IsolatedMethods.types.count < Self.mostTypes || IsolatedMethods.types.contains(type) else {
             throw effect.fault("has a type of message beyond the limit of \(Self.mostTypes)")
         }
-        let request: Int? = effect.has("inReplyTo") ? try effect.integer("inReplyTo") : nil
         if let request {
             guard (1..<ids.upperBound).contains(request) else {
                 throw effect.fault("answers an id that this server has not received since it started")
@@ -72,7 +77,8 @@ final class Mailbox {
             }
         }
         let method: any LabRPC.Method.Type = IsolatedMethods.method(type, named: type)
-        outgoing.append(Outgoing(receiver: receiver, method: method, fields: fields, request: request))
+        let call: Int? = effect.has("call") ? try effect.integer("call") : nil
+        outgoing.append(Outgoing(receiver: receiver, method: method, fields: fields, request: request, call: call))
     }
 
     /// Sends the messages. The sort is stable, so the order in which the program visits its peers does not matter.
@@ -83,7 +89,7 @@ final class Mailbox {
         for message in messages where platform.machine.isRunning {
             if let id = message.request, let request = unanswered.removeValue(forKey: id)?.request {
                 request.reply(JSON.object(message.fields).wire)
-            } else {
+            } else if message.fields.contains(where: { $0.name == "type" }) {
                 call(message)
             }
         }
@@ -91,11 +97,16 @@ final class Mailbox {
 
     private func call(_ message: Outgoing) {
         let receiver: Int = message.receiver
+        let call: [JSON.Field] = message.call.map { [("call", .integer($0))] } ?? []
         _ = platform.world.network.callFromElsewhere(
             platform.machine, to: peers[receiver], method: message.method,
             arguments: JSON.object(message.fields.filter { $0.name != "type" }).wire, timeout: nil
         ) { [weak self] reply in
-            if let reply { self?.didReceiveReply([("from", .integer(receiver)), ("message", JSON(wire: reply))]) }
+            if let reply {
+                self?.callDidEnd("message", [("from", .integer(receiver)), ("message", JSON(wire: reply))] + call)
+            } else if !call.isEmpty {
+                self?.callDidEnd("failed", call)
+            }
         }
     }
 

@@ -44,7 +44,7 @@ package struct ProgramFault: Error {
             })
     }
 
-    private static func clipped(_ text: String, to length: Int) -> String {
+    static func clipped(_ text: String, to length: Int) -> String {
         let start: String = String(text.unicodeScalars.prefix(length))
         return start.utf8.count < text.utf8.count ? start + "…" : start
     }

@@ -6,7 +6,7 @@ import Simulation
 
 /// The part of the protocol that a lab defines.
 package protocol EffectHandler: AnyObject {
-    /// Carries out an effect other than `send`, `timer` and `log`.
+    /// Carries out an effect other than `send`, `timer`, `log` and `abort`.
     func perform(_ effect: Effect) throws(ProgramFault)
 }
 
@@ -27,6 +27,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
     private var jobs: [Int: () -> Void] = [:]
     private var jobCount: Int = 0
     private var isInJob: Bool = false
+    private var isResuming: Bool = false
     /// The service's task, while it sleeps.
     private var sleeper: UnsafeContinuation<Void, any Error>?
 
@@ -73,13 +74,15 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
                 switch effect.name {
                 case "send": try mailbox.add(effect)
                 case "timer": try setTimer(effect)
-                case "log": platform.log(try effect.text("text"))
+                case "log": try log(effect)
+                case "abort": return world.fail(try LabFailure(abort: effect, of: machine))
                 default: try handler?.perform(effect)
                 }
             }
             if let done = effects.last, wantsVariables {
                 variables = done.has("variables") ? try done.get("variables", as: "an object") { $0.fields } : []
             }
+            if effects.last?.isSet("continues") == true { resumeSoon() }
             Program.hasAnyAnswered = true
         } catch {
             let failure: LabFailure = program.stop(after: error).failure(of: machine, handling: event)
@@ -90,10 +93,28 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
         if isInJob { mailbox.flush() } else if mailbox.hasOutgoing { enqueue(mailbox.flush) }
     }
 
+    private func log(_ effect: Effect) throws(ProgramFault) {
+        let text: String = try effect.text("text")
+        guard effect.isSet("isAside") else { return platform.log(text) }
+        // It stays out of the digest, so a program can write it in recorded runs alone.
+        if wantsVariables, machine.isRunning {
+            world.simulator.trace.notifyListener(.note, subject: machine.number, text: text)
+        }
+    }
+
+    private func resumeSoon() {
+        guard !isResuming else { return }
+        isResuming = true
+        enqueue { [unowned self] in
+            isResuming = false
+            step("continue", [])
+        }
+    }
+
     /// Keeps the output for a comparison with a second run, without what may differ between equal runs.
     private func keep(_ effects: [Effect], answering event: String) {
         guard world.keepsProgramOutput else { return }
-        let others: [JSON] = effects.filter { $0.name != "send" }.map {
+        let others: [JSON] = effects.filter { $0.name != "send" && !$0.isSet("isAside") }.map {
             .object($0.value.fields?.filter { $0.name != "variables" } ?? [])
         }
         let messages: [JSON] = effects.filter { $0.name == "send" }.map(\.value)
@@ -164,7 +185,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
     }
 
     package func startIncarnation() {
-        mailbox.didReceiveReply = { [weak self] fields in self?.enqueue { self?.step("message", fields) } }
+        mailbox.callDidEnd = { [weak self] event, fields in self?.enqueue { self?.step(event, fields) } }
     }
 
     // MARK: - The end

@@ -184,6 +184,7 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
     package var snapshotInterval: Int? {
         didSet {
             applied.hasSnapshots = snapshotInterval != nil
+            world.serviceTakesSnapshots = applied.hasSnapshots
             if oldValue == nil, snapshotInterval != nil { checkSnapshots() }
         }
     }

@@ -5,13 +5,14 @@ extension Command {
 
     private static let test: Command = Command(
         name: "test", tool: .student, summary: "Test a Raft that is written in any language",
-        forms: ["LAB --program COMMAND", "TEST --program COMMAND"],
+        forms: ["LAB --program COMMAND", "TEST --program COMMAND", "LAB --go DIR"],
         details: """
-            Runs the tests of Lab2 or MIT3, of one part, or one test, against a program that sh starts. LAB can \
-            also be a regular expression. An installed labs needs no Swift for this. See Sources/Docs/programs.md.
+            Runs the tests of Lab2 or MIT3, of one part, or one test, against a program that sh starts, or against \
+            a solution of MIT's Raft lab in Go. LAB can also be a regular expression. An installed labs needs no Swift \
+            for this. See Sources/Docs/programs.md and Sources/Docs/go.md.
             """,
-        options: [.program],
-        statuses: "0 all tests passed, 1 some did not, 2 wrong usage, 3 the tests do not build.")
+        options: [.program, .go, .inspect],
+        statuses: "0 all tests passed, 1 some did not, 2 wrong usage, 3 the tests or the Go code do not build.")
 
     private static let replay: Command = Command(
         name: "replay", tool: .student, summary: "Show one run of a test, as text or as a timeline",
@@ -38,7 +39,7 @@ extension Command {
             Option("--trace OUT", "Write the record of the run."),
             Option("--shiviz OUT", "Write a log for ShiViz."),
             Option("--perfetto OUT", "Write a trace for Perfetto."),
-            .program,
+            .program, .go, .inspect,
             .graders,
         ],
         statuses: "0 the run passed, 1 it failed, 2 wrong usage, 3 the code does not build.")
@@ -52,7 +53,7 @@ extension Command {
             """,
         options: ofFailedRun + [
             Option("--html OUT", "Write the timeline, with the share of failing continuations plotted above it."),
-            .program,
+            .program, .go, .inspect,
             .graders,
         ],
         statuses: "0 done, 1 the run passes, 2 wrong usage, 3 the code does not build.")
@@ -65,7 +66,7 @@ extension Command {
             it also leaves out servers, clients, operations, faults and waits. FILE is a run file. Replay the result \
             with labs replay, or with LAB_REPLAY=FILE swift test.
             """,
-        options: ofFailedRun + [.program, .graders],
+        options: ofFailedRun + [.program, .go, .inspect, .graders],
         statuses: "0 done, 1 the run passes, 2 wrong usage, 3 the code does not build.")
 
     private static let ofFailedRun: [Option] = [
@@ -85,7 +86,7 @@ extension Command {
             """,
         options: [
             Option("--seeds N", "Run this many seeds (default 2000)."),
-            .program,
+            .program, .go, .inspect,
             .graders,
         ],
         statuses: """
@@ -101,7 +102,9 @@ extension Command {
             For each kind of violation, it prints the report and saves a shrunk run in .labs/explore. The next call \
             tries those runs first, and continues with new seeds from the corpus in the same folder.
             """,
-        options: [Option("--minutes N", "Search and shrink for this long (default 2)."), .program, .graders],
+        options: [
+            Option("--minutes N", "Search and shrink for this long (default 2)."), .program, .go, .inspect, .graders,
+        ],
         statuses: "0 nothing was found, 1 a violation was found, 2 wrong usage, 3 the code does not build.")
 
     private static let compare: Command = Command(
@@ -119,7 +122,7 @@ extension Command {
             Option("--seed S", "Compare the two runs of this seed."),
             Option("--html OUT", "Write a page (with --seed, the default is compare.html)."),
             .json,
-            .program,
+            .program, .go, .inspect,
             .graders,
         ],
         statuses: """

@@ -61,7 +61,8 @@ struct AllowList {
             "Labs/\($0)"
         }
         + ["go", "c", "h", "sh"].map { "Sources/Lab2Raft/Libraries/**.\($0)" }
-        + ["libraries", "programs", "protocol"].map { "Sources/Docs/\($0).md" }
+        + ["**.go", "go.mod"].map { "Sources/Lab2Raft/GoBridge/\($0)" }
+        + ["go", "libraries", "programs", "protocol"].map { "Sources/Docs/\($0).md" }
 
     /// - Parameters:
     ///   - manifest: the text of Package.swift, which names every module.

@@ -34,7 +34,8 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
         setup.graders == nil
         ? SuggestedCommand(variables: ["LAB_REPLAY=\(path.shellQuoted)"], filter: failed.test, in: setup)
         : SuggestedCommand(labs: ["replay", path], in: .ofLabs)
-    let replay: String = TestedProgram.command == nil ? "labs replay" : "labs replay with --program"
+    let replay: String =
+        TestedProgram.command == nil ? "labs replay" : "labs replay with \(TestedProgram.go?.options[0] ?? "--program")"
     print("\n  The run is saved in \(path). Give that file to \(replay), or run it with:\n\(command.line)")
     return 0
 }

@@ -1,3 +1,4 @@
+import KitSupport
 import Foundation
 import RunRecord
 
@@ -12,11 +13,15 @@ package struct Finding: Sendable {
     }
 
     init(_ failure: LabFailure, breaking requirement: Requirement?) {
+        var failure: LabFailure = failure
+        // The message of a crash quotes the solution.
+        if TestedProgram.go != nil, !failure.isMisbehaviour { failure.message = failure.message.forSolution }
+        failure.question = failure.question?.forSolution
         self.init(
             failure,
             Citation(
                 kind: failure.kind.rawValue, severity: failure.severity, requirement: requirement?.number,
-                sentence: requirement?.sentence))
+                sentence: requirement?.sentence.forSolution))
     }
 
     /// Describes a secondary finding, such as a warning.

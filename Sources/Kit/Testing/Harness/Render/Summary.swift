@@ -60,7 +60,8 @@ struct Summary {
             : focus?.report == nil ? [""] + section(ofWarnings: warnings) : []
         let owner: String? =
             TestedProgram.command == nil
-            ? otherSolution.map { $0 == "reference" ? $0 : "solution in \($0.plain)" } : "program"
+            ? otherSolution.map { $0 == "reference" ? $0 : "solution in \($0.plain)" }
+            : TestedProgram.go == nil ? "program" : "Raft in Go"
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test "
             + "(profile \(profile.rawValue))"
@@ -226,12 +227,13 @@ struct Summary {
         lines +=
             style == nil
             ? (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
-            : ((listsLosses ? totals.losses : []) + totals.scalings).map { ($0, false) }
+            : ((listsLosses && TestedProgram.go == nil ? totals.losses : []) + totals.scalings).map { ($0, false) }
                 + totals.briefCaps.map { ($0, true) }
         // A cap says more than this line, and seems to contradict it.
         if hasFailureWithoutPoints, totals.caps.isEmpty, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
             lines.append(("A test of 0 points failed. It costs no points itself, but it has found a bug.", true))
         }
+        if TestedProgram.go != nil { lines += GoSummary(entries: entries, isWhole: !isPicked).lines.map { ($0, true) } }
         lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]
         return lines.flatMap { text, isEssential in
             (text.map { style?.folded("  " + $0) ?? ["  " + $0] } ?? []).map { ($0, isEssential) }

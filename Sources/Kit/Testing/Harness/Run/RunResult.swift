@@ -78,7 +78,10 @@ extension RunResult {
     }
 
     /// The usual causes of nondeterminism in a program.
-    static let causesInPrograms: String = """
+    static let causesInPrograms: String =
+        TestedProgram.go != nil
+        ? "a range over a map whose keys are pointers or channels, addresses, files, and packages from other modules"
+        : """
         random numbers that do not come from the events' seeds, a real clock, the order of a hash map or of its keys \
         in JSON, threads, and state that servers share or that outlasts a start
         """

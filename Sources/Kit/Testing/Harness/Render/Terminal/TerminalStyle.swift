@@ -51,7 +51,7 @@ struct TerminalStyle {
 
     /// A command has a line of its own, without an indent.
     static func isCommand(_ line: String) -> Bool {
-        line.first != " " && ["swift test ", "swift run ", " --program "].contains(where: line.contains)
+        line.first != " " && ["swift test ", "swift run ", " --program ", " --go "].contains(where: line.contains)
     }
 
     /// Wraps a line of a list of events, and keeps the column of the times clear.

@@ -1,0 +1,28 @@
+/// A Raft that was written in Go for MIT's labs, as the user has named it. See Sources/Docs/go.md.
+package struct GoSolution: Sendable {
+    private static let folderVariable: String = "QUORUM_GO_FOLDER"
+    private static let viewVariable: String = "QUORUM_GO_VIEW"
+
+    package let folder: String
+    /// The file with `QuorumView`, if any.
+    package let view: String?
+
+    package init(folder: String, view: String?) {
+        self.folder = folder
+        self.view = view
+    }
+
+    package init?(_ environment: [String: String]) {
+        guard let folder = environment[Self.folderVariable], !folder.isEmpty else { return nil }
+        self.init(folder: folder, view: environment[Self.viewVariable].flatMap { $0.isEmpty ? nil : $0 })
+    }
+
+    /// Passes the choice on to the tests.
+    package var environment: [String: String] { [Self.folderVariable: folder, Self.viewVariable: view ?? ""] }
+
+    /// The options of `labs` that make this choice.
+    package var options: [String] { ["--go", folder] + (view.map { ["--inspect", $0] } ?? []) }
+
+    /// MIT never tests a single server, and hardly any solution can run as one.
+    package static func leavesOut(test: String) -> Bool { test.contains("ClusterOfOne") }
+}

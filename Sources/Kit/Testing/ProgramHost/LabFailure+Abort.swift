@@ -1,0 +1,18 @@
+import Harness
+import KitSupport
+import RunRecord
+
+extension LabFailure {
+    /// The failure that a program reports of one of its servers, while the program itself goes on.
+    init(abort effect: Effect, of machine: Machine) throws(ProgramFault) {
+        let kind: Kind = try effect.get("kind", as: "crashed, blocked or misuse") { value in
+            [Kind.crashed, .blocked, .misuse].first { $0.rawValue == value.text }
+        }
+        let lines: [JSON] = effect.has("lines") ? try effect.get("lines", as: "a list") { $0.list } : []
+        func shown(_ text: String) -> String { ProgramFault.clipped(text, to: 600).escaped }
+        self.init(
+            kind, nodes: [machine.number], message: "\(machine.name) \(shown(try effect.text("text")))",
+            question: effect.has("advice") ? shown(try effect.text("advice")) : nil,
+            picture: lines.prefix(40).map { shown($0.text ?? $0.description) })
+    }
+}

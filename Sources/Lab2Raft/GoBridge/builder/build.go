@@ -1,0 +1,215 @@
+// Package builder makes a program for the tests from a solution of MIT's Raft lab. It rewrites a copy of the solution
+// onto package sim, and builds that copy together with package host.
+package builder
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"go/build"
+	"go/token"
+	"go/types"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+// Build returns the path of the program, which it builds only if the cache lacks it. It tells the user on standard error
+// which fields the program reads.
+func Build(bridge fs.FS, cache, folder, view string) (string, error) {
+	s, err := read(bridge, folder, view)
+	if err != nil {
+		return "", err
+	}
+	result := filepath.Join(cache, s.fingerprint())
+	description, err := os.ReadFile(filepath.Join(result, "description"))
+	if err != nil {
+		fmt.Fprintf(os.Stderr, "Building %s\n", shortened(s.raft().folder))
+		if description, err = s.build(cache, result); err != nil {
+			return "", err
+		}
+	}
+	os.Stderr.Write(description)
+	prune(cache, result)
+	return filepath.Join(result, "raft"), nil
+}
+
+func (s *solution) raft() *pkg { return s.packages[len(s.packages)-1] }
+
+func read(bridge fs.FS, folder, view string) (*solution, error) {
+	folder, err := findRaft(filepath.Clean(folder))
+	if err != nil {
+		return nil, err
+	}
+	if folder, err = filepath.Abs(folder); err != nil {
+		return nil, err
+	}
+	if view != "" {
+		if info, err := os.Stat(view); err != nil || info.IsDir() {
+			return nil, fmt.Errorf("--inspect %s is not a file. Name the one that declares QuorumView", view)
+		}
+		view, _ = filepath.Abs(view)
+	}
+	root, _ := goCommand(".", "env", "GOROOT")
+	build.Default.GOROOT = strings.TrimSpace(root)
+	s := &solution{bridge: bridge, module: findModule(folder), fset: token.NewFileSet(), byFolder: map[string]*pkg{}}
+	// From Go 1.22 on, each iteration has its own loop variables. An older compiler would silently share them.
+	if s.module.version >= 22 && release() < 22 {
+		return nil, fmt.Errorf("%s asks for Go 1.%d, but the go on your PATH is 1.%d. Install a newer one from go.dev",
+			shortened(filepath.Join(s.module.root, "go.mod")), s.module.version, release())
+	}
+	_, err = s.load(folder, view)
+	return s, err
+}
+
+// release returns the minor version of the Go that has built this program, and that builds the solution.
+func release() int { return len(build.Default.ReleaseTags) }
+
+// fingerprint covers all that the program depends on. This executable stands for the bridge and for Go.
+func (s *solution) fingerprint() string {
+	hash := sha256.New()
+	executable, _ := os.Executable()
+	own, _ := os.ReadFile(executable)
+	hash.Write(own)
+	fmt.Fprint(hash, s.module.text)
+	for _, p := range s.packages {
+		for _, f := range p.files {
+			fmt.Fprintf(hash, "\x00%s\x00%s", f.name, f.text)
+		}
+	}
+	return fmt.Sprintf("raft-%x", hash.Sum(nil)[:12])
+}
+
+// prune removes the programs that have not been used for a day.
+func prune(cache, used string) {
+	_ = os.Chtimes(used, time.Now(), time.Now())
+	entries, _ := os.ReadDir(cache)
+	for _, entry := range entries {
+		if info, err := entry.Info(); err == nil && strings.HasPrefix(entry.Name(), "raft-") &&
+			time.Since(info.ModTime()) > 24*time.Hour {
+			os.RemoveAll(filepath.Join(cache, entry.Name()))
+		}
+	}
+}
+
+// build leaves the program and its description in the folder result, which appears only once it is complete.
+func (s *solution) build(cache, result string) (description []byte, err error) {
+	partial, err := os.MkdirTemp(cache, "raft-partial-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(partial)
+	workspace := filepath.Join(partial, "source")
+	if err := s.writeSources(workspace); err != nil {
+		return nil, err
+	}
+	program := filepath.Join(partial, "raft")
+	// With -trimpath, Go's own cache serves the bridge's packages in any workspace.
+	if output, err := goCommand(workspace, "build", "-ldflags=-w", "-o", program, "./program"); err != nil {
+		return nil, compileError(strings.Split(strings.TrimSpace(output), "\n"))
+	}
+	os.RemoveAll(workspace)
+	trial := exec.Command(program, "describe")
+	trial.Dir = partial
+	description, err = trial.Output()
+	var exit *exec.ExitError
+	if errors.As(err, &exit) && len(description) > 0 {
+		return nil, errors.New(strings.TrimSpace(string(description)))
+	} else if exit != nil {
+		return nil, fmt.Errorf("the solution has crashed in a trial run:\n%.2000s", exit.Stderr)
+	} else if err != nil {
+		return nil, err
+	}
+	if err := os.WriteFile(filepath.Join(partial, "description"), description, 0o644); err != nil {
+		return nil, err
+	}
+	// Another command may have built the same program meanwhile.
+	if err := os.Rename(partial, result); err != nil && !errors.Is(err, fs.ErrExist) {
+		return nil, err
+	}
+	return description, nil
+}
+
+func (s *solution) writeSources(workspace string) error {
+	files := s.moduleFiles()
+	_ = fs.WalkDir(s.bridge, ".", func(path string, entry fs.DirEntry, _ error) error {
+		if text, err := fs.ReadFile(s.bridge, path); err == nil {
+			files[path] = string(text)
+		}
+		return nil
+	})
+	if err := write(workspace, files); err != nil {
+		return err
+	}
+	compiled, err := s.compiled(workspace)
+	if err != nil {
+		return err
+	}
+	if err := s.check(compiled); err != nil {
+		return err
+	}
+	replacement := func(path string) (replacing *types.Package) {
+		if anchors[path] != "" {
+			replacing, _ = compiled.Import("quorum/std/" + path)
+		}
+		return replacing
+	}
+	const main string = "package main\nimport (\"quorum/host\"; raft %q)\nfunc main() { host.Main(raft.Make, %q, %v) }\n"
+	files = map[string]string{"program/main.go": fmt.Sprintf(main, s.raft().path, s.raft().folder, s.module.version < 23)}
+	for _, p := range s.packages {
+		folder := strings.TrimPrefix(p.path, "quorum/")
+		var inits []string
+		for index, f := range p.files {
+			r := &rewriter{fset: s.fset, pkg: p, file: f, replacement: replacement}
+			files[fmt.Sprintf("%s/file%03d.go", folder, index)] = r.rewrite()
+			inits = append(inits, r.inits...)
+		}
+		files[folder+"/quorum_globals.go"] = registration(p, inits)
+	}
+	return write(workspace, files)
+}
+
+// moduleFiles keeps the solution's requirements only if it uses them, because MIT's own may not be downloaded.
+func (s *solution) moduleFiles() map[string]string {
+	version := s.module.version
+	if version < 21 {
+		version = 21
+	}
+	if version > release() {
+		version = release()
+	}
+	files := map[string]string{"go.mod": fmt.Sprintf("module quorum\ngo 1.%d\n", version)}
+	for _, path := range s.outside {
+		if !isStandard(path) {
+			sums, _ := os.ReadFile(filepath.Join(s.module.root, "go.sum"))
+			files["go.sum"] = string(sums)
+			files["go.mod"] += goLine.ReplaceAllString(moduleLine.ReplaceAllString(s.module.text, ""), "")
+			break
+		}
+	}
+	return files
+}
+
+func write(folder string, files map[string]string) error {
+	for name, text := range files {
+		path := filepath.Join(folder, name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+			return err
+		}
+		if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// goCommand relies on labs for an environment in which the go command downloads nothing.
+func goCommand(folder string, arguments ...string) (string, error) {
+	command := exec.Command("go", arguments...)
+	command.Dir = folder
+	output, err := command.CombinedOutput()
+	return string(output), err
+}

@@ -1,0 +1,127 @@
+package builder
+
+import (
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/importer"
+	"go/token"
+	"go/types"
+	"io"
+	"os"
+	"strings"
+)
+
+type importFunc func(path string) (*types.Package, error)
+
+func (f importFunc) Import(path string) (*types.Package, error) { return f(path) }
+
+// compiled returns an importer of the bridge's packages and of those from outside, which the go command compiles.
+func (s *solution) compiled(workspace string) (types.Importer, error) {
+	arguments := []string{"list", "-e", "-export", "-f", "{{.ImportPath}} {{.Export}}", "./std/...", "./mit/...", "./sim"}
+	output, err := goCommand(workspace, append(arguments, s.outside...)...)
+	if err != nil {
+		return nil, fmt.Errorf("go list has failed:\n%s", output)
+	}
+	exports := map[string]string{}
+	for _, line := range strings.Split(output, "\n") {
+		path, export, _ := strings.Cut(line, " ")
+		exports[path] = export
+	}
+	return importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
+		if exports[path] != "" {
+			return os.Open(exports[path])
+		} else if strings.Contains(strings.Split(path, "/")[0], ".") {
+			return nil, errors.New("run go mod download in the solution's folder first")
+		}
+		return nil, errors.New("it is neither in the solution's repository, nor in this release of Go")
+	}), nil
+}
+
+// check finds the types of all expressions, and reports the solution's mistakes as the compiler would.
+func (s *solution) check(outside types.Importer) error {
+	checked := map[string]*types.Package{}
+	for _, p := range s.packages {
+		p := p
+		var mistakes compileError
+		configuration := types.Config{
+			Error: func(err error) { mistakes = append(mistakes, shortened(err.Error())) },
+			Importer: importFunc(func(path string) (*types.Package, error) {
+				if mapped, exists := p.imports[path]; exists {
+					path = mapped
+				}
+				if own := checked[path]; own != nil {
+					return own, nil
+				}
+				return outside.Import(path)
+			}),
+		}
+		p.info = &types.Info{
+			Types: map[ast.Expr]types.TypeAndValue{}, Defs: map[*ast.Ident]types.Object{},
+			Uses: map[*ast.Ident]types.Object{},
+		}
+		var trees []*ast.File
+		for _, f := range p.files {
+			trees = append(trees, f.ast)
+		}
+		if p.types, _ = configuration.Check(p.path, s.fset, trees, p.info); mistakes != nil {
+			return mistakes
+		}
+		checked[p.path] = p.types
+	}
+	return s.checkInterface()
+}
+
+// checkInterface checks the names and types by which MIT's tester, and so the bridge, reaches a solution.
+func (s *solution) checkInterface() error {
+	raft := s.raft()
+	makeRaft, _ := raft.types.Scope().Lookup("Make").(*types.Func)
+	if makeRaft == nil {
+		return fmt.Errorf("no file of %s that this system builds declares Make. Check its build constraints", raft.folder)
+	}
+	mismatch := func(expected string) error {
+		return fmt.Errorf("%s: MIT's tester, and so these tests, need %s. Restore that from the lab's skeleton",
+			s.place(makeRaft.Pos()), expected)
+	}
+	signature := makeRaft.Type().(*types.Signature)
+	parameter := func(index int) types.Type { return signature.Params().At(index).Type() }
+	count := signature.Params().Len()
+	if signature.Variadic() {
+		count--
+	}
+	const form string = "func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)"
+	if count != 4 || signature.Results().Len() != 1 || parameter(1).String() != "int" ||
+		parameter(0).String() != "[]*"+labrpcPath+".ClientEnd" {
+		return mismatch(form)
+	}
+	channel, isChannel := parameter(3).Underlying().(*types.Chan)
+	if _, isPointer := parameter(2).(*types.Pointer); !isPointer || !isChannel {
+		return mismatch(form)
+	}
+	for _, member := range []struct {
+		owner            types.Type
+		name, kind, need string
+	}{
+		{parameter(2), "raftstate", "[]byte", "a Persister with the field raftstate []byte"},
+		{parameter(2), "snapshot", "[]byte", "a Persister with the field snapshot []byte"},
+		{channel.Elem(), "CommandValid", "bool", "an ApplyMsg with the field CommandValid bool"},
+		{channel.Elem(), "CommandIndex", "int", "an ApplyMsg with the field CommandIndex int"},
+		{signature.Results().At(0).Type(), "Start", "func(interface{}) (int, int, bool)", "the method Start"},
+		{signature.Results().At(0).Type(), "GetState", "func() (int, bool)", "the method GetState"},
+	} {
+		expected, _ := types.Eval(token.NewFileSet(), nil, token.NoPos, "*new("+member.kind+")")
+		if !s.hasMember(member.owner, member.name, expected.Type) {
+			return mismatch(member.need)
+		}
+	}
+	return nil
+}
+
+func (s *solution) hasMember(owner types.Type, name string, expected types.Type) bool {
+	for _, p := range s.packages {
+		if member, _, _ := types.LookupFieldOrMethod(owner, true, p.types, name); member != nil {
+			return types.Identical(member.Type(), expected)
+		}
+	}
+	return false
+}

@@ -1,0 +1,134 @@
+package builder
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// findRaft returns the folder of the package that declares Raft's Make: the given one, or the only one below it.
+func findRaft(folder string) (string, error) {
+	info, err := os.Stat(folder)
+	if err != nil || !info.IsDir() {
+		return "", fmt.Errorf("--go %s is not a folder. Name the one with raft.go, such as 6.5840/src/raft", folder)
+	}
+	if declaresMake(folder) {
+		return folder, nil
+	}
+	var found, usual []string
+	visited := 0
+	err = filepath.WalkDir(folder+"/", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.IsDir() {
+			return nil
+		}
+		name, relative := entry.Name(), strings.TrimPrefix(path, folder)
+		if visited++; visited > 5000 {
+			return fmt.Errorf("%s has over 5,000 folders. Name the one with raft.go, such as 6.5840/src/raft", folder)
+		} else if relative != "/" && (strings.HasPrefix(name, ".") || name == "vendor") || strings.Count(relative, "/") > 4 {
+			return filepath.SkipDir
+		}
+		if declaresMake(path) {
+			if found = append(found, path); name == "raft" || name == "raft1" {
+				usual = append(usual, path)
+			}
+		}
+		return nil
+	})
+	switch {
+	case err != nil:
+		return "", err
+	case len(found) == 1:
+		return found[0], nil
+	case len(usual) == 1:
+		return usual[0], nil
+	case len(found) == 0:
+		return "", fmt.Errorf("no package in %s declares MIT's func Make(peers, me, persister, applyCh). Name the "+
+			"folder with raft.go, such as 6.5840/src/raft", folder)
+	}
+	return "", fmt.Errorf("%s has several Rafts. Name one of them with --go:\n  %s", folder, strings.Join(found, "\n  "))
+}
+
+func declaresMake(folder string) bool {
+	entries, _ := os.ReadDir(folder)
+	for _, entry := range entries {
+		if !isSource(entry.Name()) {
+			continue
+		}
+		// A file with a syntax error still counts, so that the error is reported.
+		file, _ := parser.ParseFile(token.NewFileSet(), filepath.Join(folder, entry.Name()), nil, parser.SkipObjectResolution)
+		if file == nil {
+			continue
+		}
+		for _, declaration := range file.Decls {
+			if f, isFunction := declaration.(*ast.FuncDecl); isFunction && f.Name.Name == "Make" && f.Recv == nil &&
+				f.Type.Params.NumFields() >= 4 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func isSource(name string) bool {
+	return strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go")
+}
+
+// A module is the go.mod around a solution. Before 2021, MIT's labs had none.
+type module struct {
+	// root is the folder below which import paths are looked up.
+	root, name, text string
+	// version is the minor version of its go line.
+	version int
+}
+
+var (
+	moduleLine *regexp.Regexp = regexp.MustCompile(`(?m)^\s*module\s+"?([^"\s]+).*`)
+	goLine     *regexp.Regexp = regexp.MustCompile(`(?m)^\s*(go\s+|toolchain\s+go)1\.(\d+).*`)
+)
+
+func findModule(folder string) module {
+	for root := folder; ; root = filepath.Dir(root) {
+		if text, err := os.ReadFile(filepath.Join(root, "go.mod")); err == nil {
+			m := module{root: root, text: string(text)}
+			if match := moduleLine.FindStringSubmatch(m.text); match != nil {
+				m.name = match[1]
+			}
+			if match := goLine.FindStringSubmatch(m.text); match != nil {
+				m.version, _ = strconv.Atoi(match[2])
+			}
+			return m
+		}
+		if root == filepath.Dir(root) {
+			return module{root: filepath.Dir(folder)}
+		}
+	}
+}
+
+// resolve returns the folder of a package that belongs to the solution, or "" for any other package.
+func (m module) resolve(path, importer string) string {
+	candidates := []string{filepath.Join(filepath.Dir(importer), path), filepath.Join(m.root, path)}
+	if strings.HasPrefix(path, ".") {
+		candidates = []string{filepath.Join(importer, path)}
+	} else if rest := strings.TrimPrefix(path, m.name+"/"); rest != path {
+		candidates = []string{filepath.Join(m.root, rest)}
+	} else if isStandard(path) {
+		return ""
+	}
+	for _, folder := range candidates {
+		if files, _ := filepath.Glob(filepath.Join(escaped(folder), "*.go")); len(files) > 0 {
+			return folder
+		}
+	}
+	return ""
+}
+
+func escaped(path string) string {
+	return strings.NewReplacer(`\`, `\\`, `[`, `\[`, `*`, `\*`, `?`, `\?`).Replace(path)
+}

@@ -1,0 +1,186 @@
+package builder
+
+import (
+	"fmt"
+	"go/ast"
+	"go/build"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"strconv"
+	"strings"
+)
+
+// A solution is a student's Raft, with the packages of the same repository that it imports.
+type solution struct {
+	bridge fs.FS
+	module module
+	fset   *token.FileSet
+	// packages has each package after those that it imports, so Raft is the last.
+	packages []*pkg
+	byFolder map[string]*pkg
+	// outside has the import paths that the go command resolves.
+	outside []string
+}
+
+type pkg struct {
+	folder string
+	// path is its import path in the program.
+	path  string
+	files []*file
+	// imports maps the paths that its files use to those in the program.
+	imports map[string]string
+	types   *types.Package
+	info    *types.Info
+}
+
+type file struct {
+	name string
+	text []byte
+	ast  *ast.File
+}
+
+const labrpcPath string = "quorum/mit/labrpc"
+
+// unsupported has the packages that would wait for the real world.
+var unsupported []string = []string{"C", "net", "net/http", "net/rpc", "os/exec", "os/signal"}
+
+func isStandard(path string) bool {
+	info, err := os.Stat(filepath.Join(build.Default.GOROOT, "src", path))
+	return path == "C" || err == nil && info.IsDir()
+}
+
+// load reads a package and all that it imports. The file view belongs to that package too, unless it is "".
+func (s *solution) load(folder, view string) (*pkg, error) {
+	if p, exists := s.byFolder[folder]; exists {
+		return p, nil
+	}
+	p := &pkg{folder: folder, imports: map[string]string{}}
+	p.path = fmt.Sprintf("quorum/solution/p%d", len(s.byFolder))
+	s.byFolder[folder] = p
+	if err := s.readFiles(p, view); err != nil {
+		return nil, err
+	}
+	for _, f := range p.files {
+		for _, spec := range f.ast.Imports {
+			if err := s.loadImport(p, spec); err != nil {
+				return nil, err
+			}
+		}
+	}
+	s.packages = append(s.packages, p)
+	return p, nil
+}
+
+func (s *solution) loadImport(p *pkg, spec *ast.ImportSpec) error {
+	imported, _ := strconv.Unquote(spec.Path.Value)
+	folder := s.module.resolve(imported, p.folder)
+	switch {
+	case path.Base(imported) == "labrpc":
+		p.imports[imported] = labrpcPath
+	case path.Base(imported) == "go-deadlock":
+		p.imports[imported] = "quorum/mit/deadlock"
+	case strings.HasPrefix(imported, "quorum/"):
+	case folder != "":
+		dependency, err := s.load(folder, "")
+		if err != nil {
+			return err
+		}
+		p.imports[imported] = dependency.path
+	case contains(unsupported, imported):
+		return fmt.Errorf("%s imports %s, which cannot run on a simulated clock. Remove it, or move the code that needs "+
+			"it to a file whose name ends in _test.go", s.place(spec.Pos()), imported)
+	case !contains(s.outside, imported):
+		s.outside = append(s.outside, imported)
+	}
+	return nil
+}
+
+func (s *solution) readFiles(p *pkg, view string) error {
+	entries, err := os.ReadDir(p.folder)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, entry := range entries {
+		if matches, _ := build.Default.MatchFile(p.folder, entry.Name()); matches && isSource(entry.Name()) {
+			names = append(names, filepath.Join(p.folder, entry.Name()))
+		}
+	}
+	if view != "" && !contains(names, view) {
+		names = append(names, view)
+	}
+	isTester := filepath.Base(p.folder) == "tester1"
+	for _, name := range names {
+		if isTester && filepath.Base(name) != "persister.go" {
+			continue
+		}
+		text, err := os.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		if err := s.add(p, name, text); err != nil {
+			return err
+		}
+	}
+	if !isTester {
+		return nil
+	}
+	text, _ := fs.ReadFile(s.bridge, "mit/tester/annotations.go")
+	return s.add(p, filepath.Join(p.folder, "quorum_annotations.go"), text)
+}
+
+func (s *solution) add(p *pkg, name string, text []byte) error {
+	tree, err := parser.ParseFile(s.fset, name, text, parser.SkipObjectResolution)
+	if err != nil {
+		return syntaxErrors(err)
+	}
+	if !belongsToTester(name, tree) {
+		p.files = append(p.files, &file{name, text, tree})
+	}
+	return nil
+}
+
+// belongsToTester recognises the files of MIT's tester that lie beside a solution: config.go until 2024, and from then
+// on test.go, server.go and proxy.go.
+func belongsToTester(name string, tree *ast.File) bool {
+	usesTesting, usesTester := false, false
+	for _, spec := range tree.Imports {
+		usesTesting = usesTesting || spec.Path.Value == `"testing"`
+		usesTester = usesTester || strings.Contains(spec.Path.Value, "/tester1")
+	}
+	for _, declaration := range tree.Decls {
+		f, isFunction := declaration.(*ast.FuncDecl)
+		if isFunction && (f.Name.Name == "Make" || receiverOf(f) == "Raft") {
+			return false
+		}
+	}
+	base := filepath.Base(name)
+	return usesTesting || usesTester && (base == "server.go" || base == "proxy.go" || base == "test.go")
+}
+
+// receiverOf returns the name of a method's type, and "" for a function.
+func receiverOf(f *ast.FuncDecl) string {
+	if f.Recv == nil || len(f.Recv.List) == 0 {
+		return ""
+	}
+	return strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*")
+}
+
+// place names a line so that an editor or a terminal can open it.
+func (s *solution) place(position token.Pos) string {
+	return shortened(s.fset.Position(position).String())
+}
+
+func contains(items []string, item string) bool {
+	for _, other := range items {
+		if other == item {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,3 @@
+module quorum
+
+go 1.18

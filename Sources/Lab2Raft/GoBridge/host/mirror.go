@@ -1,0 +1,202 @@
+package host
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"quorum/node"
+	"quorum/reading"
+	"quorum/sim"
+)
+
+// A mirror is what the tests have been told of a server.
+type mirror struct {
+	// read is the state as the solution has it, and state as it was reported.
+	read, state reading.State
+	hasChanged  bool
+	// entries is indexed from 1, and keeps compacted entries, which may still be on their way to applyCh.
+	entries []entry
+	// applied has the messages of this step. Their terms are known once the log has been read.
+	applied     []appliedMessage
+	lastApplied int
+}
+
+type entry struct {
+	term    int
+	command string
+	isKnown bool
+}
+
+type appliedMessage struct {
+	node.Applied
+	isAwaited bool
+}
+
+// longestLog is the protocol's limit.
+const longestLog int = 1_000_000
+
+func (m *mirror) entry(index int) entry {
+	if index < 1 || index > len(m.entries) {
+		return entry{}
+	}
+	return m.entries[index-1]
+}
+
+// doubt ends a run in which the log does not look as it must. Going on could turn a misreading into a violation.
+func (s *server) doubt(format string, arguments ...any) {
+	s.Fail(sim.Failure{
+		Kind: sim.Misuse, Text: fmt.Sprintf(format, arguments...),
+		Advice: "Either that is a bug, or the tests misread your log, so they have not judged this run. To settle it, " +
+			"tell them where the entries are with QuorumView(), and pass its file with --inspect FILE.",
+		Lines: strings.Split(strings.ReplaceAll(reading.Template, "\t", "    "), "\n"),
+	})
+}
+
+func (s *server) submit(command string) {
+	number, term, isLeader := s.Submit(command)
+	if !isLeader || s.Failure != nil {
+		return
+	}
+	if reason := s.layout.Unknown(); reason != "" || number < 1 || number > longestLog || term < 0 {
+		s.Fail(sim.Failure{
+			Kind: sim.Misuse,
+			Text: fmt.Sprintf("returned (%d, %d, true) from Start(), but the tests cannot follow its log.", number, term),
+			Advice: "Does Start() append the command, and return its index, counting from 1? In the trial run without " +
+				"faults, " + append(strings.Split(reason, "\n"), "")[0] + ".",
+		})
+		return
+	}
+	index, isThere := s.find(number, command)
+	if !isThere {
+		// Start may leave the appending to another goroutine.
+		s.Finish("", func() { sim.Sleep(time.Millisecond) }, func() {})
+		index, isThere = s.find(number, command)
+	}
+	if !isThere {
+		s.doubt("returned index %d from Start(), but %s does not have the command there.", number, s.layout.LogName())
+	}
+	s.out.begin("accept").integer("index", index).integer("term", term).end()
+}
+
+func (s *server) find(number int, command string) (index int, isThere bool) {
+	state, log := s.layout.Read(s.Node)
+	if index = log.Index(number, state.Last); index <= state.SnapshotIndex || index > state.Last {
+		return index, false
+	}
+	found, isCommand := log.Command(index)
+	return index, isCommand && found == command
+}
+
+func (s *server) snapshot(index int, data []byte) {
+	if missing := s.layout.MissingForSnapshots(); missing != "" {
+		s.doubt("got a snapshot, but the tests cannot find %s.", missing)
+	}
+	s.waitsForService = true
+	s.Snapshot(index, data)
+}
+
+func (s *server) Apply(applied node.Applied) bool {
+	s.reported.applied = append(s.reported.applied, appliedMessage{applied, s.waitsForService})
+	return s.waitsForService
+}
+
+// report tells the tests what has changed in this step.
+func (s *server) report() {
+	m := &s.reported
+	state, log := s.layout.Read(s.Node)
+	if state.Last > longestLog || state.Commit > longestLog {
+		s.doubt("has a log up to index %d, and a commit index of %d.", state.Last, state.Commit)
+		return
+	}
+	m.hasChanged, m.read = state != m.read, state
+	// An entry in the middle changes only in a step that does something else too, such as replying.
+	if m.hasChanged || len(s.out.bytes) > 0 {
+		s.reportLog(state, log)
+	}
+	for _, message := range m.applied {
+		s.reportApplied(message, state, log)
+	}
+	m.applied = m.applied[:0]
+	// Whatever is applied or compacted counts as committed, even if the solution sets commitIndex only afterwards.
+	for _, index := range []int{m.lastApplied, state.SnapshotIndex} {
+		if state.Commit < index && index <= state.Last {
+			state.Commit = index
+		}
+	}
+	m.state = state
+}
+
+func (s *server) reportLog(state reading.State, log reading.Log) {
+	m := &s.reported
+	last := m.state.Last
+	if state.SnapshotIndex != m.state.SnapshotIndex || state.SnapshotTerm != m.state.SnapshotTerm {
+		s.out.begin("snapshotAt").integer("index", state.SnapshotIndex).integer("term", state.SnapshotTerm).end()
+		if state.SnapshotIndex < m.state.SnapshotIndex || last < state.SnapshotIndex {
+			last = state.SnapshotIndex
+		}
+	}
+	next := state.SnapshotIndex + 1
+	for next <= last && next <= state.Last && log.Term(next) == m.entry(next).term {
+		next++
+	}
+	if state.SnapshotIndex != m.state.SnapshotIndex {
+		s.checkUnmoved(state.SnapshotIndex+1, next, log)
+	}
+	if next <= last {
+		s.out.begin("truncate").integer("index", next).end()
+	}
+	if next > state.Last {
+		return
+	}
+	for len(m.entries) < state.Last {
+		m.entries = append(m.entries, entry{})
+	}
+	terms := []byte{}
+	for index := next; index <= state.Last; index++ {
+		command, _ := log.Command(index)
+		m.entries[index-1] = entry{log.Term(index), command, true}
+		terms = append(strconv.AppendInt(append(terms, `,{"term":`...), int64(log.Term(index)), 10), '}')
+	}
+	terms[0] = '['
+	s.out.begin("append").integer("index", next).json("entries", append(terms, ']')).end()
+}
+
+// checkUnmoved checks that the entries which a snapshot has left are still read at their indexes.
+func (s *server) checkUnmoved(from, end int, log reading.Log) {
+	for index := from; index < end; index++ {
+		if command, _ := log.Command(index); command != s.reported.entry(index).command {
+			s.doubt("has another command at index %d of %s since its latest snapshot.", index, s.layout.LogName())
+		}
+	}
+}
+
+func (s *server) reportApplied(message appliedMessage, state reading.State, log reading.Log) {
+	m := &s.reported
+	index := message.Index
+	if !message.IsSnapshot && s.layout.Unknown() == "" {
+		index = log.Index(index, state.Last)
+	}
+	if index < 0 || index > longestLog {
+		s.doubt("sent index %d on applyCh.", index)
+		return
+	}
+	s.out.begin("apply").integer("index", index)
+	if message.IsSnapshot {
+		s.out.integer("term", int(uint32(message.Term))).base64("snapshot", message.Snapshot)
+	} else {
+		command, _ := message.Command.(string)
+		known := m.entry(index)
+		// An index that is out of order is wrong however the log is read, and the tests say so.
+		if (!known.isKnown || known.command != command) && index == m.lastApplied+1 {
+			s.doubt("sent %.40q on applyCh for index %d, but %s has never had it there.", command, index, s.layout.LogName())
+		}
+		s.out.integer("term", known.term).base64("command", []byte(command))
+	}
+	if message.isAwaited {
+		s.out.integer("id", index)
+	}
+	s.out.end()
+	m.lastApplied = index
+}

@@ -1,0 +1,163 @@
+package host
+
+import (
+	"encoding/json"
+	"reflect"
+	"time"
+
+	"quorum/node"
+	"quorum/reading"
+	"quorum/sim"
+)
+
+// A server turns events into what a node's goroutines wait for, and what they do into effects.
+type server struct {
+	*node.Node
+	layout   *reading.Layout
+	makeRaft reflect.Value
+	size     int
+	out      effects
+	// notes are kept apart, because a recorded run must not differ in whether a step counts as idle.
+	notes effects
+	// now is the time of the current event.
+	now time.Duration
+	// wake is when the tests will send the event timer; 0 for never.
+	wake time.Duration
+	disk node.Disk
+	// reported is what the tests know of the server.
+	reported mirror
+	// waitsForService says that the service may take a snapshot after any entry.
+	waitsForService bool
+	wantsVariables  bool
+}
+
+// quantum is the least time between the steps of a server that only polls. Its timers fire in order all the same.
+const quantum time.Duration = 10 * time.Millisecond
+
+var delayChances []float64 = []float64{1.0 / 32, 1.0 / 8, 1.0 / 3}
+
+func (s *server) step(e *event) []byte {
+	s.out.bytes, s.notes.bytes = s.out.bytes[:0], s.notes.bytes[:0]
+	s.now = time.Duration(e.Time) * time.Millisecond
+	if e.Event == "start" {
+		s.start(e)
+	} else {
+		s.BeginStep(e.Seed)
+		s.handle(e)
+	}
+	if s.Failure == nil {
+		s.CheckProgress()
+	}
+	if s.Failure == nil {
+		s.report()
+	}
+	return s.finish(e)
+}
+
+func (s *server) start(e *event) {
+	machine := sim.NewServer(s.now, e.Seed)
+	machine.Advance(s.now)
+	machine.DelayChance = delayChances[e.Seed%uint64(len(delayChances))]
+	if s.wantsVariables = e.WantsVariables; s.wantsVariables {
+		machine.Note = func(text string) { s.notes.begin("log").text("text", text).json("isAside", []byte("true")).end() }
+	}
+	s.size, s.waitsForService = e.Servers, true
+	s.disk = node.Disk{State: append([]byte(nil), e.Bytes...), Snapshot: append([]byte(nil), e.SnapshotBytes...)}
+	s.reported.state.Role = "follower"
+	s.Node = node.Start(machine, s.makeRaft, e.ID, e.Servers, node.Disk{State: e.Bytes, Snapshot: e.SnapshotBytes}, s)
+	s.EndsStep = s.hasNews
+}
+
+func (s *server) handle(e *event) {
+	if e.Event == "timer" {
+		s.wake = 0
+		s.Run(s.now)
+		return
+	}
+	// Timers that were put off come first. One that is due in this very millisecond has an event of its own.
+	s.Run(s.now - time.Millisecond)
+	s.Advance(s.now)
+	switch {
+	case e.Event == "command":
+		s.submit(string(e.Command))
+	case e.Event == "snapshot":
+		s.snapshot(e.Index, e.Data)
+	case e.Event == "applied":
+		s.waitsForService = e.Snapshots
+		s.DidConsume()
+	case e.Event == "failed":
+		s.EndCall(e.Call, nil)
+	case e.Event == "message" && e.ID == 0:
+		s.EndCall(e.Call, e.Message)
+	case e.Event == "message":
+		from, id := e.From, e.ID
+		s.Handle(e.Message, func(reply []byte) {
+			s.out.begin("send").integer("to", from).integer("inReplyTo", id).json("message", reply).end()
+		})
+	}
+	s.Run(s.now - time.Millisecond)
+}
+
+// hasNews says whether the invariants must see the server before it goes on. They would take a leader that commits
+// and steps down within one step for a follower that commits.
+func (s *server) hasNews() bool {
+	state, _ := s.layout.Read(s.Node)
+	old := s.reported.read
+	return state.Term != old.Term || state.Role != old.Role || state.VotedFor != old.VotedFor ||
+		state.Role == "leader" && (state.Commit != old.Commit || state.Last != old.Last)
+}
+
+func (s *server) Send(to, call int, message []byte) {
+	s.out.begin("send").integer("to", to).integer("call", call).json("message", message).end()
+}
+
+// setTimer asks for an event at the next time at which a goroutine can run.
+func (s *server) setTimer(isIdle bool) {
+	deadline, exists := s.NextTimer()
+	if check := s.now + node.Patience/4; s.MayBeStuck() && (!exists || deadline > check) {
+		deadline, exists = check, true
+	}
+	if isIdle && deadline < s.now+quantum {
+		// A wake that is already set for an overdue timer stays, or else messages could put it off for ever.
+		if s.wake > 0 && s.wake <= s.now+quantum {
+			return
+		}
+		deadline = s.now + quantum
+	}
+	wake := (deadline + time.Millisecond - 1).Truncate(time.Millisecond)
+	if wake <= s.now {
+		wake = s.now + time.Millisecond
+	}
+	// An early event costs less than setting the timer again after each heartbeat.
+	if exists && (s.wake == 0 || wake < s.wake) {
+		s.wake = wake
+		s.out.begin("timer").text("name", "goroutines").integer("after", int((wake-s.now)/time.Millisecond)).end()
+	}
+}
+
+func (s *server) finish(e *event) []byte {
+	state := s.reported.state
+	if f := s.Failure; f != nil {
+		lines, _ := json.Marshal(f.Lines)
+		s.out.bytes = s.out.bytes[:0]
+		s.out.begin("abort").text("kind", f.Kind).text("text", f.Text).text("advice", f.Advice).json("lines", lines).end()
+	} else {
+		s.setTimer(len(s.out.bytes) == 0 && !s.reported.hasChanged)
+	}
+	s.out.begin("done").integer("handle", e.Handle).text("role", state.Role).integer("term", state.Term)
+	s.out.integer("commitIndex", state.Commit)
+	if 0 <= state.VotedFor && state.VotedFor < s.size {
+		s.out.integer("votedFor", state.VotedFor)
+	}
+	if s.Failure == nil && s.HasWork() {
+		s.out.json("continues", []byte("true"))
+	}
+	if s.Failure == nil && s.wantsVariables {
+		s.out.bytes = s.layout.Variables(s.out.key("variables"), s.Node, state)
+	}
+	s.out.end()
+	if len(s.notes.bytes) == 0 {
+		return s.out.bytes
+	}
+	return append(s.notes.bytes, s.out.bytes...)
+}

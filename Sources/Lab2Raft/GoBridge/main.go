@@ -1,0 +1,25 @@
+// Command quorum builds a program for the tests from a Raft that was written for MIT's labs. `labs --go` runs it.
+//
+// Its arguments are a cache, the solution's folder and, optionally, a file with QuorumView. It prints the program's
+// path. Sources/Docs/go.md describes the result.
+package main
+
+import (
+	"embed"
+	"fmt"
+	"os"
+
+	"quorum/builder"
+)
+
+//go:embed codec host mit node reading sim std
+var packages embed.FS
+
+func main() {
+	program, err := builder.Build(packages, os.Args[1], os.Args[2], append(os.Args, "")[3])
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(builder.Status(err))
+	}
+	fmt.Println(program)
+}

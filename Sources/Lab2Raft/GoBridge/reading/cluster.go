@@ -1,0 +1,129 @@
+package reading
+
+import (
+	"encoding/json"
+	"reflect"
+	"time"
+
+	"quorum/node"
+	"quorum/sim"
+)
+
+// A cluster has three servers, and a network that takes a millisecond and loses nothing.
+type cluster struct {
+	makeRaft reflect.Value
+	servers  [3]*member
+	now      time.Duration
+	// arriving has what the network delivers at the next millisecond.
+	arriving []func()
+	// failure is the first one of any server. It ends the run.
+	failure *sim.Failure
+	// didRun is called for each server that may have changed.
+	didRun func(*member)
+}
+
+type member struct {
+	*node.Node
+	cluster  *cluster
+	id       int
+	disk     node.Disk
+	isCutOff bool
+	// applied is the highest index that has come on applyCh.
+	applied int
+	// hasHeard and hasSent say whether a request has arrived, and whether one has left.
+	hasHeard, hasSent, wasWatched bool
+}
+
+func (c *cluster) start(id int, disk node.Disk) *member {
+	m := &member{cluster: c, id: id, disk: disk}
+	c.servers[id] = m
+	m.Node = node.Start(sim.NewServer(c.now, uint64(c.now)+uint64(id)), c.makeRaft, id, len(c.servers), disk, m)
+	c.note(m)
+	return m
+}
+
+func (c *cluster) note(m *member) {
+	if c.failure == nil {
+		c.failure = m.Failure
+	}
+}
+
+func (c *cluster) end() {
+	for _, m := range c.servers {
+		if m != nil {
+			m.Kill()
+		}
+	}
+}
+
+// wait runs the cluster until a condition holds, and returns false if that takes too long.
+func (c *cluster) wait(limit time.Duration, isDone func() bool) bool {
+	for end := c.now + limit; c.failure == nil && c.now < end; {
+		if isDone() {
+			return c.failure == nil
+		}
+		c.now += time.Millisecond
+		for _, m := range c.servers {
+			if deadline, exists := m.NextTimer(); exists && deadline <= c.now || m.HasWork() {
+				c.run(m)
+			}
+		}
+		arriving := c.arriving
+		c.arriving = nil
+		for _, deliver := range arriving {
+			deliver()
+		}
+	}
+	return false
+}
+
+func (c *cluster) sleep(duration time.Duration) { c.wait(duration, func() bool { return false }) }
+
+// run brings a server up to the present.
+func (c *cluster) run(m *member) {
+	m.Run(c.now)
+	m.Advance(c.now)
+	if c.note(m); c.failure == nil {
+		c.didRun(m)
+	}
+}
+
+// deliver lets a message act on a server, unless that incarnation has ended.
+func (m *member) deliver(message []byte, act func(map[string]any)) {
+	c := m.cluster
+	c.arriving = append(c.arriving, func() {
+		if c.servers[m.id] != m || c.failure != nil {
+			return
+		}
+		var fields map[string]any
+		_ = json.Unmarshal(message, &fields)
+		c.run(m)
+		act(fields)
+		c.run(m)
+	})
+}
+
+func (m *member) Send(to, call int, request []byte) {
+	m.hasSent = true
+	receiver := m.cluster.servers[to]
+	if receiver == nil || m.isCutOff || receiver.isCutOff {
+		// A solution may try again at once, so the failure takes a while.
+		(&sim.Timer{Fire: func() { m.EndCall(call, nil) }}).Start(20 * time.Millisecond)
+		return
+	}
+	receiver.deliver(request, func(fields map[string]any) {
+		receiver.hasHeard = true
+		receiver.Handle(fields, func(reply []byte) {
+			m.deliver(reply, func(fields map[string]any) { m.EndCall(call, fields) })
+		})
+	})
+}
+
+func (m *member) Save(disk node.Disk) { m.disk = disk }
+
+func (m *member) Apply(applied node.Applied) bool {
+	if applied.Index > m.applied {
+		m.applied = applied.Index
+	}
+	return false
+}

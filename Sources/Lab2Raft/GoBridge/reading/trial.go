@@ -1,0 +1,295 @@
+package reading
+
+import (
+	"fmt"
+	"reflect"
+	"time"
+
+	"quorum/node"
+	"quorum/sim"
+)
+
+// An observation has a server's variables at a moment when the true values are known from outside.
+type observation struct {
+	server int
+	values map[string]any
+	// slices has the variables of each element, by their names within the element.
+	slices  map[string][]map[string]any
+	lengths map[string]int
+	// The results of GetState.
+	term     int
+	isLeader bool
+	// entries has the commands that Start has accepted, and that the server's log must hold. The first has index 1.
+	entries []entry
+	// committed is how many of them are committed.
+	committed int
+	// snapshot is the index that was last passed to Snapshot.
+	snapshot int
+	// followsFault says that a bug could explain a surprising value.
+	followsFault bool
+}
+
+type entry struct {
+	command string
+	term    int
+}
+
+// A trial takes a solution through elections, commands and snapshots. It begins without faults, and goes as far as the
+// solution can.
+type trial struct {
+	cluster
+	paths map[string]path
+	// order has the names of all variables, in the order of their fields.
+	order []string
+	// fresh is from new servers, and campaigning from servers that have just begun an election on their own.
+	fresh, campaigning []observation
+	// settled is from servers that agree, and ahead from a leader whose last entries cannot be committed.
+	settled, ahead []observation
+	// compacted is like settled, after snapshots.
+	compacted []observation
+	log       []entry
+	snapshot  int
+	hasFault  bool
+	// stop says why the trial ended early, and is empty if it did not.
+	stop     string
+	commands int
+}
+
+const patience time.Duration = 8 * time.Second
+
+func runTrial(makeRaft reflect.Value) *trial {
+	t := &trial{paths: map[string]path{}}
+	t.makeRaft, t.didRun = makeRaft, t.watchElection
+	defer t.end()
+	for id := range t.servers {
+		if m := t.start(id, node.Disk{}); t.failure == nil {
+			t.fresh = append(t.fresh, t.variables(m))
+		}
+	}
+	for _, phase := range []func() bool{t.agreeWithoutFaults, t.changeLeader, t.takeSnapshots, t.installSnapshot} {
+		if t.failure != nil || !phase() {
+			break
+		}
+	}
+	if t.failure != nil {
+		t.stop = "a server " + t.failure.Text[:len(t.failure.Text)-1]
+	}
+	return t
+}
+
+// observe reads the variables in the very turn in which GetState returns.
+func (t *trial) observe(m *member) (o observation) {
+	t.withStatus(m, func(term int, isLeader bool) {
+		o = t.variables(m)
+		o.term, o.isLeader = term, isLeader
+	})
+	return o
+}
+
+func (t *trial) variables(m *member) observation {
+	o := observation{
+		server: m.id, values: map[string]any{}, slices: map[string][]map[string]any{}, lengths: map[string]int{},
+		entries: t.log, committed: len(t.log), snapshot: t.snapshot, followsFault: t.hasFault,
+	}
+	value, name := root(m.Node)
+	t.note(m)
+	walk(value, path{name: name}, nil, func(p path, v reflect.Value) {
+		if !t.paths[p.name].exists() {
+			t.paths[p.name], t.order = p, append(t.order, p.name)
+		}
+		if o.values[p.name] = scalar(v); v.Kind() != reflect.Slice {
+			return
+		}
+		o.lengths[p.name] = v.Len()
+		for index := 0; index < v.Len() && index < 32; index++ {
+			element := map[string]any{}
+			walk(v.Index(index), path{}, nil, func(within path, v reflect.Value) {
+				element[within.name] = scalar(v)
+				t.paths[p.name+"[]"+within.name] = within
+			})
+			o.slices[p.name] = append(o.slices[p.name], element)
+		}
+	})
+	return o
+}
+
+// withStatus waits if it must, because GetState may need a lock that is held during a call.
+func (t *trial) withStatus(m *member, take func(term int, isLeader bool)) {
+	isDone := false
+	m.Status(func(term int, isLeader bool) {
+		take(term, isLeader)
+		isDone = true
+	})
+	if t.run(m); !t.wait(2*time.Second, func() bool { return isDone }) && t.failure == nil {
+		t.failure = &sim.Failure{Text: "did not return from GetState()."}
+	}
+}
+
+func (t *trial) status(m *member) (term int, isLeader bool) {
+	t.withStatus(m, func(gotTerm int, gotLeader bool) { term, isLeader = gotTerm, gotLeader })
+	return term, isLeader
+}
+
+// watchElection observes a server that has sent its first request before any has reached it.
+func (t *trial) watchElection(m *member) {
+	if m.hasHeard || !m.hasSent || m.wasWatched {
+		return
+	}
+	m.wasWatched = true
+	if o := t.observe(m); o.term > 0 && !m.hasHeard {
+		t.campaigning = append(t.campaigning, o)
+	}
+}
+
+// leader waits until the connected servers have had one leader, and its term, for a while.
+func (t *trial) leader() *member {
+	var last *member
+	for end := t.now + patience; t.now < end && t.failure == nil; t.sleep(250 * time.Millisecond) {
+		var leaders []*member
+		terms := map[int]bool{}
+		for _, m := range t.servers {
+			if term, isLeader := t.status(m); !m.isCutOff {
+				if terms[term] = true; isLeader {
+					leaders = append(leaders, m)
+				}
+			}
+		}
+		if len(leaders) != 1 || len(terms) != 1 {
+			last = nil
+		} else if last == leaders[0] {
+			return last
+		} else {
+			last = leaders[0]
+		}
+	}
+	t.stop = "no leader was elected and followed"
+	return nil
+}
+
+// submit returns the log with a new command; nil if Start has not put it at the next index.
+func (t *trial) submit(leader *member, log []entry) []entry {
+	t.commands++
+	command := fmt.Sprintf("command %d", t.commands)
+	index, term, isLeader := leader.Submit(command)
+	t.run(leader)
+	if !isLeader || index != len(log)+1 {
+		t.stop = fmt.Sprintf("the leader's Start() returned (%d, %d, %v) for command number %d", index, term, isLeader, len(log)+1)
+		return nil
+	}
+	return append(log[:len(log):len(log)], entry{command, term})
+}
+
+// agree commits some commands, and observes the connected servers.
+func (t *trial) agree(count int) bool {
+	leader := t.leader()
+	if leader == nil {
+		return false
+	}
+	log := t.log
+	for ; count > 0; count-- {
+		if log = t.submit(leader, log); log == nil {
+			return false
+		}
+	}
+	isApplied := func() bool {
+		for _, m := range t.servers {
+			if !m.isCutOff && m.applied < len(log) {
+				return false
+			}
+		}
+		return true
+	}
+	if !t.wait(patience, isApplied) {
+		t.stop = "a command was not applied by all servers"
+		t.observeAhead(leader, log, -1)
+		return false
+	}
+	t.log = log
+	return t.observeConnected()
+}
+
+func (t *trial) observeConnected() bool {
+	t.sleep(30 * time.Millisecond)
+	for _, m := range t.servers {
+		if o := t.observe(m); m.isCutOff || t.failure != nil {
+			continue
+		} else if t.snapshot > 0 {
+			t.compacted = append(t.compacted, o)
+		} else {
+			t.settled = append(t.settled, o)
+		}
+	}
+	return t.failure == nil
+}
+
+// observeAhead takes -1 if the number of committed entries is not known.
+func (t *trial) observeAhead(leader *member, log []entry, committed int) {
+	if t.snapshot > 0 || t.failure != nil {
+		return
+	}
+	if o := t.observe(leader); o.isLeader && o.term == log[len(log)-1].term {
+		o.entries, o.committed = log, committed
+		t.ahead = append(t.ahead, o)
+	}
+}
+
+func (t *trial) agreeWithoutFaults() bool { return t.agree(0) && t.agree(1) && t.agree(4) }
+
+// changeLeader tells the term from other numbers, and the commit index from the log's end. It also overwrites entries.
+func (t *trial) changeLeader() bool {
+	old := t.leader()
+	if old == nil {
+		return false
+	}
+	old.isCutOff = true
+	log := t.log
+	for count := 0; count < 3; count++ {
+		if log = t.submit(old, log); log == nil {
+			return false
+		}
+	}
+	t.sleep(30 * time.Millisecond)
+	t.observeAhead(old, log, len(t.log))
+	if !t.agree(1) {
+		return false
+	}
+	old.isCutOff, t.hasFault = false, true
+	return t.agree(1)
+}
+
+// takeSnapshots ends one in each term, and leaves entries after the first two.
+func (t *trial) takeSnapshots() bool {
+	t.hasFault = false
+	return t.servers[0].CanSnapshot() && t.compact(4) && t.agree(2) && t.compact(7) && t.compact(9) && t.agree(2)
+}
+
+func (t *trial) compact(index int) bool {
+	t.snapshot = index
+	for _, m := range t.servers {
+		if !m.isCutOff {
+			m.Snapshot(index, []byte(fmt.Sprintf("the state up to %d", index)))
+			t.run(m)
+		}
+	}
+	return t.observeConnected()
+}
+
+// installSnapshot lets a follower fall behind, and then restarts it.
+func (t *trial) installSnapshot() bool {
+	leader := t.leader()
+	if leader == nil {
+		return false
+	}
+	late := t.servers[(leader.id+1)%len(t.servers)]
+	late.isCutOff = true
+	if !t.agree(3) || !t.compact(13) {
+		return false
+	}
+	late.isCutOff, t.hasFault = false, true
+	if !t.agree(1) {
+		return false
+	}
+	late.Kill()
+	t.start(late.id, late.disk).wasWatched = true
+	return t.failure == nil && t.agree(1)
+}

@@ -1,0 +1,106 @@
+package sim
+
+import (
+	"fmt"
+	"path/filepath"
+	"runtime"
+	"strings"
+)
+
+// The kinds of failure, as the protocol's effect abort names them.
+const (
+	Crashed string = "crashed"
+	Blocked string = "blocked"
+	Misuse  string = "misuse"
+)
+
+// Failure says why a server cannot go on.
+type Failure struct {
+	Kind string
+	// Text follows the server's name in a sentence.
+	Text   string
+	Advice string
+	// Lines show the places in the solution.
+	Lines []string
+}
+
+// Folder holds the solution's package. Reports name files relative to it.
+var Folder string
+
+// Fail ends the server, unless it has failed already.
+func (s *Server) Fail(failure Failure) {
+	if s.Failure == nil {
+		s.Failure = &failure
+	}
+}
+
+// Abort ends the server from one of its goroutines, and does not return.
+func Abort(kind, text, advice string) {
+	if running == nil {
+		panic(text)
+	}
+	current.failHere(kind, text, advice)
+	Wait("for ever")
+}
+
+func (s *Server) didPanic(cause any) {
+	var text string
+	s.Inspect(func() { text = fmt.Sprint(cause) })
+	s.failHere(Crashed, "panicked with \""+strings.TrimSpace(text)+"\"", "Which assumption of that line does not hold?")
+}
+
+func (s *Server) failHere(kind, text, advice string) {
+	stack := frames(callers())
+	failure := Failure{Kind: kind, Text: text + ".", Advice: advice}
+	if len(stack) > 0 {
+		failure.Text = text + " at " + stack[0] + "."
+		failure.Lines = append([]string{"The calls that led there, innermost first:"}, indented(stack)...)
+	}
+	s.Fail(failure)
+}
+
+func callers() []uintptr {
+	stack := make([]uintptr, 64)
+	return stack[:runtime.Callers(2, stack)]
+}
+
+// frames describes the calls that are in the solution's own files.
+func frames(stack []uintptr) (lines []string) {
+	const pkg string = "quorum/solution/"
+	all := runtime.CallersFrames(stack)
+	for more := len(stack) > 0; more && len(lines) < 8; {
+		var frame runtime.Frame
+		frame, more = all.Next()
+		file, err := filepath.Rel(Folder, frame.File)
+		if err != nil || !strings.HasPrefix(frame.Function, pkg) || strings.Contains(frame.File, generated) {
+			continue
+		}
+		_, function, _ := strings.Cut(filepath.Base(frame.Function), ".")
+		function, _, _ = strings.Cut(strings.TrimPrefix(function, "(*Raft)."), ".func")
+		if line := fmt.Sprintf("%s:%d, in %s", file, frame.Line, function); indexOf(lines, line) < 0 {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// generated is in the name of each file that the builder adds to a package.
+const generated string = "quorum_"
+
+func indented(lines []string) (result []string) {
+	for _, line := range lines {
+		result = append(result, "  "+line)
+	}
+	return result
+}
+
+// Examine is Inspect for code whose panic ends the server.
+func (s *Server) Examine(name string, function func()) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			s.failHere(Crashed, fmt.Sprintf("panicked in %s with \"%v\"", name, cause),
+				"Does it only read fields? The tests call it between any two steps, also right after Make().")
+		}
+	}()
+	s.Inspect(function)
+}

@@ -1,0 +1,50 @@
+package sim
+
+import (
+	"flag"
+	"reflect"
+)
+
+// Each server has its own value of every package-level variable. The values are swapped when the server changes.
+var (
+	variables    []reflect.Value
+	initialisers []func()
+)
+
+// Register declares a package's variables by their addresses, and the function that initialises them again.
+func Register(initialise func(), addresses ...any) {
+	initialisers = append(initialisers, initialise)
+	for _, address := range addresses {
+		variables = append(variables, reflect.ValueOf(address).Elem())
+	}
+}
+
+// Initialise does for the caller's server what Go does when a process starts.
+func Initialise() {
+	// Defining a flag twice would panic.
+	flag.CommandLine = flag.NewFlagSet("raft", flag.ContinueOnError)
+	current.isInitialising = true
+	for _, initialise := range initialisers {
+		initialise()
+	}
+	current.isInitialising = false
+}
+
+// Enter makes the server the one on which channels, timers and package-level variables act.
+func (s *Server) Enter() {
+	if current == s {
+		return
+	}
+	for index, variable := range variables {
+		current.saved(index).Set(variable)
+		variable.Set(s.saved(index))
+	}
+	current = s
+}
+
+func (s *Server) saved(index int) reflect.Value {
+	if index == len(s.globals) {
+		s.globals = append(s.globals, reflect.New(variables[index].Type()).Elem())
+	}
+	return s.globals[index]
+}

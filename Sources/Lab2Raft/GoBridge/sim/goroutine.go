@@ -1,0 +1,212 @@
+package sim
+
+import (
+	"runtime"
+	"time"
+)
+
+// Goroutine is a goroutine of the solution.
+type Goroutine struct {
+	// name says what the tests have called, such as "Start()". It is empty for a go statement.
+	name   string
+	server *Server
+	body   func()
+	// thread is nil until the goroutine first runs.
+	thread *thread
+	alarm  Timer
+	// reason completes the sentence "It waits …".
+	reason string
+	wanted *Lock
+	since  time.Duration
+	locks  int
+	// mayBeStale says that it can act on something that was learnt under a lock that has since been released.
+	mayBeStale bool
+	isUrgent   bool
+	isDone     bool
+	// isInDPrintf says that the line has been noted already, whatever DPrintf goes on to do with it.
+	isInDPrintf bool
+	// The iterations of loops in step loopStep, and how often in a row a loop was interrupted.
+	loops, loopStep, interruptions int
+	// stack is filled in when a report asks for it.
+	stack      []uintptr
+	wantsStack bool
+}
+
+// A thread is a real goroutine. It runs only between a signal on its channel and its signal on yielded.
+type thread struct{ resumed chan *Goroutine }
+
+const (
+	delayed  string = "for its turn"
+	sleeping string = "in time.Sleep"
+)
+
+var (
+	// running is nil while the scheduler or an inspection runs.
+	running *Goroutine
+	yielded chan struct{} = make(chan struct{})
+	// Reusing threads saves growing a new stack for each message.
+	idleThreads []*thread
+)
+
+// Go replaces a go statement.
+func Go(body func()) {
+	if IsActive() {
+		current.Go("", body).mayBeStale = true
+	}
+}
+
+// Go adds a goroutine, which runs later.
+func (s *Server) Go(name string, body func()) *Goroutine {
+	g := &Goroutine{name: name, server: s, body: body}
+	g.alarm.Fire = g.Wake
+	s.goroutines = append(s.goroutines, g)
+	s.runnable = append(s.runnable, g)
+	return g
+}
+
+// Running returns the caller's goroutine.
+func Running() *Goroutine { return running }
+
+// Wake lets a goroutine that is in Wait continue.
+func (g *Goroutine) Wake() { g.server.runnable = append(g.server.runnable, g) }
+
+func (g *Goroutine) wakeAfter(delay time.Duration) { g.alarm.startOn(g.server, delay) }
+
+func (g *Goroutine) resume() {
+	if g.thread == nil {
+		if last := len(idleThreads) - 1; last >= 0 {
+			g.thread, idleThreads = idleThreads[last], idleThreads[:last]
+		} else {
+			g.thread = &thread{resumed: make(chan *Goroutine)}
+			go g.thread.serve()
+		}
+	}
+	running = g
+	g.thread.resumed <- g
+	<-yielded
+	running = nil
+}
+
+func (t *thread) serve() {
+	// Only runtime.Goexit ends the loop.
+	defer func() { yielded <- struct{}{} }()
+	for g := range t.resumed {
+		g.run()
+		idleThreads = append(idleThreads, t)
+		yielded <- struct{}{}
+	}
+}
+
+func (g *Goroutine) run() {
+	defer func() {
+		if cause := recover(); cause != nil {
+			g.server.didPanic(cause)
+		}
+		g.isDone = true
+		g.server.goroutines = remove(g.server.goroutines, indexOf(g.server.goroutines, g))
+	}()
+	g.body()
+}
+
+// Wait suspends the caller until its Wake is called. The reason completes the sentence "It waits …".
+func Wait(reason string) {
+	g := running
+	if g == nil {
+		panic("it would have to wait " + reason)
+	}
+	if reason != delayed {
+		g.interruptions = 0
+	}
+	g.reason, g.since = reason, g.server.now
+	for !g.server.isDead {
+		yielded <- struct{}{}
+		<-g.thread.resumed
+		if !g.wantsStack {
+			break
+		}
+		g.stack, g.wantsStack = callers(), false
+	}
+	if g.server.isDead {
+		runtime.Goexit()
+	}
+	g.reason = ""
+}
+
+// Sleep replaces time.Sleep.
+func Sleep(duration time.Duration) {
+	if duration <= 0 {
+		Yield()
+	} else if running != nil {
+		running.wakeAfter(duration)
+		Wait(sleeping)
+		running.mayBeStale = false
+	}
+}
+
+// Yield lets other goroutines run first.
+func Yield() {
+	if running != nil {
+		running.Wake()
+		Wait(delayed)
+	}
+}
+
+// beforeNews is called where a goroutine is about to learn something: before it takes a lock, or uses a channel.
+func beforeNews() {
+	if g := running; g != nil && g.locks == 0 && !g.isUrgent && current.EndsStep() {
+		Yield()
+	}
+}
+
+// beforeLock sometimes lets other goroutines and events come first. A goroutine that has just been woken by a message
+// or a timer is not delayed, because that would be the same as a later message or timer.
+func beforeLock() {
+	beforeNews()
+	g := running
+	if g.locks > 0 || g.isUrgent || !g.mayBeStale {
+		return
+	}
+	if current.random.Float64() < current.DelayChance {
+		g.wakeAfter(time.Duration(1 + current.random.Int63n(int64(3*time.Millisecond))))
+		Wait(delayed)
+	} else if current.HasWork() && current.random.Intn(2) == 0 {
+		Yield()
+	}
+}
+
+// endless is the number of iterations in one step beyond which a loop counts as endless.
+const endless int = 50_000_000
+
+// Count begins each iteration of a loop that has a counter.
+func Count() {
+	g := running
+	if g == nil {
+		return
+	}
+	if g.loopStep != current.step {
+		g.loops, g.loopStep = 0, current.step
+	}
+	if g.loops++; g.loops > endless {
+		Abort(Blocked, "is in a loop that does not end", "Does every path through the loop make progress?")
+	}
+}
+
+// Spin begins each iteration of any other loop, which may be waiting for time to pass, or for another goroutine.
+func Spin() {
+	Count()
+	g := running
+	if g == nil || g.locks > 0 {
+		return
+	}
+	turn, pause := 64, time.Millisecond
+	if g.interruptions > 8 {
+		turn, pause = 4, 4*time.Millisecond
+	}
+	if g.loops > turn && !g.isUrgent || g.loops%1000 == 0 {
+		g.interruptions++
+		g.loops = 0
+		g.wakeAfter(pause)
+		Wait(delayed)
+		g.mayBeStale = false
+	}
+}

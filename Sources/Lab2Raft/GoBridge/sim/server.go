@@ -1,0 +1,154 @@
+// Package sim runs a solution's goroutines one at a time, in an order that a seed decides, on a virtual clock.
+//
+// The builder rewrites the solution's go statements, channel operations and loops into calls of this package. Nothing
+// here depends on the internals of Go's runtime.
+package sim
+
+import (
+	"math/rand"
+	"reflect"
+	"time"
+)
+
+// Server is one incarnation of a server: its goroutines, timers and package-level variables.
+type Server struct {
+	// Failure is nil until the solution panics, exits or hangs. No goroutine runs after that.
+	Failure *Failure
+	// Note receives what the solution prints. If it is nil, the text is not even formatted.
+	Note func(string)
+	// OnSave is called when a Persister has saved something.
+	OnSave func()
+	// EndsStep says whether the tests must see the server's state before it changes again.
+	EndsStep func() bool
+	// DelayChance is the probability that a goroutine whose knowledge may be stale waits before it takes a lock.
+	DelayChance float64
+
+	now        time.Duration
+	source     Source
+	random     *rand.Rand
+	goroutines []*Goroutine
+	runnable   []*Goroutine
+	timers     []*Timer
+	// waiting has the blocked operations of each channel, oldest first.
+	waiting        map[uintptr][]*Case
+	globals        []reflect.Value
+	lockWaiters    int
+	step           int
+	isInitialising bool
+	isDead         bool
+}
+
+// current is the server whose package-level variables are in place. The first one serves Go's own initialisation.
+var current *Server = NewServer(0, 0)
+
+// NewServer returns a server without goroutines.
+func NewServer(now time.Duration, seed uint64) *Server {
+	s := &Server{now: now, source: Source(seed), waiting: map[uintptr][]*Case{}}
+	s.random = rand.New(&s.source)
+	s.EndsStep = func() bool { return false }
+	return s
+}
+
+// BeginStep takes the seed of a new event.
+func (s *Server) BeginStep(seed uint64) {
+	s.Enter()
+	s.source = Source(seed)
+	s.step++
+}
+
+// mostTurns bounds a step in which goroutines wake or start each other for ever.
+const mostTurns int = 100_000
+
+// Run runs goroutines, and fires the timers up to a time, until all goroutines wait or the step must end.
+func (s *Server) Run(until time.Duration) {
+	s.Enter()
+	for turns := 0; s.Failure == nil; turns++ {
+		hasTimer := len(s.timers) > 0 && s.timers[0].deadline <= until
+		switch {
+		case len(s.runnable) == 0 && !hasTimer, s.EndsStep():
+			return
+		case len(s.runnable) == 0:
+			s.fireTimer()
+		case turns > mostTurns:
+			s.takeRunnable(0).wakeAfter(until - s.now + time.Millisecond)
+		default:
+			s.takeRunnable(s.random.Intn(len(s.runnable))).resume()
+		}
+	}
+}
+
+// Finish runs a function that the tests call, and only as much else as the function waits for. No virtual time passes.
+// If nothing can run, lastResort may wake something. Finish returns the function's goroutine if that cannot end.
+func (s *Server) Finish(name string, function, lastResort func()) *Goroutine {
+	s.Enter()
+	g := s.Go(name, function)
+	g.isUrgent = true
+	for turns := 0; !g.isDone && s.Failure == nil; turns++ {
+		if !s.HasWork() && !s.hurry(g) {
+			lastResort()
+		}
+		if turns > mostTurns || !s.HasWork() {
+			return g
+		}
+		index := indexOf(s.runnable, g)
+		if index < 0 {
+			index = s.random.Intn(len(s.runnable))
+		}
+		s.takeRunnable(index).resume()
+	}
+	return nil
+}
+
+// hurry ends the delays that may hold up a goroutine, and any sleep of that goroutine or of its lock's holder.
+func (s *Server) hurry(urgent *Goroutine) bool {
+	for _, g := range s.goroutines {
+		holdsUp := g == urgent || urgent.wanted != nil && urgent.wanted.holder == g
+		if (g.reason == delayed || holdsUp) && g.alarm.Stop() {
+			g.Wake()
+		}
+	}
+	return s.HasWork()
+}
+
+// HasWork says whether a goroutine could run now.
+func (s *Server) HasWork() bool { return len(s.runnable) > 0 }
+
+func (s *Server) takeRunnable(index int) *Goroutine {
+	g := s.runnable[index]
+	s.runnable = remove(s.runnable, index)
+	return g
+}
+
+// Kill frees the server's goroutines. Their deferred calls run, but have no effect outside the server.
+func (s *Server) Kill() {
+	s.Enter()
+	s.isDead, s.Note = true, nil
+	for _, g := range append([]*Goroutine(nil), s.goroutines...) {
+		if g.thread != nil {
+			g.resume()
+		}
+	}
+}
+
+// IsActive says whether the caller is a goroutine of a live server. If not, it must have no effects.
+func IsActive() bool { return running != nil && !current.isDead }
+
+// Inspect calls the solution's code outside the run: locks are ignored, and an operation that would wait panics.
+func (s *Server) Inspect(function func()) {
+	s.Enter()
+	g := running
+	running = nil
+	defer func() { running = g }()
+	function()
+}
+
+func indexOf[T comparable](items []T, item T) int {
+	for index := range items {
+		if items[index] == item {
+			return index
+		}
+	}
+	return -1
+}
+
+func remove[T any](items []T, index int) []T { return append(items[:index], items[index+1:]...) }

@@ -1,0 +1,89 @@
+package sim
+
+import (
+	"reflect"
+	"sort"
+	"time"
+)
+
+// Timer calls a function in the scheduler. The function must not wait.
+type Timer struct {
+	Fire func()
+	// Channel is set if firing only sends to that channel. The server is then woken only if a goroutine waits there.
+	Channel  reflect.Value
+	server   *Server
+	deadline time.Duration
+}
+
+// Start sets the timer on the caller's server.
+func (t *Timer) Start(delay time.Duration) { t.startOn(current, delay) }
+
+func (t *Timer) startOn(s *Server, delay time.Duration) {
+	t.Stop()
+	// The bounds let time pass in any loop of timers, and prevent an overflow.
+	const shortest, longest time.Duration = 100 * time.Microsecond, 1000 * time.Hour
+	if delay < shortest {
+		delay = shortest
+	} else if delay > longest {
+		delay = longest
+	}
+	t.server, t.deadline = s, s.now+delay
+	index := sort.Search(len(s.timers), func(i int) bool { return s.timers[i].deadline > t.deadline })
+	s.timers = append(s.timers, nil)
+	copy(s.timers[index+1:], s.timers[index:])
+	s.timers[index] = t
+}
+
+// Stop cancels the timer, and returns whether it was set.
+func (t *Timer) Stop() bool {
+	s := t.server
+	if s == nil {
+		return false
+	}
+	s.timers, t.server = remove(s.timers, indexOf(s.timers, t)), nil
+	return true
+}
+
+func (s *Server) fireTimer() {
+	t := s.timers[0]
+	t.Stop()
+	s.Advance(t.deadline)
+	t.Fire()
+}
+
+// NextTimer returns the first time at which a timer would let a goroutine run.
+func (s *Server) NextTimer() (deadline time.Duration, exists bool) {
+	for _, t := range s.timers {
+		if !t.Channel.IsValid() || len(s.waiting[t.Channel.Pointer()]) > 0 {
+			return t.deadline, true
+		}
+	}
+	return 0, false
+}
+
+// Advance moves the clock forward. It adds a few microseconds, because solutions take random numbers from the clock.
+func (s *Server) Advance(to time.Duration) {
+	if to >= s.now {
+		s.now = to + time.Duration(s.random.Intn(20_000))
+	}
+}
+
+// Time returns the server's clock.
+func (s *Server) Time() time.Duration { return s.now }
+
+// Now replaces time.Now. No two readings are equal.
+func Now() time.Time {
+	if running != nil {
+		current.now += 40 * time.Nanosecond
+	}
+	return Peek()
+}
+
+// Peek reads the clock without moving it.
+func Peek() time.Time { return time.Unix(1_700_000_000, int64(current.now)).UTC() }
+
+// KeepsStaleTicks says that a timer's channel keeps its value after Stop or Reset, as for a module before Go 1.23.
+var KeepsStaleTicks bool
+
+// GoFromTimer starts a goroutine from a timer's Fire.
+func GoFromTimer(body func()) { current.Go("", body) }

@@ -1,0 +1,125 @@
+// Package sync replaces the parts of the standard package that wait. Like every package below std, it needs to declare
+// only the names that differ: the builder leaves a solution's uses of all others alone.
+package sync
+
+import (
+	"sync"
+
+	"quorum/sim"
+)
+
+type Mutex struct{ lock sim.Lock }
+
+func (m *Mutex) Lock()         { m.lock.Acquire(false, true) }
+func (m *Mutex) TryLock() bool { return m.lock.Acquire(false, false) }
+func (m *Mutex) Unlock()       { m.lock.Release(false) }
+
+type RWMutex struct{ lock sim.Lock }
+
+func (m *RWMutex) Lock()                { m.lock.Acquire(false, true) }
+func (m *RWMutex) TryLock() bool        { return m.lock.Acquire(false, false) }
+func (m *RWMutex) Unlock()              { m.lock.Release(false) }
+func (m *RWMutex) RLock()               { m.lock.Acquire(true, true) }
+func (m *RWMutex) TryRLock() bool       { return m.lock.Acquire(true, false) }
+func (m *RWMutex) RUnlock()             { m.lock.Release(true) }
+func (m *RWMutex) RLocker() sync.Locker { return (*reader)(m) }
+
+type reader RWMutex
+
+func (r *reader) Lock()   { r.lock.Acquire(true, true) }
+func (r *reader) Unlock() { r.lock.Release(true) }
+
+type Cond struct {
+	L       sync.Locker
+	waiters sim.Queue
+}
+
+func NewCond(l sync.Locker) *Cond { return &Cond{L: l} }
+func (c *Cond) Signal()           { c.waiters.WakeOne() }
+func (c *Cond) Broadcast()        { c.waiters.WakeAll() }
+
+func (c *Cond) Wait() {
+	c.L.Unlock()
+	c.waiters.Join("in Cond.Wait")
+	c.L.Lock()
+}
+
+type WaitGroup struct {
+	count   int
+	waiters sim.Queue
+}
+
+func (w *WaitGroup) Add(delta int) {
+	if w.count += delta; w.count < 0 {
+		panic("sync: negative WaitGroup counter")
+	} else if w.count == 0 {
+		w.waiters.WakeAll()
+	}
+}
+
+func (w *WaitGroup) Done() { w.Add(-1) }
+
+func (w *WaitGroup) Go(function func()) {
+	w.Add(1)
+	sim.Go(func() {
+		defer w.Done()
+		function()
+	})
+}
+
+func (w *WaitGroup) Wait() {
+	if w.count > 0 {
+		w.waiters.Join("in WaitGroup.Wait")
+	}
+}
+
+type Once struct {
+	mutex  Mutex
+	isDone bool
+}
+
+func (o *Once) Do(function func()) {
+	if o.isDone {
+		return
+	}
+	o.mutex.Lock()
+	defer o.mutex.Unlock()
+	if !o.isDone {
+		defer func() { o.isDone = true }()
+		function()
+	}
+}
+
+// Map differs only in the order of Range.
+type Map struct{ sync.Map }
+
+func (m *Map) Range(visit func(key, value any) bool) {
+	var keys []any
+	m.Map.Range(func(key, _ any) bool {
+		keys = append(keys, key)
+		return true
+	})
+	sim.Shuffle(keys)
+	for _, key := range keys {
+		if value, exists := m.Load(key); exists && !visit(key, value) {
+			return
+		}
+	}
+}
+
+// Pool keeps its items, whatever the garbage collector does.
+type Pool struct {
+	New   func() any
+	items []any
+}
+
+func (p *Pool) Put(item any) { p.items = append(p.items, item) }
+
+func (p *Pool) Get() (item any) {
+	if last := len(p.items) - 1; last >= 0 {
+		item, p.items = p.items[last], p.items[:last]
+	} else if p.New != nil {
+		item = p.New()
+	}
+	return item
+}

@@ -98,8 +98,11 @@ final class Adapter: EffectHandler, @unchecked Sendable {
     private func storage(ofBytesIn effect: Effect) throws(ProgramFault) -> Storage {
         var bytes: [UInt8] = try effect.bytes("bytes")
         if effect.has("keeps") {
-            let (place, kept): (Int, ArraySlice<UInt8>) = try effect.get("keeps", as: "a place and a range of the last save") {
-                guard let numbers = $0.list?.compactMap(\.integer), numbers.count == 3, (0...bytes.count).contains(numbers[0]),
+            let (place, kept): (Int, ArraySlice<UInt8>) = try effect.get(
+                "keeps", as: "a place and a range of the last save"
+            ) {
+                guard let numbers = $0.list?.compactMap(\.integer), numbers.count == 3,
+                    (0...bytes.count).contains(numbers[0]),
                     0 <= numbers[1], numbers[1] <= numbers[2], numbers[2] <= savedBytes.count
                 else { return nil }
                 return (numbers[0], savedBytes[numbers[1]..<numbers[2]])

@@ -50,8 +50,12 @@ if command -v python3 >/dev/null && unshare --map-root-user --mount true 2>/dev/
         if [ "${words[0]}" = replay ]; then status=1; fi
         expect "$status" noLeader alone labs "${words[@]}" testInitialElection --seed 1 --program 'python3 raft.py'
     done
-    expect 2 "no --program was given" alone labs replay testInitialElection --seed 1
+    expect 2 "neither --program nor --go was given" alone labs replay testInitialElection --seed 1
     expect 1 noLeader alone labs soak testInitialElection --seeds 5 --program 'python3 raft.py'
+    if command -v go >/dev/null; then
+        cp -R "$checkout/Tests/Project/Programs/Go/2021" program
+        expect 0 "76 of 76" alone labs test Lab2A --go 2021
+    fi
 else
     echo "skipped: python3 or user namespaces are missing"
 fi

@@ -46,7 +46,7 @@ done
 while IFS= read -r folder; do
     if ! command -v go >/dev/null; then echo "skipped: go is not installed" && break; fi
     if gofmt -l "$folder" | grep .; then status=1; fi
-    if [ -f "$folder/go.mod" ]; then (cd "$folder" && go vet) || status=1 && continue; fi
+    if [ "$(cd "$folder" && go env GOMOD)" != /dev/null ]; then (cd "$folder" && go vet) || status=1 && continue; fi
     if [ ! -d /usr/share/gocode/src/go.etcd.io ]; then echo "skipped: etcd's sources are not installed" && continue; fi
     (cd "$folder" && GO111MODULE=off GOPATH=/usr/share/gocode go vet) || status=1
 done < <(for folder in "${go[@]}"; do echo "$folder"; done | sort -u)

@@ -61,7 +61,7 @@ struct AllowList {
             "Labs/\($0)"
         }
         + ["go", "c", "h", "sh"].map { "Sources/Lab2Raft/Libraries/**.\($0)" }
-        + ["**.go", "go.mod"].map { "Sources/Lab2Raft/GoBridge/\($0)" }
+        + ["**.go", "go.mod", "README.md"].map { "Sources/Lab2Raft/GoBridge/\($0)" }
         + ["go", "libraries", "programs", "protocol"].map { "Sources/Docs/\($0).md" }
 
     /// - Parameters:

@@ -1,0 +1,169 @@
+#!/usr/bin/env bash
+# `labs --go` tests Rafts that were written for MIT's labs. The designs in the folder Go are correct, and each planted
+# bug is one change to a copy.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Programs/setup.sh
+if ! command -v go >/dev/null; then echo "skipped: go is not installed" && exit; fi
+designs=$kit/Tests/Project/Programs/Go
+# Go's own cache stays, so that the standard library is compiled only once.
+GOCACHE=$(go env GOCACHE)
+export GOCACHE XDG_CACHE_HOME=$folder/cache
+
+release() { go version | sed -E 's/.*go1\.([0-9]+).*/\1/'; }
+# says TEXT: the last command of `expect` printed TEXT, perhaps across lines.
+says() { holds "it says: $1" grep -qF -- "$1" <(tr -s ' \n' ' ' <"$work/output"); }
+# copy YEAR: makes `mine` a fresh copy of a design, and `file` its raft.go.
+copy() {
+    rm -rf mine && cp -R "$designs/$1" mine
+    file=$(echo mine/src/raft*/raft.go)
+    if [ "$(release)" -lt 22 ] && [ "$1" = 2025 ]; then sed -i 's/1\.22/1.18/' mine/src/go.mod; fi
+}
+# change OLD NEW: changes the copy's raft.go.
+change() {
+    local text
+    text=$(<"$file")
+    holds "the design has: $1" grep -qF -- "$1" "$file"
+    echo "${text/"$1"/"$2"}" >"$file"
+}
+# line TEXT: names the line of the copy that has this text.
+line() { echo "raft.go:$(grep -nF -m 1 -- "$1" "$file" | cut -d : -f 1)"; }
+# fails KIND TEST [SEEDS]: the copy fails that test, and no report uses a name of the Swift interface.
+fails() {
+    LAB_SEEDS=${3:-3} expect 1 "failed: $1" labs test "$2" --go mine
+    holds "the report speaks Go" test -z "$(grep -E 'await|\btasks?\b|node\.disk|inspect\(\)|\binit\b' "$work/output")"
+}
+
+# --- Go's constructs keep their meaning, in each release
+
+language() {
+    (cd "$designs/language" && expect 0 ok go test ./...)
+    copy 2021
+    cp "$designs/language/language.go" mine/src/raft
+    change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); go checkLanguage()'
+    LAB_RESULTS=$work/go-$(release).jsonl LAB_SEEDS=3 expect 0 "1 of 1" labs test testPersist1 --go mine
+}
+language
+# .ci/run names a second release.
+if [ -n "${OTHER_GO:-}" ]; then
+    if [ "$(release)" -lt 22 ]; then expect 2 "asks for Go 1.22" labs test Lab2A --go "$designs/2025"; fi
+    first=$(release)
+    PATH=$OTHER_GO:$PATH
+    holds "the releases differ" test "$first" -ne "$(release)"
+    language
+    holds "both make the same runs" cmp <(digests "$work/go-$first.jsonl") <(digests "$work/go-$(release).jsonl")
+else
+    echo "skipped: OTHER_GO does not name the folder bin of a second release of Go"
+fi
+
+# --- Correct designs are safe and live, in three layouts
+
+# testCount's demand for batching is the only one that they do not meet.
+for year in 2025 2021 2020; do
+    copy "$year"
+    before=$(find mine -printf '%p %T@\n')
+    expect 1 "Lab2A: 76 of 76" labs test Lab2 --go mine
+    says "Unsafe behaviour: none found. Over MIT's limits, in 1 test: tooManyRPCs. Left out: the tests of a cluster of one"
+    holds "nothing is written to the folder" test "$before" = "$(find mine -printf '%p %T@\n')"
+    if [ "$year" = 2020 ]; then break; fi
+    expect 0 "MIT3D:" labs test MIT3D --go "$(dirname "$file")"
+    holds "it is built only once" lacks Building
+done
+says "commitIndex rf.commitIndex+1"
+fails misuse testSnapshotBasic 1
+says "has no method Snapshot"
+
+# --- Bugs are found, and reported in Go's terms
+
+copy 2025
+change 'rf.persist() // the vote' ''
+fails notDurable testCrashAfterVote
+says "Unsafe behaviour, in 1 test: notDurable."
+says "persist()"
+copy 2025
+change ' && isUpToDate {' ' && (isUpToDate || true) {'
+fails votedForOutdated testRejoin 10
+says "VoteGranted: true"
+says "campaigning in term"
+says "lastIncludedIndex = 0"
+grep " --go mine$" "$work/output" | sort -u >commands
+holds "it offers commands" test "$(wc -l <commands)" -ge 3
+while IFS= read -r command; do
+    status=1
+    if [[ $command == *" shrink "* ]]; then status=0; fi
+    expect "$status" votedForOutdated bash -c "$command"
+done <commands
+expect 0 votedForOutdated labs why .labs/runs/*.json --seconds 2 --go mine
+expect 1 votedForOutdated labs soak testRejoin --seeds 5 --go mine
+
+# Only a delay between the go statement and the lock shows this one.
+copy 2025
+change 'rf.currentTerm != term { // deposed meanwhile' 'false {'
+fails falseLeader testMessagesMeetTimers 10
+copy 2021
+change ' && rf.at(index).Term == rf.disk.Term {' ' {'
+fails committedOldTerm testOneLeaderAfterAnother 10
+
+# gob loses a field in lower case, and does not overwrite with zero.
+copy 2025
+sed -i s/LeaderCommit/leaderCommit/ "$file"
+fails noAgreement testBasicAgree 1
+says "gob does not send AppendEntriesArgs.leaderCommit"
+copy 2025
+change 'var reply RequestVoteReply' 'reply := RequestVoteReply{VoteGranted: true}'
+fails unelectedLeader testOverlappingElections 10
+
+# A package-level variable does not outlive a crash.
+copy 2025
+change 'rf.persister.Save(buffer.Bytes(), rf.snapshot)' 'disks[rf.me] = buffer.Bytes()'
+change 'rf.readPersist(persister.ReadRaftState())' 'rf.readPersist(disks[me])'
+echo 'var disks = map[int][]byte{}' >>"$file"
+fails notDurable testPersist1
+
+# --- Crashes and deadlocks name their lines
+
+copy 2025
+change 'args.PrevLogIndex > rf.lastIndex() { // beyond the log' 'false {'
+fails crashed testFailAgree
+says "index out of range"
+says "$(line 'func (rf *Raft) termAt'), in termAt"
+copy 2025
+change 'rf.mu.Unlock() // the term is over' ''
+fails blocked testReElection
+says "by a goroutine that has ended without unlocking"
+says "in heartbeats"
+copy 2025
+change 'rf.mu.Unlock() // before the send' ''
+change 'applyCh <- message' 'applyCh <- message; rf.mu.Unlock()'
+fails blocked testSnapshotBasic
+says "to send on a channel at $(line 'applyCh <- message')"
+
+# --- A design that cannot be read is refused, until a function says where its variables are
+
+copy 2025
+sed -i -E 's/rf\.commitIndex/rf.settled/g; s/^\tcommitIndex,/\tsettled,/' "$file"
+expect 2 "cannot find commitIndex" labs test Lab2A --go mine
+sed -n '/^package raft/,$p' "$work/output" | sed 's/rf.commitIndex/rf.settled/' |
+    sed 's/view.Role = "follower"/view.Role = []string{"follower", "candidate", "leader"}[rf.state]/' >view.go
+expect 0 "QuorumView().CommitIndex" labs test testRejoin --go mine --inspect view.go
+# This function ignores snapshots, and that must not look like a violation.
+expect 1 "Not judged" labs test testSnapshotBasic --go mine --inspect view.go
+says "--go mine --inspect view.go"
+says "Unsafe behaviour: none found."
+sed -i 's/rf.log\[1:\]/rf.log[:1]/' view.go
+expect 2 "cannot find the log" labs test testRejoin --go mine --inspect view.go
+
+# --- Bad input
+
+copy 2025
+change 'rf.lastApplied++' 'rf.lastApplied += "1"'
+expect 3 "mine/src/raft1/$(line 'rf.lastApplied += ')" labs test Lab2A --go mine
+copy 2021
+change '"context"' '"context"; _ "net/http"'
+expect 2 "imports net/http" labs test Lab2A --go mine
+expect 2 "is not a folder" labs test Lab2A --go "$file"
+expect 2 "several Rafts" labs test Lab2A --go "$designs"
+expect 2 "declares MIT's func Make" labs test Lab2A --go "$designs/language"
+expect 2 "both name a solution" labs test Lab2A --go mine --program true
+expect 2 "needs --go" labs test Lab2A --inspect view.go
+expect 2 "needs Go" env PATH=/nowhere "$project_labs" --kit "$kit" test Lab2A --go mine

@@ -23,8 +23,8 @@ final class EntriesOfTheLeader: ChangeRule {
             ? cluster.leaders.keys.filter { (change.before.term...after.term).contains($0) }.sortedUnspecialised()
             : [after.term]
         let leaders = terms.compactMap { term in cluster.leaders[term].map { (server: $0, term: term) } }
-        // With MIT's CondInstallSnapshot, a server installs a snapshot long after it has arrived, perhaps in a term that
-        // no other server leads. `SnapshotRule` has checked that the snapshot is committed.
+        // With MIT's CondInstallSnapshot, a server installs a snapshot long after it has arrived, perhaps in a term
+        // that no other server leads. `SnapshotRule` has checked that the snapshot is committed.
         let isInstalled: Bool =
             after.snapshotIndex > change.before.snapshotIndex && after.lastIndex == after.snapshotIndex
         if isInstalled, leaders.allSatisfy({ $0.server == server }) { return }

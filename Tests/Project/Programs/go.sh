@@ -58,12 +58,11 @@ fi
 
 # --- Correct designs are safe and live, in three layouts
 
-# testCount's demand for batching is the only one that they do not meet.
 for year in 2025 2021 2020; do
     copy "$year"
     before=$(find mine -printf '%p %T@\n')
-    expect 1 "Lab2A: 76 of 76" labs test Lab2 --go mine
-    says "Unsafe behaviour: none found. Over MIT's limits, in 1 test: tooManyRPCs. Left out: the tests of a cluster of one"
+    expect 0 "281 of 281" labs test Lab2 --go mine
+    says "Left out: the tests of a cluster of one"
     holds "nothing is written to the folder" test "$before" = "$(find mine -printf '%p %T@\n')"
     if [ "$year" = 2020 ]; then break; fi
     expect 0 "MIT3D:" labs test MIT3D --go "$(dirname "$file")"
@@ -72,6 +71,26 @@ done
 says "commitIndex rf.commitIndex+1"
 fails misuse testSnapshotBasic 1
 says "has no method Snapshot"
+
+# A change of state that is under way is no violation, whether an event loop makes it or a goroutine with the lock.
+copy 2021
+change $'rf.disk.Term, rf.disk.Vote, rf.role = term, -1, "follower"\n\trf.persist()' \
+    'rf.disk.Term, rf.disk.Vote = term, -1; rf.persist(); rf.postpone(); rf.role = "follower"'
+LAB_SEEDS=3 expect 0 "1 of 1" labs test testRejoin --go mine
+copy 2025
+change 'rf.currentTerm, rf.votedFor, rf.state = term, -1, follower' \
+    'rf.currentTerm = term; time.Sleep(time.Millisecond); rf.votedFor, rf.state = -1, follower'
+LAB_SEEDS=3 expect 0 "1 of 1" labs test testRejoin --go mine
+# But a leader that never steps down is one.
+copy 2025
+change 'rf.currentTerm, rf.votedFor, rf.state = term, -1, follower' 'rf.currentTerm, rf.votedFor = term, -1'
+change 'rf.currentTerm != term {' 'false {'
+change 'rf.currentTerm != term {' 'false {'
+fails unelectedLeader testRejoin
+# The trial run sees no snapshot of a Raft that waits for more entries.
+copy 2025
+change 'if index > rf.lastIncludedIndex {' 'if index > rf.lastIncludedIndex+15 {'
+fails misuse testSnapshotBasic
 
 # --- Bugs are found, and reported in Go's terms
 
@@ -100,9 +119,18 @@ expect 1 votedForOutdated labs soak testRejoin --seeds 5 --go mine
 copy 2025
 change 'rf.currentTerm != term { // deposed meanwhile' 'false {'
 fails falseLeader testMessagesMeetTimers 10
+# And only a delay after Unlock shows this one.
+copy 2025
+change $'\t\trf.lead()' 'rf.mu.Unlock(); rf.mu.Lock(); rf.lead()'
+fails unelectedLeader testANewerTermMeetsTheLastVote 10
 copy 2021
 change ' && rf.at(index).Term == rf.disk.Term {' ' {'
 fails committedOldTerm testOneLeaderAfterAnother 10
+
+copy 2025
+change 'time.Sleep(105 * time.Millisecond)' 'time.Sleep(10 * time.Millisecond)'
+LAB_SEEDS=1 expect 1 "Unsafe behaviour: none found." labs test 'testCount|testALeaderThatComesBackSendsNoMore' --go mine
+says "Over MIT's limits, in 1 test: tooManyRPCs. Demands that MIT does not make, in 1 test: tooManyRPCs."
 
 # gob loses a field in lower case, and does not overwrite with zero.
 copy 2025

@@ -113,7 +113,6 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 	}
 	os.RemoveAll(workspace)
 	trial := exec.Command(program, "describe")
-	trial.Dir = partial
 	description, err = trial.Output()
 	var exit *exec.ExitError
 	if errors.As(err, &exit) && len(description) > 0 {
@@ -152,8 +151,8 @@ func (s *solution) writeSources(workspace string) error {
 		return err
 	}
 	replacement := func(path string) (replacing *types.Package) {
-		if anchors[path] != "" {
-			replacing, _ = compiled.Import("quorum/std/" + path)
+		if sources, _ := fs.Glob(s.bridge, strings.TrimPrefix(path, "quorum/")+"/*.go"); sources != nil {
+			replacing, _ = compiled.Import(path)
 		}
 		return replacing
 	}

@@ -139,7 +139,7 @@ func (s *solution) add(p *pkg, name string, text []byte) error {
 	if err != nil {
 		return syntaxErrors(err)
 	}
-	if !belongsToTester(name, tree) {
+	if !belongsToTester(name, text, tree) {
 		p.files = append(p.files, &file{name, text, tree})
 	}
 	return nil
@@ -147,7 +147,7 @@ func (s *solution) add(p *pkg, name string, text []byte) error {
 
 // belongsToTester recognises the files of MIT's tester that lie beside a solution: config.go until 2024, and from then
 // on test.go, server.go and proxy.go.
-func belongsToTester(name string, tree *ast.File) bool {
+func belongsToTester(name string, text []byte, tree *ast.File) bool {
 	usesTesting, usesTester := false, false
 	for _, spec := range tree.Imports {
 		usesTesting = usesTesting || spec.Path.Value == `"testing"`
@@ -160,7 +160,8 @@ func belongsToTester(name string, tree *ast.File) bool {
 		}
 	}
 	base := filepath.Base(name)
-	return usesTesting || usesTester && (base == "server.go" || base == "proxy.go" || base == "test.go")
+	return usesTesting && (base == "config.go" || strings.Contains(string(text), "*testing.T")) ||
+		usesTester && (base == "server.go" || base == "proxy.go" || base == "test.go")
 }
 
 // receiverOf returns the name of a method's type, and "" for a function.

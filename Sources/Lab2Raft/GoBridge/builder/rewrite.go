@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"path/filepath"
 	"sort"
 	"strconv"
 	"strings"
@@ -16,7 +17,7 @@ type rewriter struct {
 	fset *token.FileSet
 	pkg  *pkg
 	file *file
-	// replacement returns the package below std that replaces names of a standard package; nil if there is none.
+	// replacement returns a package of the bridge; nil if there is none with that path.
 	replacement func(path string) *types.Package
 	// added has the paths of the replacements in use.
 	added []string
@@ -26,7 +27,8 @@ type rewriter struct {
 
 // anchors keep an import in use after all its uses have been replaced.
 var anchors map[string]string = map[string]string{
-	"context": "Background", "crypto/rand": "Int", "fmt": "Sprint", "log": "Flags", "math/rand": "Int",
+	"context": "Background", "crypto/rand": "Int", "fmt": "Sprint", "log": "Flags", "maps": "Clone[map[int]int]",
+	"math/rand":    "Int",
 	"math/rand/v2": "Int", "os": "Getpid", "runtime": "NumCPU", "sync": "NewCond", "time": "Unix",
 }
 
@@ -122,7 +124,11 @@ func (r *rewriter) name(name *ast.Ident) string {
 	if object == nil || object.Pkg() == nil || object.Parent() != object.Pkg().Scope() {
 		return ""
 	}
-	other := r.replacement(object.Pkg().Path())
+	other := r.replacement("quorum/std/" + object.Pkg().Path())
+	isMITs := filepath.Base(r.pkg.folder) == "labgob" || filepath.Base(r.file.name) == "persister.go"
+	if isMITs && object.Pkg().Path() == "sync" && name.Name == "Mutex" {
+		other = r.replacement("quorum/mit/sync")
+	}
 	if other == nil || other.Scope().Lookup(name.Name) == nil {
 		return ""
 	}

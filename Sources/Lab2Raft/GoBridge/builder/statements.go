@@ -21,8 +21,13 @@ func (r *rewriter) receive(e *ast.UnaryExpr) string {
 // goStatement evaluates the function and its arguments at once, as Go does, and calls it later.
 func (r *rewriter) goStatement(s *ast.GoStmt) string {
 	var prologue string
-	evaluated := func(e ast.Expr, name string) string {
+	var evaluated func(e ast.Expr, name string) string
+	evaluated = func(e ast.Expr, name string) string {
 		kind := r.pkg.info.Types[e]
+		// The constant of a shift takes the parameter's type.
+		if shift, isBinary := e.(*ast.BinaryExpr); isBinary && shift.Op == token.SHL && r.pkg.info.Types[shift.X].Value != nil {
+			return r.placed(shift.X) + " << " + evaluated(shift.Y, name)
+		}
 		// A variable would give a constant its default type, and cannot hold a generic function.
 		if kind.Value != nil || kind.IsNil() || kind.IsBuiltin() || e == s.Call.Fun && r.isDeclaredFunction(e) {
 			return r.placed(e)
@@ -138,6 +143,9 @@ func (r *rewriter) rangeStatement(s *ast.RangeStmt) string {
 func (r *rewriter) forStatement(s *ast.ForStmt) string {
 	if s.Post != nil && s.Cond != nil {
 		return r.withPrologue(s, s.Body, "_q.Count();")
+	}
+	if s.Cond == nil {
+		return r.withPrologue(s, s.Body, "_q.Rest();")
 	}
 	return r.withPrologue(s, s.Body, "_q.Spin();")
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"reflect"
 	"runtime"
 	"runtime/debug"
@@ -41,6 +42,10 @@ func Main(makeRaft any, folder string, keepsStaleTicks bool) {
 	events, output := pipes()
 	defer runtime.KeepAlive(os.Stdout)
 	os.Stdout = os.Stderr
+	// Whatever the solution writes despite package std/os lands in the cache.
+	if executable, err := os.Executable(); err == nil {
+		_ = os.Chdir(filepath.Dir(executable))
+	}
 	// The trial also makes gob number the types in the same order in every process.
 	layout := reading.Find(reflect.ValueOf(makeRaft))
 	if len(os.Args) == 2 && os.Args[1] == "describe" {

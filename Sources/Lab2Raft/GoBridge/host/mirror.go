@@ -16,6 +16,12 @@ type mirror struct {
 	// read is the state as the solution has it, and state as it was reported.
 	read, state reading.State
 	hasChanged  bool
+	// isMasked says that state shows the end of a stepping down that is still under way.
+	isMasked bool
+	// claimedTerm is the greatest term in a request of the server, or in a result of its Start.
+	claimedTerm int
+	// hasSnapshot says that the service has made one, or that one has come on applyCh.
+	hasSnapshot bool
 	// entries is indexed from 1, and keeps compacted entries, which may still be on their way to applyCh.
 	entries []entry
 	// applied has the messages of this step. Their terms are known once the log has been read.
@@ -77,6 +83,7 @@ func (s *server) submit(command string) {
 	if !isThere {
 		s.doubt("returned index %d from Start(), but %s does not have the command there.", number, s.layout.LogName())
 	}
+	s.reported.claim(term)
 	s.out.begin("accept").integer("index", index).integer("term", term).end()
 }
 
@@ -93,12 +100,13 @@ func (s *server) snapshot(index int, data []byte) {
 	if missing := s.layout.MissingForSnapshots(); missing != "" {
 		s.doubt("got a snapshot, but the tests cannot find %s.", missing)
 	}
-	s.waitsForService = true
+	s.waitsForService, s.reported.hasSnapshot = true, true
 	s.Snapshot(index, data)
 }
 
 func (s *server) Apply(applied node.Applied) bool {
 	s.reported.applied = append(s.reported.applied, appliedMessage{applied, s.waitsForService})
+	s.reported.hasSnapshot = s.reported.hasSnapshot || applied.IsSnapshot
 	return s.waitsForService
 }
 
@@ -110,7 +118,14 @@ func (s *server) report() {
 		s.doubt("has a log up to index %d, and a commit index of %d.", state.Last, state.Commit)
 		return
 	}
+	if !s.layout.KnowsSnapshots() && (len(s.disk.Snapshot) > 0 || m.hasSnapshot && state.Last < m.read.Last) {
+		s.doubt("has taken a snapshot, but the trial run has not shown where the log begins after one.")
+		return
+	}
 	m.hasChanged, m.read = state != m.read, state
+	if m.isMasked = s.isSteppingDown(state); m.isMasked {
+		state.Role, state.VotedFor = "follower", -1
+	}
 	// An entry in the middle changes only in a step that does something else too, such as replying.
 	if m.hasChanged || len(s.out.bytes) > 0 {
 		s.reportLog(state, log)

@@ -65,10 +65,14 @@ func (s *server) start(e *event) {
 	s.disk = node.Disk{State: append([]byte(nil), e.Bytes...), Snapshot: append([]byte(nil), e.SnapshotBytes...)}
 	s.reported.state.Role = "follower"
 	s.Node = node.Start(machine, s.makeRaft, e.ID, e.Servers, node.Disk{State: e.Bytes, Snapshot: e.SnapshotBytes}, s)
-	s.EndsStep = s.hasNews
+	s.HasChanged = s.hasNews
 }
 
 func (s *server) handle(e *event) {
+	// After a pause, timers are late, but a loop that sleeps does not make up for the turns that it has missed.
+	if s.wake > 0 && s.now > s.wake+time.Millisecond {
+		s.Advance(s.now - time.Millisecond)
+	}
 	if e.Event == "timer" {
 		s.wake = 0
 		s.Run(s.now)
@@ -96,6 +100,10 @@ func (s *server) handle(e *event) {
 		})
 	}
 	s.Run(s.now - time.Millisecond)
+	if e.Event == "message" {
+		s.DidHandleMessage()
+		s.Run(s.now - time.Millisecond)
+	}
 }
 
 // hasNews says whether the invariants must see the server before it goes on. They would take a leader that commits
@@ -108,6 +116,7 @@ func (s *server) hasNews() bool {
 }
 
 func (s *server) Send(to, call int, message []byte) {
+	s.noteClaim(message)
 	s.out.begin("send").integer("to", to).integer("call", call).json("message", message).end()
 }
 

@@ -37,7 +37,7 @@ func (l *Layout) Describe() string {
 	line(l.end.exists(), "last index", "%v", l.end)
 	line(l.commit.exists(), "commitIndex", "%v", l.commit)
 	line(l.snapshotIndex.exists(), "snapshot", "%v and %v", l.snapshotIndex, l.snapshotTerm)
-	line(l.missingForSnapshots != "", "snapshot", "not found, so the tests of MIT3D will ask for a QuorumView()")
+	line(l.log.exists() && !l.KnowsSnapshots(), "snapshot", "not found; only MIT3D needs it")
 	text := out.String()
 	if text != "" {
 		text = "The tests read these fields, which had the true values in a trial run:\n" + text
@@ -84,8 +84,8 @@ func (l *Layout) Unknown() string {
 	return l.stop
 }
 
-// KnowsRole says whether the trial has seen a leader.
-func (l *Layout) KnowsRole() bool { return l.role.exists() }
+// KnowsSnapshots says whether the trial has seen where the log begins after a snapshot.
+func (l *Layout) KnowsSnapshots() bool { return l.snapshotIndex.exists() }
 
 // MissingForSnapshots says what keeps the solution's snapshots from being read, if anything.
 func (l *Layout) MissingForSnapshots() string { return l.missingForSnapshots }

@@ -78,7 +78,6 @@ func Close[T any](channel chan<- T) {
 
 // Select replaces a select statement. It returns the index of the case that has happened, or -1 for the default.
 func Select(hasDefault bool, cases ...*Case) int {
-	beforeNews()
 	ready := -1
 	if len(cases) == 1 && cases[0].try() {
 		ready = 0
@@ -178,6 +177,7 @@ func RangeChannel[T any](channel <-chan T) (loop ChannelLoop[T], zero T) {
 
 // Next receives a value, and returns false once the channel is closed.
 func (l ChannelLoop[T]) Next(variable *T) bool {
+	Rest()
 	value, ok := ReceiveOK(l.channel)
 	if ok && variable != nil {
 		*variable = value

@@ -21,8 +21,12 @@ type Goroutine struct {
 	locks  int
 	// mayBeStale says that it can act on something that was learnt under a lock that has since been released.
 	mayBeStale bool
-	isUrgent   bool
-	isDone     bool
+	// isChanging says that the server's state had changed before it took its lock, so that it may not be guarded by one.
+	isChanging bool
+	// hasFinishedChange says that its last critical section has changed the state.
+	hasFinishedChange bool
+	isUrgent          bool
+	isDone            bool
 	// isInDPrintf says that the line has been noted already, whatever DPrintf goes on to do with it.
 	isInDPrintf bool
 	// The iterations of loops in step loopStep, and how often in a row a loop was interrupted.
@@ -148,65 +152,5 @@ func Yield() {
 	if running != nil {
 		running.Wake()
 		Wait(delayed)
-	}
-}
-
-// beforeNews is called where a goroutine is about to learn something: before it takes a lock, or uses a channel.
-func beforeNews() {
-	if g := running; g != nil && g.locks == 0 && !g.isUrgent && current.EndsStep() {
-		Yield()
-	}
-}
-
-// beforeLock sometimes lets other goroutines and events come first. A goroutine that has just been woken by a message
-// or a timer is not delayed, because that would be the same as a later message or timer.
-func beforeLock() {
-	beforeNews()
-	g := running
-	if g.locks > 0 || g.isUrgent || !g.mayBeStale {
-		return
-	}
-	if current.random.Float64() < current.DelayChance {
-		g.wakeAfter(time.Duration(1 + current.random.Int63n(int64(3*time.Millisecond))))
-		Wait(delayed)
-	} else if current.HasWork() && current.random.Intn(2) == 0 {
-		Yield()
-	}
-}
-
-// endless is the number of iterations in one step beyond which a loop counts as endless.
-const endless int = 50_000_000
-
-// Count begins each iteration of a loop that has a counter.
-func Count() {
-	g := running
-	if g == nil {
-		return
-	}
-	if g.loopStep != current.step {
-		g.loops, g.loopStep = 0, current.step
-	}
-	if g.loops++; g.loops > endless {
-		Abort(Blocked, "is in a loop that does not end", "Does every path through the loop make progress?")
-	}
-}
-
-// Spin begins each iteration of any other loop, which may be waiting for time to pass, or for another goroutine.
-func Spin() {
-	Count()
-	g := running
-	if g == nil || g.locks > 0 {
-		return
-	}
-	turn, pause := 64, time.Millisecond
-	if g.interruptions > 8 {
-		turn, pause = 4, 4*time.Millisecond
-	}
-	if g.loops > turn && !g.isUrgent || g.loops%1000 == 0 {
-		g.interruptions++
-		g.loops = 0
-		g.wakeAfter(pause)
-		Wait(delayed)
-		g.mayBeStale = false
 	}
 }

@@ -63,6 +63,7 @@ func (l *Lock) Acquire(isShared, mayWait bool) bool {
 		l.isHeld = true
 	}
 	g.locks++
+	g.server.heldLocks++
 	l.holder = g
 	runtime.Callers(3, l.site[:])
 	return true
@@ -105,7 +106,10 @@ func (l *Lock) Release(isShared bool) {
 	if holder.locks > 0 {
 		holder.locks--
 	}
-	running.mayBeStale = true
+	current.heldLocks--
+	if running.mayBeStale = true; running.locks == 0 {
+		afterLocks()
+	}
 	l.waiters.WakeAll()
 }
 

@@ -18,8 +18,8 @@ type Server struct {
 	Note func(string)
 	// OnSave is called when a Persister has saved something.
 	OnSave func()
-	// EndsStep says whether the tests must see the server's state before it changes again.
-	EndsStep func() bool
+	// HasChanged says whether the tests must see the server's state before it changes again.
+	HasChanged func() bool
 	// DelayChance is the probability that a goroutine whose knowledge may be stale waits before it takes a lock.
 	DelayChance float64
 
@@ -29,9 +29,12 @@ type Server struct {
 	goroutines []*Goroutine
 	runnable   []*Goroutine
 	timers     []*Timer
+	// overtaken has the delayed goroutines that go on as soon as one message has come first.
+	overtaken []*Goroutine
 	// waiting has the blocked operations of each channel, oldest first.
 	waiting        map[uintptr][]*Case
 	globals        []reflect.Value
+	heldLocks      int
 	lockWaiters    int
 	step           int
 	isInitialising bool
@@ -45,7 +48,7 @@ var current *Server = NewServer(0, 0)
 func NewServer(now time.Duration, seed uint64) *Server {
 	s := &Server{now: now, source: Source(seed), waiting: map[uintptr][]*Case{}}
 	s.random = rand.New(&s.source)
-	s.EndsStep = func() bool { return false }
+	s.HasChanged = func() bool { return false }
 	return s
 }
 
@@ -56,6 +59,12 @@ func (s *Server) BeginStep(seed uint64) {
 	s.step++
 }
 
+// EndsStep says whether the step should end although goroutines can run.
+func (s *Server) EndsStep() bool { return !s.HoldsLock() && s.HasChanged() }
+
+// HoldsLock says whether any goroutine holds a lock.
+func (s *Server) HoldsLock() bool { return s.heldLocks > 0 }
+
 // mostTurns bounds a step in which goroutines wake or start each other for ever.
 const mostTurns int = 100_000
 
@@ -65,7 +74,7 @@ func (s *Server) Run(until time.Duration) {
 	for turns := 0; s.Failure == nil; turns++ {
 		hasTimer := len(s.timers) > 0 && s.timers[0].deadline <= until
 		switch {
-		case len(s.runnable) == 0 && !hasTimer, s.EndsStep():
+		case len(s.runnable) == 0 && !hasTimer, s.EndsStep(), len(s.runnable) == 0 && s.HasChanged():
 			return
 		case len(s.runnable) == 0:
 			s.fireTimer()
@@ -108,6 +117,15 @@ func (s *Server) hurry(urgent *Goroutine) bool {
 		}
 	}
 	return s.HasWork()
+}
+
+// DidHandleMessage ends the delays that only waited for one.
+func (s *Server) DidHandleMessage() {
+	for _, g := range s.overtaken {
+		if g.alarm.Stop() {
+			g.Wake()
+		}
+	}
 }
 
 // HasWork says whether a goroutine could run now.

@@ -8,9 +8,6 @@ import (
 	"quorum/sim"
 )
 
-// nowhere is shared, because a test starts thousands of servers, and few of them close their files.
-var nowhere, _ = os.OpenFile(os.DevNull, os.O_RDWR, 0)
-
 func Exit(status int) {
 	sim.Abort(sim.Crashed, fmt.Sprintf("called os.Exit(%d)", status), "Why did that check fail?")
 }
@@ -19,10 +16,10 @@ func OpenFile(name string, flags int, mode os.FileMode) (*os.File, error) {
 	if flags == os.O_RDONLY {
 		return os.OpenFile(name, flags, mode)
 	}
-	return nowhere, nil
+	return Create(name)
 }
 
-func Create(string) (*os.File, error)             { return nowhere, nil }
+func Create(string) (*os.File, error)             { return os.OpenFile(os.DevNull, os.O_RDWR, 0) }
 func WriteFile(string, []byte, os.FileMode) error { return nil }
 func Mkdir(string, os.FileMode) error             { return nil }
 func MkdirAll(string, os.FileMode) error          { return nil }

@@ -121,11 +121,11 @@ func checkGo() {
 	go note(value)
 	go note(pair())
 	go note([]interface{}{2, 3}...)
-	go func(d Duration, p *int) { note(d, p == nil) }(5, nil)
+	go func(d Duration, p *int) { note(d, p == nil) }(1<<value, nil)
 	value = 9
 	group.Wait()
 	sort.Strings(got)
-	expect("[1 1a 2 3 5ns true] 9 1", got, value, firsts)
+	expect("[1 1a 2 3 2ns true] 9 1", got, value, firsts)
 }
 
 func checkMaps() {

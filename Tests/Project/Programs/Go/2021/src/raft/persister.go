@@ -1,9 +1,16 @@
 package raft
 
+import "sync"
+
 // Persister has the names of MIT's type.
-type Persister struct{ raftstate, snapshot []byte }
+type Persister struct {
+	mu                  sync.Mutex
+	raftstate, snapshot []byte
+}
 
 func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	p.raftstate, p.snapshot = state, snapshot
 }
 

@@ -129,7 +129,7 @@ fails committedOldTerm testOneLeaderAfterAnother 10
 
 copy 2025
 change 'time.Sleep(105 * time.Millisecond)' 'time.Sleep(10 * time.Millisecond)'
-LAB_SEEDS=1 expect 1 "Unsafe behaviour: none found." labs test 'testCount|testALeaderThatComesBackSendsNoMore' --go mine
+LAB_SEEDS=1 expect 1 "Unsafe behaviour: none found." labs test 'Lab2.*(testCount|ComesBackSendsNoMore)' --go mine
 says "Over MIT's limits, in 1 test: tooManyRPCs. Demands that MIT does not make, in 1 test: tooManyRPCs."
 
 # gob loses a field in lower case, and does not overwrite with zero.

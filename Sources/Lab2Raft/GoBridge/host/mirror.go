@@ -66,11 +66,12 @@ func (s *server) submit(command string) {
 		return
 	}
 	if reason := s.layout.Unknown(); reason != "" || number < 1 || number > longestLog || term < 0 {
+		text := fmt.Sprintf("returned (%d, %d, true) from Start(), but the tests cannot follow its log.", number, term)
+		if reason != "" {
+			text += " The trial run did not find it, because " + reason + "."
+		}
 		s.Fail(sim.Failure{
-			Kind: sim.Misuse,
-			Text: fmt.Sprintf("returned (%d, %d, true) from Start(), but the tests cannot follow its log.", number, term),
-			Advice: "Does Start() append the command, and return its index, counting from 1? In the trial run without " +
-				"faults, " + append(strings.Split(reason, "\n"), "")[0] + ".",
+			Kind: sim.Misuse, Text: text, Advice: "Does Start() append the command, and return its index, counting from 1?",
 		})
 		return
 	}

@@ -56,7 +56,6 @@ func (s *server) step(e *event) []byte {
 
 func (s *server) start(e *event) {
 	machine := sim.NewServer(s.now, e.Seed)
-	machine.Advance(s.now)
 	machine.DelayChance = delayChances[e.Seed%uint64(len(delayChances))]
 	if s.wantsVariables = e.WantsVariables; s.wantsVariables {
 		machine.Note = func(text string) { s.notes.begin("log").text("text", text).json("isAside", []byte("true")).end() }

@@ -102,3 +102,10 @@ type starter interface {
 	Start(command any) (int, int, bool)
 	GetState() (int, bool)
 }
+
+// IsLeader asks GetState outside the run. There is no answer if that would have to wait.
+func (n *Node) IsLeader() (isLeader, hasAnswered bool) {
+	defer func() { _ = recover() }()
+	n.Inspect(func() { _, isLeader = n.Raft.Interface().(starter).GetState() })
+	return isLeader, true
+}

@@ -16,6 +16,8 @@ type Layout struct {
 	role                   path
 	// The values of role. That of a candidate is nil if it does not differ from a follower's.
 	leader, candidate any
+	// asksForRole says that the trial has seen no leader, so that only GetState can show one.
+	asksForRole bool
 
 	log, entryTerm, entryCommand path
 	// first is the index of the log's first element, before any snapshot.
@@ -124,7 +126,7 @@ func choose(candidates []number, patterns ...string) number {
 }
 
 func (l *Layout) findTerm(t *trial) string {
-	all := joined(t.campaigning, t.settled, t.ahead, t.compacted)
+	all := joined(t.campaigning, t.electing, t.settled, t.ahead, t.compacted)
 	if all == nil {
 		all = t.fresh
 	}
@@ -152,14 +154,15 @@ func (l *Layout) findVote(t *trial) string {
 }
 
 func (l *Layout) findRole(t *trial) string {
-	all := joined(t.settled, t.fresh, t.campaigning, t.ahead, t.compacted)
+	all := joined(t.settled, t.fresh, t.campaigning, t.electing, t.ahead, t.compacted)
 	var leader observation
-	for _, o := range t.settled {
+	for _, o := range all {
 		if o.isLeader && leader.values == nil {
 			leader = o
 		}
 	}
 	if leader.values == nil {
+		l.asksForRole = t.canAskForRole
 		return ""
 	}
 	candidates := narrow(t.numbers(nil, nil, 0), all, func(n number, o observation) bool {

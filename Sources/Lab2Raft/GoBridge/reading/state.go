@@ -49,6 +49,11 @@ func (l *Layout) Read(n *node.Node) (State, Log) {
 	} else if role != nil && role == l.candidate {
 		s.Role = "candidate"
 	}
+	if l.asksForRole {
+		if isLeader, _ := n.IsLeader(); isLeader {
+			s.Role = "leader"
+		}
+	}
 	log := Log{layout: l, slice: l.log.follow(value), first: l.first}
 	if !l.log.exists() {
 		return s, log

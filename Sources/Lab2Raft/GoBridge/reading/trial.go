@@ -43,6 +43,8 @@ type trial struct {
 	order []string
 	// fresh is from new servers, and campaigning from servers that have just begun an election on their own.
 	fresh, campaigning []observation
+	// electing is from any moment before the first command, even if no leader lasts.
+	electing []observation
 	// settled is from servers that agree, and ahead from a leader whose last entries cannot be committed.
 	settled, ahead []observation
 	// compacted is like settled, after snapshots.
@@ -50,6 +52,8 @@ type trial struct {
 	log       []entry
 	snapshot  int
 	hasFault  bool
+	// canAskForRole says that GetState needs no other goroutine.
+	canAskForRole bool
 	// stop says why the trial ended early, and is empty if it did not.
 	stop     string
 	commands int
@@ -70,6 +74,9 @@ func runTrial(makeRaft reflect.Value) *trial {
 		if t.failure != nil || !phase() {
 			break
 		}
+	}
+	if len(t.fresh) > 0 {
+		_, t.canAskForRole = t.servers[0].IsLeader()
 	}
 	if t.failure != nil {
 		t.stop = "a server " + t.failure.Text[:len(t.failure.Text)-1]
@@ -125,11 +132,6 @@ func (t *trial) withStatus(m *member, take func(term int, isLeader bool)) {
 	}
 }
 
-func (t *trial) status(m *member) (term int, isLeader bool) {
-	t.withStatus(m, func(gotTerm int, gotLeader bool) { term, isLeader = gotTerm, gotLeader })
-	return term, isLeader
-}
-
 // watchElection observes a server that has sent its first request before any has reached it.
 func (t *trial) watchElection(m *member) {
 	if m.hasHeard || !m.hasSent || m.wasWatched {
@@ -148,8 +150,12 @@ func (t *trial) leader() *member {
 		var leaders []*member
 		terms := map[int]bool{}
 		for _, m := range t.servers {
-			if term, isLeader := t.status(m); !m.isCutOff {
-				if terms[term] = true; isLeader {
+			o := t.observe(m)
+			if t.failure == nil && t.log == nil {
+				t.electing = append(t.electing, o)
+			}
+			if !m.isCutOff {
+				if terms[o.term] = true; o.isLeader {
 					leaders = append(leaders, m)
 				}
 			}

@@ -48,6 +48,7 @@ var current *Server = NewServer(0, 0)
 func NewServer(now time.Duration, seed uint64) *Server {
 	s := &Server{now: now, source: Source(seed), waiting: map[uintptr][]*Case{}}
 	s.random = rand.New(&s.source)
+	s.Advance(now)
 	s.HasChanged = func() bool { return false }
 	return s
 }

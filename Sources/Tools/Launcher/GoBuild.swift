@@ -25,7 +25,9 @@ enum GoBuild {
         var fingerprint: Fingerprint = Fingerprint()
         fingerprint.add(Data(kit.utf8))
         let builder: String = "\(cache)/builder-\(try release())-\(fingerprint)"
-        if !FileManager.default.fileExists(atPath: builder) { note("preparing for Go, which is needed only once.") }
+        if !FileManager.default.fileExists(atPath: builder) {
+            note("compiling what --go needs. That can take a minute, and happens only once.")
+        }
         let preparation = try Shell.run(["go", "build", "-o", builder, "."], in: bridge, environment: environment)
         guard preparation.status == 0 else {
             throw CommandError(

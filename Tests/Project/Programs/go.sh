@@ -31,7 +31,7 @@ line() { echo "raft.go:$(grep -nF -m 1 -- "$1" "$file" | cut -d : -f 1)"; }
 # fails KIND TEST [SEEDS]: the copy fails that test, and no report uses a name of the Swift interface.
 fails() {
     LAB_SEEDS=${3:-3} expect 1 "failed: $1" labs test "$2" --go mine
-    holds "the report speaks Go" test -z "$(grep -E 'await|\btasks?\b|node\.disk|inspect\(\)|\binit\b' "$work/output")"
+    holds "the report speaks Go" test -z "$(grep -E 'await|\btasks?\b|node\.disk|inspect\(\)|\binit\b|HANDOUT|LAB_STEP' "$work/output")"
 }
 
 # --- Go's constructs keep their meaning, in each release
@@ -66,7 +66,7 @@ for year in 2025 2021 2020; do
     holds "nothing is written to the folder" test "$before" = "$(find mine -printf '%p %T@\n')"
     if [ "$year" = 2020 ]; then break; fi
     expect 0 "MIT3D:" labs test MIT3D --go "$(dirname "$file")"
-    holds "it is built only once" lacks Building
+    holds "it is built only once" lacks "Built "
 done
 says "commitIndex rf.commitIndex+1"
 fails misuse testSnapshotBasic 1
@@ -114,6 +114,11 @@ while IFS= read -r command; do
 done <commands
 expect 0 votedForOutdated labs why .labs/runs/*.json --seconds 2 --go mine
 expect 1 votedForOutdated labs soak testRejoin --seeds 5 --go mine
+# After a fix, a shrunk run passes, although it ends before any restart.
+LAB_SEEDS=10 expect 0 "labs replay" labs shrink testUnreliableChurn --go mine
+copy 2025
+LAB_REPLAY=.labs/runs/testUnreliableChurn.json expect 0 "1 of 1 test" labs test Lab2CTests.PersistenceTests/testUnreliableChurn --go mine
+holds "it loses no points" lacks "Lab2C: 0 of"
 
 # Only a delay between the go statement and the lock shows this one.
 copy 2025
@@ -187,8 +192,8 @@ copy 2025
 change 'rf.lastApplied++' 'rf.lastApplied += "1"'
 expect 3 "mine/src/raft1/$(line 'rf.lastApplied += ')" labs test Lab2A --go mine
 copy 2021
-change '"context"' '"context"; _ "net/http"'
-expect 2 "imports net/http" labs test Lab2A --go mine
+change '"context"' '"context"; _ "os/exec"'
+expect 2 "imports os/exec" labs test Lab2A --go mine
 expect 2 "is not a folder" labs test Lab2A --go "$file"
 expect 2 "several Rafts" labs test Lab2A --go "$designs"
 expect 2 "declares MIT's func Make" labs test Lab2A --go "$designs/language"

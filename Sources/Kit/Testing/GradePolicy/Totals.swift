@@ -151,7 +151,7 @@ package struct Totals: Sendable {
         total.earned -= earned - limit
         total.isCapped = true
         let reason: String =
-            "\(lab) is capped at \(percent) % because a run violated safety: \(limit) points, not \(earned)."
+            "\(lab) is capped at \(percent) % because a run violated safety: \(counted(limit, "point")), not \(earned)."
         briefCaps.append(reason)
         guard let unsafeParts else {
             deduct(earned - limit, from: indices)

@@ -34,7 +34,7 @@ extension String {
         (#"(Is (?:votedFor|the new term) saved|Are new entries saved)"#, "$1 with persist()"),
         (#"\b([Dd]oes|and) (`?)init\b"#, "$1 $2readPersist()"),
         (#"\bstart\(\)"#, "Start()"), (#"`start`"#, "`Start()`"), (#"\bcalls start\("#, "calls Start("),
-        (#"snapshot\(upTo:state:\)"#, "Snapshot()"), (#"\binspect\(\)"#, "its state"),
+        (#"snapshot\(upTo:state:\)"#, "Snapshot()"), (#"\binspect\(\)"#, "the server's state"),
         (#"static or global variable"#, "package-level variable"),
     ]
 }

@@ -27,10 +27,10 @@ func Build(bridge fs.FS, cache, folder, view string) (string, error) {
 	result := filepath.Join(cache, s.fingerprint())
 	description, err := os.ReadFile(filepath.Join(result, "description"))
 	if err != nil {
-		fmt.Fprintf(os.Stderr, "Building %s\n", shortened(s.raft().folder))
 		if description, err = s.build(cache, result); err != nil {
 			return "", err
 		}
+		fmt.Fprintf(os.Stderr, "Built %s\n", shortened(s.raft().folder))
 	}
 	os.Stderr.Write(description)
 	prune(cache, result)
@@ -107,7 +107,6 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 		return nil, err
 	}
 	program := filepath.Join(partial, "raft")
-	// With -trimpath, Go's own cache serves the bridge's packages in any workspace.
 	if output, err := goCommand(workspace, "build", "-ldflags=-w", "-o", program, "./program"); err != nil {
 		return nil, compileError(strings.Split(strings.TrimSpace(output), "\n"))
 	}

@@ -47,7 +47,7 @@ type file struct {
 const labrpcPath string = "quorum/mit/labrpc"
 
 // unsupported has the packages that would wait for the real world.
-var unsupported []string = []string{"C", "net", "net/http", "net/rpc", "os/exec", "os/signal"}
+var unsupported []string = []string{"C", "net", "net/rpc", "os/exec", "os/signal"}
 
 func isStandard(path string) bool {
 	info, err := os.Stat(filepath.Join(build.Default.GOROOT, "src", path))

@@ -29,7 +29,7 @@ type rewriter struct {
 var anchors map[string]string = map[string]string{
 	"context": "Background", "crypto/rand": "Int", "fmt": "Sprint", "log": "Flags", "maps": "Clone[map[int]int]",
 	"math/rand":    "Int",
-	"math/rand/v2": "Int", "os": "Getpid", "runtime": "NumCPU", "sync": "NewCond", "time": "Unix",
+	"math/rand/v2": "Int", "net/http": "StatusText", "os": "Getpid", "runtime": "NumCPU", "sync": "NewCond", "time": "Unix",
 }
 
 // at makes the compiler give the following text a position in the original file.

@@ -52,7 +52,7 @@ func (l *Layout) Describe() string {
 }
 
 // Remedy tells the user how to have a design read.
-const Remedy string = "Complete this function in a file of your own, and pass that file with --inspect FILE:"
+const Remedy string = "Complete this function with your own names, save it in any file, and pass that file with --inspect FILE:"
 
 // Template is the function with which a user says where the variables are.
 const Template string = `package raft

@@ -131,6 +131,11 @@ func (l *Layout) findTerm(t *trial) string {
 		all = t.fresh
 	}
 	candidates := t.numbers(all, func(o observation) int { return o.term }, 0)
+	// In MIT's skeleton, the term is always 0, like every field.
+	if len(narrow([]int{0}, all, func(zero int, o observation) bool { return o.term == zero })) > 0 {
+		l.term = append(named(candidates, "term"), number{})[0]
+		return ""
+	}
 	if l.term = choose(candidates, "^(cur.*|my)?term$", "term"); !l.term.exists() {
 		return "the current term: no integer field has the value that GetState() returns"
 	}
@@ -138,7 +143,7 @@ func (l *Layout) findTerm(t *trial) string {
 }
 
 func (l *Layout) findVote(t *trial) string {
-	const usual, similar string = "^voted?for(id)?$", "vot.*(for|to|id|cand)|^vote$"
+	const usual, similar string = "^voted?for(id)?$", "vot.*(for|to|id|cand)|^voted?$"
 	all := t.numbers(nil, nil, 0)
 	candidates := t.numbers(t.campaigning, func(o observation) int { return o.server }, 0, -1)
 	// A vote is none at first, and some other server has given the leader one.
@@ -148,7 +153,7 @@ func (l *Layout) findVote(t *trial) string {
 	// With a bug, a candidate may not note its own vote, so a name that leaves no doubt is enough.
 	l.votedFor = append(named(candidates, usual, similar), append(named(all, usual), number{})...)[0]
 	if !l.votedFor.exists() && (len(t.campaigning) > 0 || len(t.settled) > 0) {
-		return "votedFor: no integer field with such a name holds a candidate's own number"
+		return "votedFor: no integer field with a name like that holds a candidate's own number. Renaming yours may be enough"
 	}
 	return ""
 }
@@ -200,7 +205,7 @@ func (l *Layout) findCommit(t *trial) string {
 	candidates := t.numbers(known, truth, offsets...)
 	l.commit = append(named(candidates, "^commit(ted)?(index|idx)?$", "^(my|last|v)commit(ted)?(index|idx)?$", "com+it"), number{})[0]
 	if !l.commit.exists() {
-		return "commitIndex: no integer field with such a name follows the committed entries"
+		return "commitIndex: no integer field with a name like that follows the committed entries. Renaming yours may be enough"
 	}
 	return ""
 }

@@ -1,3 +1,4 @@
+import KitSupport
 import Harness
 
 /// Figures 2 and 13 of the Raft paper. What an invariant finds in the faulty step is left out: for example a second
@@ -24,7 +25,8 @@ enum PaperRules {
             "Figure 2, candidates", step: 1, for: .safety,
             "To start an election, a server becomes a candidate. inspect() must report that role."
         ) { step in
-            guard step.request.kind == .requestVote, step.hasOnlyFollowed else { return nil }
+            // In Go, the tests find the role themselves.
+            guard step.request.kind == .requestVote, step.hasOnlyFollowed, TestedProgram.go == nil else { return nil }
             return "sent RequestVote with term \(step.request.term), but inspect() had only ever reported a follower"
         },
         PaperRule(

@@ -29,7 +29,7 @@ extension FailureReport {
         title = "\(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
         add(.test, description)
         let place: String? = source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" }
-        add(.scenario, place.map(TestedProgram.path))
+        if TestedProgram.go == nil { add(.scenario, place.map(TestedProgram.path)) }
         addProblem(finding, of: run, explanation)
         // A story names the machines and the times itself.
         if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }

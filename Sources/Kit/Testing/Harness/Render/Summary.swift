@@ -225,7 +225,7 @@ struct Summary {
             (style == nil || part == nil ? totals.mit?.line : nil, false),
         ]
         lines +=
-            style == nil
+            style == nil && TestedProgram.go == nil
             ? (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
             : ((listsLosses && TestedProgram.go == nil ? totals.losses : []) + totals.scalings).map { ($0, false) }
                 + totals.briefCaps.map { ($0, true) }
@@ -313,7 +313,8 @@ struct Summary {
             return ("run more seeds than \(seeds)", SuggestedCommand(variables: variables, filter: filter))
         }
         if entries.count == 1 || isPicked {
-            return ("continue with the lab's page, or run all tests of this part", SuggestedCommand(filter: ran[0]))
+            let page: String = TestedProgram.go == nil ? "continue with the lab's page, or " : ""
+            return ("\(page)run all tests of this part", SuggestedCommand(filter: ran[0]))
         }
         if seeds < 100 {
             return (

@@ -61,7 +61,8 @@ package struct Scenario<Subject: Cluster>: Sendable {
         inspector?.complete(&result)
         result.recording?.hasService = Subject.hasOwnService && world.recorder?.service.groups.isEmpty == false
         guard finding == nil else { return result }
-        if let work = judge.work {
+        // A saved run may have been shrunk to end before the work is due.
+        if let work = judge.work, LabEnvironment.current.replay == nil {
             result.hasShownWork = cluster.hasShown(work)
             if !result.hasShownWork, cluster.hasNeeded(work) { result.verdict.missingWork = work.absence }
         }

@@ -212,7 +212,9 @@ struct LabPage {
 
     /// The page of one of the labs' own tests; nil for any other test. A page that is missing has no steps.
     static func of(_ test: String) -> LabPage? {
-        TestName(test).part.flatMap(LabName.init(label:)).flatMap { folders[$0.description] }.map(page)
+        // A solution of MIT's labs has not followed these steps.
+        guard TestedProgram.go == nil else { return nil }
+        return TestName(test).part.flatMap(LabName.init(label:)).flatMap { folders[$0.description] }.map(page)
     }
 
     /// The path of the page of tests that lists a requirement, which may be of an earlier lab than the failed test.

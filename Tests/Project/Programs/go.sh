@@ -115,9 +115,11 @@ done <commands
 expect 0 votedForOutdated labs why .labs/runs/*.json --seconds 2 --go mine
 expect 1 votedForOutdated labs soak testRejoin --seeds 5 --go mine
 # After a fix, a shrunk run passes, although it ends before any restart.
-LAB_SEEDS=10 expect 0 "labs replay" labs shrink testUnreliableChurn --go mine
 copy 2025
-LAB_REPLAY=.labs/runs/testUnreliableChurn.json expect 0 "1 of 1 test" labs test Lab2CTests.PersistenceTests/testUnreliableChurn --go mine
+change 'index > rf.lastIndex() || index' 'true || index'
+expect 0 logMismatch labs shrink testUnreliableAgree --seed 1 --go mine
+copy 2025
+LAB_REPLAY=.labs/runs/testUnreliableAgree.json expect 0 "1 of 1 test" labs test Lab2CTests.PersistenceTests/testUnreliableAgree --go mine
 holds "it loses no points" lacks "Lab2C: 0 of"
 
 # Only a delay between the go statement and the lock shows this one.

@@ -65,11 +65,21 @@ func (s *solution) check(outside types.Importer) error {
 			trees = append(trees, f.ast)
 		}
 		if p.types, _ = configuration.Check(p.path, s.fset, trees, p.info); mistakes != nil {
-			return mistakes
+			return p.explained(mistakes)
 		}
 		checked[p.path] = p.types
 	}
 	return s.checkInterface()
+}
+
+// explained says why a name may be undefined here, although the solution compiles with MIT's tester.
+func (p *pkg) explained(mistakes compileError) error {
+	text := mistakes.Error()
+	if p.leftOut == nil || !strings.Contains(text, "undefined: ") && !strings.Contains(text, "undeclared name") {
+		return mistakes
+	}
+	return fmt.Errorf("%w\nThe tests replace labrpc and leave out %s, so move what your Raft needs from them into a file "+
+		"of its own", mistakes, strings.Join(p.leftOut, " and "))
 }
 
 // checkInterface checks the names and types by which MIT's tester, and so the bridge, reaches a solution.

@@ -32,6 +32,8 @@ type pkg struct {
 	// path is its import path in the program.
 	path  string
 	files []*file
+	// leftOut names the files of MIT's tester.
+	leftOut []string
 	// imports maps the paths that its files use to those in the program.
 	imports map[string]string
 	types   *types.Package
@@ -139,7 +141,9 @@ func (s *solution) add(p *pkg, name string, text []byte) error {
 	if err != nil {
 		return syntaxErrors(err)
 	}
-	if !belongsToTester(name, text, tree) {
+	if belongsToTester(name, text, tree) {
+		p.leftOut = append(p.leftOut, filepath.Base(name))
+	} else {
 		p.files = append(p.files, &file{name, text, tree})
 	}
 	return nil

@@ -35,10 +35,11 @@ final class DeclarationTests: XCTestCase {
             let undeclared = try optionsRead(by: source).subtracting(declared.union(Command.common.map(\.name)))
                 .subtracting(tool == .student ? ["--at", "--servers"] : [])
             XCTAssertEqual(undeclared, [], "the \(tool) tool reads options that are not declared")
-            // `labs replay` derives these options from the cases of an enumeration, and the launcher reads --program.
-            let unread = declared.subtracting(["--trace", "--shiviz", "--perfetto", "--program"]).filter {
-                !source.contains("\"\($0)\"")
-            }
+            // `labs replay` derives these options from the cases of an enumeration, and the launcher reads the rest.
+            let unread = declared.subtracting(["--trace", "--shiviz", "--perfetto", "--program", "--go", "--inspect"])
+                .filter {
+                    !source.contains("\"\($0)\"")
+                }
             XCTAssertEqual(unread, [], "the \(tool) tool does not read these options")
         }
     }

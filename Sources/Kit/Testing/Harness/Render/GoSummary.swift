@@ -11,12 +11,12 @@ struct GoSummary {
     }
 
     let entries: [Gradebook.Entry]
-    /// Whether all tests of their parts were asked for.
-    let isWhole: Bool
+    /// The tests that were asked for.
+    let asked: [String]
 
     var lines: [String] {
         let leftOut: [String] =
-            isWhole && entries.contains { ["Lab2B", "Lab2C", "MIT3B", "MIT3C"].contains($0.part) }
+            asked.contains { test in GoSolution.leavesOut(test: test) && !entries.contains { $0.test == test } }
             ? ["Left out: the tests of a cluster of one, which MIT never runs."] : []
         guard entries.contains(where: { $0.worst != nil }) else { return leftOut }
         return Group.allCases.compactMap(line) + leftOut

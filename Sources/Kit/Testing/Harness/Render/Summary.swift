@@ -233,7 +233,9 @@ struct Summary {
         if hasFailureWithoutPoints, totals.caps.isEmpty, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
             lines.append(("A test of 0 points failed. It costs no points itself, but it has found a bug.", true))
         }
-        if TestedProgram.go != nil { lines += GoSummary(entries: entries, isWhole: !isPicked).lines.map { ($0, true) } }
+        if TestedProgram.go != nil {
+            lines += GoSummary(entries: entries, asked: SelectedTests.asked).lines.map { ($0, true) }
+        }
         lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]
         return lines.flatMap { text, isEssential in
             (text.map { style?.folded("  " + $0) ?? ["  " + $0] } ?? []).map { ($0, isEssential) }

@@ -43,7 +43,7 @@ public final class World: @unchecked Sendable {
     /// The crash points that `atEveryCrashPoint` has collected so far; nil unless the scenario has called it.
     package internal(set) var crashPoints: [CrashPoint]?
 
-    /// Whether the harness's service above Raft takes snapshots.
+    /// Whether the harness's own service takes snapshots.
     package var serviceTakesSnapshots: Bool = false
 
     /// Nil unless the test allows files.

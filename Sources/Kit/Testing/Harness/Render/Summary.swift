@@ -61,7 +61,7 @@ struct Summary {
         let owner: String? =
             TestedProgram.command == nil
             ? otherSolution.map { $0 == "reference" ? $0 : "solution in \($0.plain)" }
-            : TestedProgram.go == nil ? "program" : "Raft in Go"
+            : TestedProgram.go == nil ? "program" : "solution in Go"
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test "
             + "(profile \(profile.rawValue))"

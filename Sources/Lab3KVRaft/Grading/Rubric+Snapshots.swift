@@ -17,7 +17,10 @@ extension Rubric {
             replace.
             """,
             kinds: [.logNeverCompacted], isGeneral: true,
-            tests: ["testSnapshotBasic", "testSnapshotsWhileClientsOnlyRead", "testSnapshotsWhileOthersWait"]),
+            tests: [
+                "testSnapshotBasic", "testSnapshotsWhileClientsOnlyRead", "testALargeStoreHasAShortLog",
+                "testSnapshotsWhileOthersWait",
+            ]),
         Requirement(
             "3B.2",
             """
@@ -127,13 +130,12 @@ extension Rubric {
         Requirement(
             "3B.17",
             "Raft's saved state never takes more than 8 times `maxRaftState`, also while clients only read.",
-            kinds: [.stateTooLarge],
-            tests: ["testSnapshotSize", "testSnapshotsWhileClientsOnlyRead", "testALargeStoreHasAShortLog"],
+            kinds: [.stateTooLarge], tests: ["testSnapshotSize", "testSnapshotsWhileClientsOnlyRead"],
             alsoIn: [
                 "testSnapshotRPC", "testSnapshotRecover", "testSnapshotRecoverManyClients", "testSnapshotUnreliable",
                 "testSnapshotUnreliableRecover", "testSnapshotUnreliableRecoverConcurrentPartition",
                 "testSnapshotUnreliableRecoverConcurrentPartitionLinearizable", "testCrashDuringSnapshot",
-                "testSnapshotsWhileOthersWait",
+                "testALargeStoreHasAShortLog", "testSnapshotsWhileOthersWait",
             ], isMITs: true),
         Requirement(
             smallSnapshots,

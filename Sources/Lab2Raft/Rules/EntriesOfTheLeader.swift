@@ -26,7 +26,8 @@ final class EntriesOfTheLeader: ChangeRule {
         // With MIT's CondInstallSnapshot, a server installs a snapshot long after it has arrived, perhaps in a term
         // that no other server leads. `SnapshotRule` has checked that the snapshot is committed.
         let isInstalled: Bool =
-            after.snapshotIndex > change.before.snapshotIndex && after.lastIndex == after.snapshotIndex
+            after.snapshotIndex > max(change.before.snapshotIndex, change.before.commitIndex)
+            && after.lastIndex == after.snapshotIndex
         if isInstalled, leaders.allSatisfy({ $0.server == server }) { return }
         guard let (leader, leadersTerm) = leaders.last else {
             throw violation(

@@ -3,7 +3,7 @@ import Lab3KVRaftSolution
 
 // Workloads under which a server must still take snapshots and keep its log short.
 extension AdverseSnapshotTests {
-    /// A client only reads. Gets also fill the log, so the servers must still take snapshots.
+    /// A client only reads, also across restarts. Gets fill the log too, so the servers must still take snapshots.
     func testSnapshotsWhileClientsOnlyRead() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 300, isTimed: true, points: 2) { cluster in
             let client = cluster.makeClient()
@@ -12,11 +12,18 @@ extension AdverseSnapshotTests {
             // After 300 gets, Raft's state must still be within eight times `maxRaftState`.
             for _ in 0..<300 { try await client.get("k") }
             try cluster.expectSizes()
+
+            // The same must hold if the servers restart before they have added `maxRaftState` bytes to their logs.
+            for _ in 0..<24 {
+                for server in 0..<cluster.size { cluster.servers.restart(server) }
+                try await client.get(String(repeating: "k", count: 90))
+            }
+            try await cluster.sleep(for: .seconds(1))
+            try cluster.expectSizes()
         }
     }
 
-    /// The store grows to thirty times `maxRaftState`, gets long keys, and then restarts often. The log must stay
-    /// short.
+    /// The store grows to thirty times `maxRaftState`, and then gets long keys. The log must stay short.
     func testALargeStoreHasAShortLog() {
         keyValue(KVServer.self, Clerk.self, servers: 3, maxRaftState: 500, isTimed: true, points: 2) { cluster in
             let client = cluster.makeClient()
@@ -35,14 +42,6 @@ extension AdverseSnapshotTests {
                 try await cluster.sleep(for: .milliseconds(20))
                 try cluster.expectSizes()
             }
-
-            // It must also hold if the servers restart before they have added `maxRaftState` bytes to their logs.
-            for _ in 0..<16 {
-                for server in 0..<cluster.size { cluster.servers.restart(server) }
-                try await client.put("0", String(repeating: "v", count: 250))
-            }
-            try await cluster.sleep(for: .milliseconds(20))
-            try cluster.expectSizes()
         }
     }
 

@@ -1,6 +1,6 @@
-// This file connects a Raft in Go to the tests, by the protocol in Sources/Docs/protocol.md. You need not edit it.
+// This file connects a Raft and a store in Go to the tests, by Quorum's protocol. You need not edit it.
 //
-// The library calls one method of your Server for each event. That call is a step, and nothing else runs during it.
+// The library calls your code once for each event. That call is a step, and nothing else runs during it.
 
 package main
 
@@ -50,7 +50,8 @@ type Entry struct {
 
 // Sender is where a message came from. Pass it to Node.Reply to answer a request.
 type Sender struct {
-	ID      int // The server that sent the message.
+	ID      int // The server that sent the message; -1 for a clerk.
+	address string
 	request *int64
 }
 
@@ -62,30 +63,40 @@ type Server interface {
 	OnMessage(message any, from Sender)
 	// Start appends a command and returns its index, if this server is the leader.
 	Start(command []byte) (index int, isLeader bool)
-	// Snapshot compacts the log, because the service has made a snapshot up to index. Only MIT3D calls it.
+	// Snapshot compacts the log, because the service has made a snapshot up to index.
 	Snapshot(index int, data []byte)
 	// Inspect returns the server's variables, which the graders check after every step.
 	Inspect() RaftState
 }
 
+// machine has what the nodes of servers and of clerks have in common.
+type machine struct {
+	ServerCount int // The number of servers.
+	Now         int // The time on this machine's clock, in milliseconds.
+
+	host  *protocolHost
+	start *protocolEvent
+	seed  uint64
+}
+
 // Node is the machine that one server runs on. Use no other clock, randomness, network or disk, and no goroutines.
 type Node struct {
-	Me          int   // This server's ID, from 0 to ServerCount-1.
-	ServerCount int   // The number of servers, including this one.
-	Peers       []int // The IDs of the other servers.
-	Now         int   // The time on this server's clock, in milliseconds.
+	machine
+	Me    int   // This server's ID, from 0 to ServerCount-1.
+	Peers []int // The IDs of the other servers.
+	// SavedBytes is the size of Raft's state on the disk when this step began. Only a store with snapshots has it.
+	SavedBytes int
 
-	host      *protocolHost
 	server    Server
-	start     *protocolEvent
-	seed      uint64
+	store     Store
+	applied   []func() // What Raft has applied, and the store has not taken yet.
 	hasLog    bool
 	lastSave  int64
 	afterSave map[int64]func()
 }
 
 // Random returns a random integer from low to high, inclusive. The test's seed determines it.
-func (n *Node) Random(low, high int) int {
+func (n *machine) Random(low, high int) int {
 	if low > high {
 		panic(fmt.Sprintf("the range from %d to %d is empty", low, high))
 	}
@@ -97,12 +108,12 @@ func (n *Node) Random(low, high int) int {
 }
 
 // SetTimer calls OnTimer(name) once, after so many milliseconds. This replaces a timer of the same name.
-func (n *Node) SetTimer(name string, after int) {
+func (n *machine) SetTimer(name string, after int) {
 	n.emit(`{"effect":"timer","name":%s,"after":%d}`, toJSON(name), after)
 }
 
 // CancelTimer stops the timer of this name, if it is running.
-func (n *Node) CancelTimer(name string) {
+func (n *machine) CancelTimer(name string) {
 	n.emit(`{"effect":"timer","name":%s}`, toJSON(name))
 }
 
@@ -111,12 +122,12 @@ func (n *Node) Send(to int, request any) {
 	n.emit(`{"effect":"send","to":%d,"message":%s}`, to, n.host.encodeMessage(request))
 }
 
-// Reply answers a request that OnMessage received, in this step or within two seconds.
+// Reply answers a request, now or in a later step. A peer's request waits for two seconds at most.
 func (n *Node) Reply(to Sender, reply any) {
 	if to.request == nil {
 		panic(fmt.Sprintf("cannot reply with %T, because the message did not arrive as a request", reply))
 	}
-	n.emit(`{"effect":"send","to":%d,"inReplyTo":%d,"message":%s}`, to.ID, *to.request, n.host.encodeMessage(reply))
+	n.emit(`{"effect":"send","to":%s,"inReplyTo":%d,"message":%s}`, to.address, *to.request, n.host.encodeMessage(reply))
 }
 
 // Save writes state, the log and the snapshot to the disk, atomically. The fields of state must be exported.
@@ -146,18 +157,24 @@ func (n *Node) Load(state any) bool {
 
 // Apply passes a committed entry to the service, unless it is a no-op.
 func (n *Node) Apply(index int, entry Entry) {
-	if entry.Command != nil {
+	if entry.Command != nil && n.start.Kind == "store" {
+		n.applied = append(n.applied, func() { n.store.OnCommand(index, entry.Term, entry.Command) })
+	} else if entry.Command != nil {
 		n.emit(`{"effect":"apply","index":%d,"term":%d,"command":%s}`, index, entry.Term, toJSON(entry.Command))
 	}
 }
 
 // ApplySnapshot passes a snapshot to the service. The index and term are those of the last entry that it covers.
 func (n *Node) ApplySnapshot(index, term int, data []byte) {
+	if n.start.Kind == "store" {
+		n.applied = append(n.applied, func() { n.store.OnSnapshot(index, data) })
+		return
+	}
 	n.emit(`{"effect":"apply","index":%d,"term":%d,"snapshot":%s}`, index, term, bytesToJSON(data))
 }
 
 // Log adds a line to the reports and the timeline. Use it instead of fmt.Printf.
-func (n *Node) Log(format string, arguments ...any) {
+func (n *machine) Log(format string, arguments ...any) {
 	n.emit(`{"effect":"log","text":%s}`, toJSON(fmt.Sprintf(format, arguments...)))
 }
 
@@ -261,18 +278,76 @@ func (l *Log) offset(index, highest int) int {
 	return index - l.snapshot.Index - 1
 }
 
+// Operation is what a client asks of its clerk. Kind is "get", "put" or "append", and the value of a get is empty.
+type Operation struct{ Kind, Key, Value string }
+
+// StoreState is what a store's Inspect returns.
+type StoreState struct{ DuplicateTableEntries, WaitingRequests int }
+
+// Store is a key/value server of Lab 3. It shares its node with its Raft, whose methods it may call. Timers belong to
+// Raft.
+type Store interface {
+	// OnRequest handles a clerk's request. Answer it with Node.Reply, now or in any later step.
+	OnRequest(request any, from Sender)
+	// OnCommand executes a command that Raft has passed to Node.Apply. Raft's method has returned by now.
+	OnCommand(index, term int, command []byte)
+	// OnSnapshot takes over a snapshot that Raft has passed to Node.ApplySnapshot.
+	OnSnapshot(index int, data []byte)
+	// AfterStep runs at the end of each step of this server, also one that only Raft has handled.
+	AfterStep()
+	// Inspect returns the sizes of the server's bookkeeping.
+	Inspect() StoreState
+}
+
+// Client is a clerk. It performs one operation at a time.
+type Client interface {
+	// Begin starts an operation, which ends with ClientNode.Finish in a later step.
+	Begin(operation Operation)
+	// OnReply handles a reply, which may be late or repeated.
+	OnReply(reply any, server int)
+	// OnTimer handles a timer that has expired.
+	OnTimer(name string)
+}
+
+// ClientNode is the machine that one clerk runs on. Each clerk numbers the servers in its own order, from 0.
+type ClientNode struct {
+	machine
+	clerk Client
+}
+
+// Send sends a request when this step ends. It may be lost, delayed, repeated or reordered, without notice.
+func (n *ClientNode) Send(server int, request any) {
+	n.emit(`{"effect":"send","to":%s,"message":%s}`, toJSON(n.start.Addresses[server]), n.host.encodeMessage(request))
+}
+
+// Finish ends the current operation. The result of a put or an append is ignored.
+func (n *ClientNode) Finish(value string) { n.emit(`{"effect":"return","value":%s}`, toJSON(value)) }
+
+// ToBytes encodes a command or a snapshot. The fields of a struct must be exported.
+func ToBytes(value any) []byte {
+	theHost.requireExported(reflect.TypeOf(value))
+	return toJSON(value)
+}
+
+// FromBytes decodes what ToBytes has made into a pointer. It adds to a map that exists, so pass a new value.
+func FromBytes(data []byte, pointer any) { fromJSON(data, pointer) }
+
+// Serve adds a store to the program. Call it before Run, with one value of each type of message between clerk and
+// store. maxRaftState is -1 if the store is to take no snapshots.
+func Serve(
+	newStore func(node *Node, raft Server, maxRaftState int) Store, newClerk func(*ClientNode) Client, messages ...any,
+) {
+	theHost.newStore, theHost.newClerk = newStore, newClerk
+	theHost.register(messages)
+}
+
 // Run answers the tests' events until they end. It calls newServer whenever a server starts or restarts.
 // Pass one value of each type of message. A message is a struct whose fields are exported.
 func Run(newServer func(*Node) Server, messages ...any) {
-	host := &protocolHost{
-		output:       bufio.NewWriterSize(protocolOutput, 1<<16),
-		messageTypes: map[string]reflect.Type{},
-		checkedTypes: map[reflect.Type]bool{},
-	}
-	for _, message := range messages {
-		host.register(reflect.TypeOf(message))
-	}
-	nodes := map[int64]*Node{}
+	host := theHost
+	host.newServer = newServer
+	host.register(messages)
+	nodes := map[int64]hosted{}
 	input := json.NewDecoder(os.Stdin)
 	for {
 		event := new(protocolEvent)
@@ -290,10 +365,8 @@ func Run(newServer func(*Node) Server, messages ...any) {
 		if event.Event == "start" {
 			nodes[event.Handle] = host.newNode(event)
 		}
-		node := nodes[event.Handle]
-		node.Now, node.seed = event.Time, uint64(event.Seed)
-		node.deliver(event, newServer)
-		node.emitDone(event.Handle)
+		fields := nodes[event.Handle].step(event)
+		fmt.Fprintf(host.output, `{"effect":"done","handle":%d%s}`+"\n", event.Handle, fields)
 		if err := host.output.Flush(); err != nil {
 			exitWith("quorum.go cannot write to the tests: %v", err)
 		}
@@ -311,16 +384,18 @@ var protocolOutput = func() *os.File {
 
 // protocolEvent has the fields of all events.
 type protocolEvent struct {
-	Event, Name                         string
-	Handle, Seed                        int64
-	Time, Version, Servers, From, Index int
-	ID                                  *int64
-	State                               *json.RawMessage
-	Snapshot                            protocolSnapshot
-	Entries                             []Entry
-	WantsVariables                      bool
-	Message                             json.RawMessage
-	Command, Data                       []byte
+	Event, Name, Kind, Operation, Key, Value  string
+	Handle, Seed                              int64
+	Time, Version, Servers, Index, SavedBytes int
+	ID                                        *int64
+	MaxRaftState                              *int
+	State                                     *json.RawMessage
+	Snapshot                                  protocolSnapshot
+	Entries                                   []Entry
+	Addresses                                 []string
+	WantsVariables                            bool
+	From, Message                             json.RawMessage
+	Command, Data                             []byte
 }
 
 type protocolSnapshot struct {
@@ -333,10 +408,29 @@ type protocolHost struct {
 	output       *bufio.Writer
 	messageTypes map[string]reflect.Type
 	checkedTypes map[reflect.Type]bool
+	newServer    func(*Node) Server
+	newStore     func(*Node, Server, int) Store
+	newClerk     func(*ClientNode) Client
 }
 
-func (h *protocolHost) newNode(start *protocolEvent) *Node {
-	node := &Node{Me: int(*start.ID), ServerCount: start.Servers, host: h, start: start, afterSave: map[int64]func(){}}
+var theHost *protocolHost = &protocolHost{
+	output:       bufio.NewWriterSize(protocolOutput, 1<<16),
+	messageTypes: map[string]reflect.Type{},
+	checkedTypes: map[reflect.Type]bool{},
+}
+
+// hosted is a server or a clerk.
+type hosted interface {
+	// step handles an event, and returns the further fields of done.
+	step(event *protocolEvent) string
+}
+
+func (h *protocolHost) newNode(start *protocolEvent) hosted {
+	if start.Kind == "clerk" {
+		return &ClientNode{machine: machine{ServerCount: len(start.Addresses), host: h, start: start}}
+	}
+	node := &Node{Me: int(*start.ID), afterSave: map[int64]func(){}}
+	node.machine = machine{ServerCount: start.Servers, host: h, start: start}
 	for server := 0; server < node.ServerCount; server++ {
 		if server != node.Me {
 			node.Peers = append(node.Peers, server)
@@ -345,15 +439,18 @@ func (h *protocolHost) newNode(start *protocolEvent) *Node {
 	return node
 }
 
-func (h *protocolHost) register(t reflect.Type) {
-	if t == nil || t.Kind() != reflect.Struct || t.Name() == "" {
-		exitWith("%v cannot be a message, because it is not a named struct", t)
+func (h *protocolHost) register(messages []any) {
+	for _, message := range messages {
+		t := reflect.TypeOf(message)
+		if t == nil || t.Kind() != reflect.Struct || t.Name() == "" {
+			exitWith("%v cannot be a message, because it is not a named struct", t)
+		}
+		if _, found := t.FieldByName("Type"); found {
+			exitWith("%s has a field named Type, which the protocol uses for the struct's name", t.Name())
+		}
+		h.requireExported(t)
+		h.messageTypes[t.Name()] = t
 	}
-	if _, found := t.FieldByName("Type"); found {
-		exitWith("%s has a field named Type, which the protocol uses for the struct's name", t.Name())
-	}
-	h.requireExported(t)
-	h.messageTypes[t.Name()] = t
 }
 
 // requireExported rejects fields that encoding/json would silently leave out.
@@ -379,7 +476,7 @@ func (h *protocolHost) requireExported(t reflect.Type) {
 func (h *protocolHost) encodeMessage(message any) string {
 	t := reflect.TypeOf(message)
 	if t == nil || h.messageTypes[t.Name()] != t {
-		panic(fmt.Sprintf("cannot send a %T; send a struct, not a pointer, and pass its type to Run", message))
+		panic(fmt.Sprintf("cannot send a %T; send a struct, not a pointer, and pass its type to Run or Serve", message))
 	}
 	fields := toJSON(message)[1:]
 	if len(fields) == 1 {
@@ -396,14 +493,26 @@ func (h *protocolHost) decodeMessage(text []byte) any {
 	return message.Elem().Interface()
 }
 
-func (n *Node) deliver(event *protocolEvent, newServer func(*Node) Server) {
+func (n *Node) deliver(event *protocolEvent) {
 	switch event.Event {
 	case "start":
-		n.server = newServer(n)
+		n.server = n.host.newServer(n)
+		if limit := -1; event.Kind == "store" && n.host.newStore != nil {
+			if event.MaxRaftState != nil {
+				limit = *event.MaxRaftState
+			}
+			n.store = n.host.newStore(n, n.server, limit)
+		}
 	case "timer":
 		n.server.OnTimer(event.Name)
 	case "message":
-		n.server.OnMessage(n.host.decodeMessage(event.Message), Sender{ID: event.From, request: event.ID})
+		message, from := n.host.decodeMessage(event.Message), Sender{-1, string(event.From), event.ID}
+		if event.From[0] == '"' {
+			n.store.OnRequest(message, from)
+			return
+		}
+		fromJSON(event.From, &from.ID)
+		n.server.OnMessage(message, from)
 	case "command":
 		if index, isLeader := n.server.Start(event.Command); isLeader {
 			n.emit(`{"effect":"accept","index":%d}`, index)
@@ -420,24 +529,79 @@ func (n *Node) deliver(event *protocolEvent, newServer func(*Node) Server) {
 }
 
 // emit adds an effect to this step. Run sees a failed write when it flushes.
-func (n *Node) emit(format string, arguments ...any) {
+func (n *machine) emit(format string, arguments ...any) {
 	fmt.Fprintf(n.host.output, format, arguments...)
 	n.host.output.WriteByte('\n')
 }
 
-func (n *Node) emitDone(handle int64) {
-	state := n.server.Inspect()
-	optional := ""
-	if state.VotedFor != NoVote {
-		optional = fmt.Sprintf(`,"votedFor":%d`, state.VotedFor)
+func (n *Node) step(event *protocolEvent) (fields string) {
+	n.Now, n.seed, n.SavedBytes = event.Time, uint64(event.Seed), event.SavedBytes
+	n.deliver(event)
+	if n.store != nil {
+		n.feedStore()
+		n.store.AfterStep()
+		n.feedStore()
+		sizes := n.store.Inspect()
+		fields = fmt.Sprintf(`,"store":{"duplicateTableEntries":%d,"waitingRequests":%d}`,
+			sizes.DuplicateTableEntries, sizes.WaitingRequests)
 	}
-	if n.start.WantsVariables {
-		if variables, ok := summarizeVariable(reflect.ValueOf(n.server), 3).(map[string]any); ok {
-			optional += `,"variables":` + string(toJSON(variables))
+	state := n.server.Inspect()
+	if state.VotedFor != NoVote {
+		fields += fmt.Sprintf(`,"votedFor":%d`, state.VotedFor)
+	}
+	fields += fmt.Sprintf(`,"role":"%v","term":%d,"commitIndex":%d`, state.Role, state.Term, state.CommitIndex)
+	return fields + n.variables(n.store, n.server)
+}
+
+func (n *Node) feedStore() {
+	// The slice can grow during this loop, if the store calls Raft.
+	for index := 0; index < len(n.applied); index++ {
+		n.applied[index]()
+	}
+	n.applied = nil
+}
+
+func (n *ClientNode) step(event *protocolEvent) string {
+	n.Now, n.seed = event.Time, uint64(event.Seed)
+	switch event.Event {
+	case "start":
+		n.clerk = n.host.newClerk(n)
+	case "operation":
+		n.clerk.Begin(Operation{event.Operation, event.Key, event.Value})
+	case "timer":
+		n.clerk.OnTimer(event.Name)
+	case "message":
+		for server, address := range n.start.Addresses {
+			if string(event.From) == `"`+address+`"` {
+				n.clerk.OnReply(n.host.decodeMessage(event.Message), server)
+			}
 		}
 	}
-	n.emit(`{"effect":"done","handle":%d,"role":"%v","term":%d,"commitIndex":%d%s}`,
-		handle, state.Role, state.Term, state.CommitIndex, optional)
+	return n.variables(n.clerk)
+}
+
+// variables returns the field of done that shows the fields of some structs, if the tests want it.
+func (n *machine) variables(owners ...any) string {
+	if !n.start.WantsVariables {
+		return ""
+	}
+	all := map[string]any{}
+	for _, owner := range owners {
+		fields, _ := summarizeVariable(reflect.ValueOf(owner), 3).(map[string]any)
+		for name, value := range fields {
+			if _, isTaken := all[name]; isTaken {
+				all["store."+name] = all[name]
+			}
+			all[name] = value
+		}
+	}
+	return `,"variables":` + string(toJSON(all))
+}
+
+// isVariable leaves out the fields that only lead to the library, or to the server's Raft.
+func isVariable(t reflect.Type) bool {
+	return t != reflect.TypeOf(&Node{}) && t != reflect.TypeOf(&ClientNode{}) && t.Kind() != reflect.Func &&
+		t != reflect.TypeOf((*Server)(nil)).Elem()
 }
 
 // summarizeVariable describes a value for the reports, in a bounded size and without memory addresses.
@@ -488,7 +652,7 @@ func summarizeVariable(v reflect.Value, depth int) any {
 	case kind == reflect.Struct && depth >= 0:
 		fields := map[string]any{}
 		for i := 0; i < v.NumField() && i < maxFields; i++ {
-			if field := v.Field(i); field.Type() != reflect.TypeOf(&Node{}) && field.Kind() != reflect.Func {
+			if field := v.Field(i); isVariable(field.Type()) {
 				fields[v.Type().Field(i).Name] = summarizeVariable(field, depth-1)
 			}
 		}

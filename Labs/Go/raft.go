@@ -1,4 +1,4 @@
-// A Raft server. Read README.md, and then start at Sources/Lab2Raft/HANDOUT.md#step-1-start-elections.
+// A Raft server. Read README.md, and then follow the steps in raft.md.
 package main
 
 // The milliseconds between heartbeats. A leader may send each follower at most ten a second (2A.14).
@@ -35,7 +35,7 @@ type AppendEntriesReply struct {
 }
 
 // TODO step 13: a struct for the term and the vote, to pass to node.Save and node.Load.
-// TODO MIT3D: InstallSnapshot (Figure 13, in one message, with Data as a []byte) and its reply. Pass both to Run.
+// TODO snapshots: InstallSnapshot (Figure 13, in one message, with Data as a []byte) and its reply. Pass both to Run.
 
 func main() {
 	Run(NewRaft, RequestVote{}, RequestVoteReply{}, AppendEntries{}, AppendEntriesReply{})
@@ -57,7 +57,7 @@ func NewRaft(node *Node) Server {
 	node.Log("begin here (Lab 2A): no timer is running; set the election timer, and take this line out")
 	// TODO step 1: set the election timer with node.SetTimer and node.Random (2A.16).
 	// TODO step 13: restore the term and the vote with node.Load. NewLog restores the log.
-	// TODO MIT3D: if the log has a snapshot, continue from it, and pass it to node.ApplySnapshot.
+	// TODO snapshots: if the log has a snapshot, continue from it, and pass it to node.ApplySnapshot.
 	return r
 }
 
@@ -75,7 +75,7 @@ func (r *Raft) OnTimer(name string) {
 	// TODO step 3: use a second timer for heartbeats. It may expire after this server has lost its office (2A.5).
 	// TODO step 7: a single server wins with its own vote.
 	// TODO step 8: build each follower's heartbeat from its nextIndex.
-	// TODO MIT3D: send the snapshot to a follower that needs entries which the log no longer has.
+	// TODO snapshots: send the snapshot to a follower that needs entries which the log no longer has.
 }
 
 // OnMessage handles a request or a reply from another server.
@@ -91,7 +91,7 @@ func (r *Raft) OnMessage(message any, from Sender) {
 	case AppendEntriesReply:
 		r.handleAppendReply(message, from.ID)
 	}
-	// TODO MIT3D: InstallSnapshot and its reply.
+	// TODO snapshots: InstallSnapshot and its reply.
 	// TODO step 13: call node.Save in every step that changes the term, the vote or the log, here and in the other
 	// methods. Messages leave when the step ends, so one save is enough (2C.1, 2C.3).
 	// TODO step 14: no new code. Run the whole lab, and then try more seeds.
@@ -115,7 +115,7 @@ func (r *Raft) handleAppendEntries(request AppendEntries) AppendEntriesReply {
 	// TODO steps 3 and 4: recognise the leader of the current term, and reject any other (2A.16 to 2A.18).
 	// TODO step 8: the rest of the AppendEntries receiver of Figure 2, with log.Truncate and log.Append (2B.9).
 	// TODO step 12: say where a conflict begins.
-	// TODO MIT3D: a late request can begin before the snapshot.
+	// TODO snapshots: a late request can begin before the snapshot.
 	return AppendEntriesReply{Term: r.term, Success: false}
 }
 
@@ -136,8 +136,8 @@ func (r *Raft) Start(command []byte) (index int, isLeader bool) {
 	return 0, false
 }
 
-// Snapshot discards the entries up to index, which the service's data replaces. Only MIT3D calls it.
+// Snapshot discards the entries up to index, which the service's data replaces.
 func (r *Raft) Snapshot(index int, data []byte) {
 	r.node.Log("begin here (Lab 3B): Snapshot() discards no entries yet")
-	// TODO MIT3D: use log.Compact. See Sources/Lab3KVRaft/HANDOUT.md#step-6-add-snapshots-to-raft.
+	// TODO snapshots: use log.Compact. The last section of raft.md has these steps.
 }

@@ -1,6 +1,6 @@
-"""Connects a Raft in Python to the tests, by the protocol in Sources/Docs/protocol.md. You need not edit this file.
+"""Connects a Raft and a store in Python to the tests, by Quorum's protocol. You need not edit this file.
 
-The library calls one method of your `Server` for each event. That call is a *step*, and nothing else runs during it.
+The library calls your code once for each event. That call is a *step*, and nothing else runs during it.
 """
 
 import copy
@@ -16,7 +16,7 @@ from abc import ABC, abstractmethod
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Optional, TypeVar
+from typing import Any, Optional, TypeVar, Union
 
 PROTOCOL_VERSION = 1
 
@@ -59,10 +59,10 @@ class Entry:
 class Message:
     """The base class of requests and replies. Mark each subclass with `@dataclass`.
 
-    A field can be an int, float, bool, str or bytes, a dataclass such as `Entry`, or a list or Optional of these.
+    A field can be an int, float, bool, str or bytes, a dataclass such as `Entry`, or a list, dict or Optional of these.
     """
 
-    _origin: Optional[tuple[int, int]] = None  # The sender and the ID of a request that has arrived.
+    _origin: Optional[tuple[Union[int, str], int]] = None  # The sender and the ID of a request that has arrived.
 
     def __init_subclass__(cls) -> None:
         _message_classes[cls.__name__] = cls
@@ -71,30 +71,20 @@ class Message:
 _message_classes: dict[str, type] = {}
 
 
-class Node:
-    """The machine that one server runs on. Use no other clock, randomness, network or disk."""
+class _Machine:
+    """What the nodes of servers and of clerks have in common."""
 
-    me: int
-    """This server's ID, from 0 to `server_count - 1`."""
     server_count: int
-    """The number of servers, including this one."""
-    peers: tuple[int, ...]
-    """The IDs of the other servers."""
+    """The number of servers."""
     now: int
-    """The time on this server's clock, in milliseconds."""
+    """The time on this machine's clock, in milliseconds."""
 
     def __init__(self, start: _Object, effects: list[str]) -> None:
-        self.me = start["id"]
-        self.server_count = start["servers"]
-        self.peers = tuple(server for server in range(self.server_count) if server != self.me)
         self.now = start["time"]
         self._seed: int = start["seed"]
         self._start = start
         self._wants_variables = bool(start["wantsVariables"])
         self._emit = effects.append
-        self._has_log = False
-        self._last_save = 0
-        self._after_save: dict[int, Callable[[], object]] = {}
 
     def random(self, low: int, high: int) -> int:
         """Returns a random integer from `low` to `high`, inclusive. The test's seed determines it."""
@@ -114,16 +104,44 @@ class Node:
         """Stops the timer of this name, if it is running."""
         self._emit(f'{{"effect":"timer","name":{_encode_plain(name)}}}\n')
 
+    def log(self, text: object) -> None:
+        """Adds a line to the reports and the timeline. Use it instead of `print`."""
+        self._emit(f'{{"effect":"log","text":{_encode(str(text))}}}\n')
+
+
+class Node(_Machine):
+    """The machine that one server runs on. Use no other clock, randomness, network or disk."""
+
+    me: int
+    """This server's ID, from 0 to `server_count - 1`."""
+    peers: tuple[int, ...]
+    """The IDs of the other servers."""
+    saved_bytes: int
+    """The size of Raft's state on the disk when this step began. Only a store with a `max_raft_state` has it."""
+
+    def __init__(self, start: _Object, effects: list[str]) -> None:
+        super().__init__(start, effects)
+        self.me = start["id"]
+        self.server_count = start["servers"]
+        self.peers = tuple(server for server in range(self.server_count) if server != self.me)
+        self.saved_bytes = start.get("savedBytes", 0)
+        self._has_log = False
+        self._last_save = 0
+        self._after_save: dict[int, Callable[[], object]] = {}
+        # What Raft has applied, and the store has not taken yet. It is None if the service is the tests' own.
+        self._applied: Optional[list[tuple[int, Optional[int], bytes]]] = [] if "kind" in start else None
+
     def send(self, to: int, request: Message) -> None:
         """Sends a request when this step ends. It may be lost, delayed, repeated or reordered, without notice."""
         self._emit(f'{{"effect":"send","to":{to:d},"message":{_encode_message(request)}}}\n')
 
     def reply(self, request: Message, reply: Message) -> None:
-        """Answers a request that `on_message` received, in this step or within two seconds."""
+        """Answers a request, now or in a later step. A peer's request waits for two seconds at most."""
         if request._origin is None:
             raise ValueError(f"cannot reply to this {type(request).__name__}, because it did not arrive as a request")
         to, number = request._origin
-        self._emit(f'{{"effect":"send","to":{to},"inReplyTo":{number},"message":{_encode_message(reply)}}}\n')
+        message = _encode_message(reply)
+        self._emit(f'{{"effect":"send","to":{_encode(to)},"inReplyTo":{number},"message":{message}}}\n')
 
     def save(self, state: object) -> None:
         """Writes `state`, the log and the snapshot to the disk, atomically. `state` is a dataclass, like a message."""
@@ -142,17 +160,20 @@ class Node:
 
     def apply(self, index: int, entry: Entry) -> None:
         """Passes a committed entry to the service, unless it is a no-op."""
-        if entry.command is not None:
+        if entry.command is None:
+            return
+        if self._applied is not None:
+            self._applied.append((index, entry.term, entry.command))
+        else:
             command = _base64(entry.command)
             self._emit(f'{{"effect":"apply","index":{index:d},"term":{entry.term:d},"command":"{command}"}}\n')
 
     def apply_snapshot(self, index: int, term: int, data: bytes) -> None:
         """Passes a snapshot to the service. `index` and `term` are those of the last entry that it covers."""
-        self._emit(f'{{"effect":"apply","index":{index:d},"term":{term:d},"snapshot":"{_base64(data)}"}}\n')
-
-    def log(self, text: object) -> None:
-        """Adds a line to the reports and the timeline. Use it instead of `print`."""
-        self._emit(f'{{"effect":"log","text":{_encode(str(text))}}}\n')
+        if self._applied is not None:
+            self._applied.append((index, None, data))
+        else:
+            self._emit(f'{{"effect":"apply","index":{index:d},"term":{term:d},"snapshot":"{_base64(data)}"}}\n')
 
 
 class Log:
@@ -260,35 +281,132 @@ class Server(ABC):
 
     @abstractmethod
     def snapshot(self, index: int, data: bytes) -> None:
-        """Compacts the log, because the service has made a snapshot up to `index`. Only MIT3D calls it."""
+        """Compacts the log, because the service has made a snapshot up to `index`."""
 
     @abstractmethod
     def inspect(self) -> RaftState:
         """Returns the server's variables, which the graders check after every step."""
 
 
-def run(make_server: Callable[[Node], Server]) -> None:
-    """Answers the tests' events until they end. Calls `make_server` whenever a server starts or restarts."""
+# Lab 3
+
+
+@dataclass
+class Operation:
+    """What a client asks of its clerk. `kind` is "get", "put" or "append", and the value of a get is empty."""
+
+    kind: str
+    key: str
+    value: str
+
+
+@dataclass
+class StoreState:
+    """What a store's `inspect()` returns."""
+
+    duplicate_table_entries: int
+    waiting_requests: int
+
+
+class Store(ABC):
+    """A key/value server. It shares its node with its Raft, whose methods it may call. Timers belong to Raft."""
+
+    @abstractmethod
+    def on_request(self, request: Message) -> None:
+        """Handles a clerk's request. Answer it with `node.reply`, now or in any later step."""
+
+    @abstractmethod
+    def on_command(self, index: int, term: int, command: bytes) -> None:
+        """Executes a command that Raft has passed to `node.apply`. Raft's method has returned by now."""
+
+    @abstractmethod
+    def on_snapshot(self, index: int, data: bytes) -> None:
+        """Takes over a snapshot that Raft has passed to `node.apply_snapshot`."""
+
+    @abstractmethod
+    def after_step(self) -> None:
+        """Runs at the end of each step of this server, also one that only Raft has handled."""
+
+    @abstractmethod
+    def inspect(self) -> StoreState:
+        """Returns the sizes of the server's bookkeeping."""
+
+
+class ClientNode(_Machine):
+    """The machine that one clerk runs on. Each clerk numbers the servers in its own order, from 0."""
+
+    def __init__(self, start: _Object, effects: list[str]) -> None:
+        super().__init__(start, effects)
+        self._addresses: list[str] = start["addresses"]
+        self.server_count = len(self._addresses)
+
+    def send(self, server: int, request: Message) -> None:
+        """Sends a request when this step ends. It may be lost, delayed, repeated or reordered, without notice."""
+        self._emit(f'{{"effect":"send","to":"{self._addresses[server]}","message":{_encode_message(request)}}}\n')
+
+    def finish(self, value: str) -> None:
+        """Ends the current operation. The result of a put or an append is ignored."""
+        self._emit(f'{{"effect":"return","value":{_encode_plain(value)}}}\n')
+
+
+class Client(ABC):
+    """A clerk. It performs one operation at a time."""
+
+    @abstractmethod
+    def begin(self, operation: Operation) -> None:
+        """Starts an operation, which ends with `node.finish` in a later step."""
+
+    @abstractmethod
+    def on_reply(self, reply: Message, server: int) -> None:
+        """Handles a reply, which may be late or repeated."""
+
+    @abstractmethod
+    def on_timer(self, name: str) -> None:
+        """Handles a timer that has expired."""
+
+
+def to_bytes(value: object) -> bytes:
+    """Encodes a dataclass, for a command or a snapshot. Its fields can have the types of a message's."""
+    return _encode(value).encode()
+
+
+def from_bytes(value_class: type[_T], data: bytes) -> _T:
+    """Decodes what `to_bytes` has made."""
+    return typing.cast(_T, _dataclass_decoder(typing.cast(type, value_class))(_parse(data.decode())[0]))
+
+
+_MakeStore = Callable[[Node, Server, Optional[int]], Store]
+
+
+def run(
+    make_server: Callable[[Node], Server],
+    make_store: Optional[_MakeStore] = None,
+    make_clerk: Optional[Callable[[ClientNode], Client]] = None,
+) -> None:
+    """Answers the tests' events until they end. Calls these functions whenever a server or a clerk starts."""
     # Keep the real standard output for the protocol, so that a stray print() goes to standard error.
     output = os.fdopen(os.dup(1), "wb")
     os.dup2(2, 1)
     sys.stdout = sys.stderr
 
-    servers: dict[int, tuple[Node, Server]] = {}
+    hosted: dict[int, Union[_HostedServer, _HostedClerk]] = {}
     effects: list[str] = []
     for line in sys.stdin.buffer:
         event, _ = _parse(line.decode())
-        if event["event"] == "start":
-            if event["version"] != PROTOCOL_VERSION:
-                sys.exit(f"quorum.py knows protocol version {PROTOCOL_VERSION}, but the tests use {event['version']}")
-            node = Node(event, effects)
-            server = make_server(node)
-            servers[event["handle"]] = node, server
-        else:
-            node, server = servers[event["handle"]]
+        handle = event["handle"]
+        if event["event"] != "start":
+            node = hosted[handle].node
             node.now, node._seed = event["time"], event["seed"]
-            _deliver(event, node, server)
-        effects.append(_done(event["handle"], node, server))
+            hosted[handle].deliver(event)
+        elif event["version"] != PROTOCOL_VERSION:
+            sys.exit(f"quorum.py knows protocol version {PROTOCOL_VERSION}, but the tests use {event['version']}")
+        elif event.get("kind") != "clerk":
+            hosted[handle] = _HostedServer(Node(event, effects), make_server, make_store)
+        elif make_clerk is None:
+            sys.exit("Lab 3 needs a clerk, so pass one to run()")
+        else:
+            hosted[handle] = _HostedClerk(ClientNode(event, effects), make_clerk)
+        effects.append(f'{{"effect":"done","handle":{handle}{hosted[handle].finish_step()}}}\n')
         output.write("".join(effects).encode())
         output.flush()
         effects.clear()
@@ -297,36 +415,94 @@ def run(make_server: Callable[[Node], Server]) -> None:
 # The rest of this file is private to the library.
 
 
-def _deliver(event: _Object, node: Node, server: Server) -> None:
-    kind = event["event"]
-    if kind == "message":
-        fields = event["message"]
-        message = _dataclass_decoder(_message_classes[fields.pop("type")])(fields)
-        if event.get("id") is not None:
-            object.__setattr__(message, "_origin", (event["from"], event["id"]))  # The class may be frozen.
-        server.on_message(message, event["from"])
-    elif kind == "timer":
-        server.on_timer(event["name"])
-    elif kind == "command":
-        index = server.start(a2b_base64(event["command"]))
-        if index is not None:
-            node._emit(f'{{"effect":"accept","index":{index:d}}}\n')
-    elif kind == "snapshot":
-        server.snapshot(event["index"], a2b_base64(event["data"]))
-    elif kind == "saved":
-        node._after_save.pop(event["id"])()
-    else:
-        sys.exit(f"quorum.py does not know the event {kind!r}")
+class _HostedServer:
+    def __init__(self, node: Node, make_server: Callable[[Node], Server], make_store: Optional[_MakeStore]) -> None:
+        self.node = node
+        self.raft = make_server(node)
+        self.store: Optional[Store] = None
+        if make_store is not None and node._applied is not None:
+            self.store = make_store(node, self.raft, node._start["maxRaftState"])
+
+    def deliver(self, event: _Object) -> None:
+        kind = event["event"]
+        self.node.saved_bytes = event.get("savedBytes", 0)
+        if kind == "message":
+            if isinstance(event["from"], int):
+                self.raft.on_message(_message_of(event), event["from"])
+            elif self.store is not None:
+                self.store.on_request(_message_of(event))
+        elif kind == "timer":
+            self.raft.on_timer(event["name"])
+        elif kind == "command":
+            index = self.raft.start(a2b_base64(event["command"]))
+            if index is not None:
+                self.node._emit(f'{{"effect":"accept","index":{index:d}}}\n')
+        elif kind == "snapshot":
+            self.raft.snapshot(event["index"], a2b_base64(event["data"]))
+        elif kind == "saved":
+            self.node._after_save.pop(event["id"])()
+        else:
+            sys.exit(f"quorum.py does not know the event {kind!r}")
+
+    def finish_step(self) -> str:
+        """Returns the further fields of `done`."""
+        fields = "" if self.store is None else self._run_store(self.store)
+        if self.node._wants_variables:
+            variables = _attributes(self.raft, depth=3)
+            for name, value in _attributes(self.store, depth=3).items():
+                variables[f"store.{name}" if name in variables else name] = value
+            fields += f',"variables":{_encode_plain(variables)}'
+        state = self.raft.inspect()
+        vote = "null" if state.voted_for is None else state.voted_for
+        return (
+            f',"role":"{state.role.value}","term":{state.term},"votedFor":{vote},'
+            f'"commitIndex":{state.commit_index}{fields}'
+        )
+
+    def _run_store(self, store: Store) -> str:
+        self._feed(store)
+        store.after_step()
+        self._feed(store)
+        sizes = store.inspect()
+        return (
+            f',"store":{{"duplicateTableEntries":{sizes.duplicate_table_entries},'
+            f'"waitingRequests":{sizes.waiting_requests}}}'
+        )
+
+    def _feed(self, store: Store) -> None:
+        if applied := self.node._applied:
+            # The list can grow during this loop, if the store calls Raft.
+            for index, term, data in applied:
+                if term is None:
+                    store.on_snapshot(index, data)
+                else:
+                    store.on_command(index, term, data)
+            applied.clear()
 
 
-def _done(handle: int, node: Node, server: Server) -> str:
-    state = server.inspect()
-    vote = "null" if state.voted_for is None else state.voted_for
-    variables = f',"variables":{_encode_plain(_attributes(server, depth=3))}' if node._wants_variables else ""
-    return (
-        f'{{"effect":"done","handle":{handle},"role":"{state.role.value}","term":{state.term},"votedFor":{vote},'
-        f'"commitIndex":{state.commit_index}{variables}}}\n'
-    )
+class _HostedClerk:
+    def __init__(self, node: ClientNode, make_clerk: Callable[[ClientNode], Client]) -> None:
+        self.node = node
+        self.clerk = make_clerk(node)
+
+    def deliver(self, event: _Object) -> None:
+        if event["event"] == "operation":
+            self.clerk.begin(Operation(event["operation"], event["key"], event.get("value", "")))
+        elif event["event"] == "message":
+            self.clerk.on_reply(_message_of(event), self.node._addresses.index(event["from"]))
+        else:
+            self.clerk.on_timer(event["name"])
+
+    def finish_step(self) -> str:
+        return f',"variables":{_encode_plain(_attributes(self.clerk, depth=3))}' if self.node._wants_variables else ""
+
+
+def _message_of(event: _Object) -> Message:
+    fields = event["message"]
+    message: Message = _dataclass_decoder(_message_classes[fields.pop("type")])(fields)
+    if event.get("id") is not None:
+        object.__setattr__(message, "_origin", (event["from"], event["id"]))  # The class may be frozen.
+    return message
 
 
 def _base64(data: bytes) -> str:
@@ -358,6 +534,9 @@ def _encode(value: Any) -> str:
         return f"[{','.join(map(_encode, value))}]"
     if isinstance(value, bytes):
         return f'"{_base64(value)}"'
+    if isinstance(value, dict):
+        # The keys of a JSON object could only be strings.
+        return _encode(list(value.items()))
     return f"{{{','.join(_encode_fields(value))}}}"
 
 
@@ -389,6 +568,9 @@ def _decoder(hint: Any) -> Optional[Callable[[Any], Any]]:
         return _dataclass_decoder(hint)
     container = typing.get_origin(hint)
     arguments = [argument for argument in typing.get_args(hint) if argument is not type(None)]
+    if container is dict and len(arguments) == 2:
+        key, item = (_decoder(argument) or (lambda value: value) for argument in arguments)
+        return lambda pairs: {key(pair[0]): item(pair[1]) for pair in pairs}
     # Python 3.9 has no UnionType, which is the type of `int | None`.
     if container in (list, typing.Union, getattr(types, "UnionType", list)) and len(arguments) == 1:
         decode = _decoder(arguments[0])
@@ -420,7 +602,9 @@ _MAX_CHARACTERS = 80
 
 def _attributes(value: object, depth: int) -> _Object:
     attributes = [pair for pair in getattr(value, "__dict__", {}).items() if pair[0] not in ("_origin", "_json")]
-    shown = [(name, item) for name, item in attributes if not isinstance(item, Node) and not callable(item)]
+    shown = [
+        (name, item) for name, item in attributes if not isinstance(item, (_Machine, Server)) and not callable(item)
+    ]
     return {name: _summary(item, depth - 1) for name, item in shown[:_MAX_ATTRIBUTES]}
 
 

@@ -1,4 +1,4 @@
-"""A Raft server. Read README.md, and then start at Sources/Lab2Raft/HANDOUT.md#step-1-start-elections."""
+"""A Raft server. Read README.md, and then follow the steps in raft.md."""
 
 from dataclasses import dataclass
 from typing import Optional
@@ -43,7 +43,7 @@ class AppendEntriesReply(Message):
 
 
 # TODO step 13: a dataclass for the term and the vote, to pass to node.save and node.load.
-# TODO MIT3D: InstallSnapshot (Figure 13, in one message, with `data: bytes`) and its reply.
+# TODO snapshots: InstallSnapshot (Figure 13, in one message, with `data: bytes`) and its reply.
 
 
 class Raft(Server):
@@ -59,7 +59,7 @@ class Raft(Server):
         # TODO step 7: add commit_index and last_applied.
         # TODO step 8: add next_index and match_index, as lists with one integer for each server.
         # TODO step 13: restore the term and the vote with node.load. Log restores itself.
-        # TODO MIT3D: if the log has a snapshot, continue from it, and pass it to node.apply_snapshot.
+        # TODO snapshots: if the log has a snapshot, continue from it, and pass it to node.apply_snapshot.
 
     def inspect(self) -> RaftState:
         # TODO step 1: report the role and the vote.
@@ -73,7 +73,7 @@ class Raft(Server):
         # TODO step 3: use a second timer for heartbeats. It may expire after this server has lost its office (2A.5).
         # TODO step 7: a single server wins with its own vote.
         # TODO step 8: build each follower's heartbeat from its next_index.
-        # TODO MIT3D: send the snapshot to a follower that needs entries which the log no longer has.
+        # TODO snapshots: send the snapshot to a follower that needs entries which the log no longer has.
 
     def on_message(self, message: Message, sender: int) -> None:
         # TODO steps 2 and 5: adopt a newer term first, from a request or a reply (2A.12, 2A.20).
@@ -85,7 +85,7 @@ class Raft(Server):
             self.node.reply(message, self.handle_append_entries(message))
         elif isinstance(message, AppendEntriesReply):
             self.handle_append_reply(message, sender)
-        # TODO MIT3D: InstallSnapshot and its reply.
+        # TODO snapshots: InstallSnapshot and its reply.
         # TODO step 13: call node.save in every step that changes the term, the vote or the log, here and in the other
         # methods. Messages leave when the step ends, so one save is enough (2C.1, 2C.3).
         # TODO step 14: no new code. Run the whole lab, and then try more seeds.
@@ -107,7 +107,7 @@ class Raft(Server):
         # TODO steps 3 and 4: recognise the leader of the current term, and reject any other (2A.16 to 2A.18).
         # TODO step 8: the rest of the AppendEntries receiver of Figure 2, with log.truncate and log.append (2B.9).
         # TODO step 12: say where a conflict begins.
-        # TODO MIT3D: a late request can begin before the snapshot.
+        # TODO snapshots: a late request can begin before the snapshot.
         return AppendEntriesReply(term=self.term, success=False)
 
     def handle_append_reply(self, reply: AppendEntriesReply, follower: int) -> None:
@@ -126,7 +126,7 @@ class Raft(Server):
 
     def snapshot(self, index: int, data: bytes) -> None:
         self.node.log("begin here (Lab 3B): snapshot() discards no entries yet")
-        # TODO MIT3D: use log.compact. See Sources/Lab3KVRaft/HANDOUT.md#step-6-add-snapshots-to-raft.
+        # TODO snapshots: use log.compact. The last section of raft.md has these steps.
 
 
 if __name__ == "__main__":

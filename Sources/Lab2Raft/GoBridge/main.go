@@ -1,7 +1,7 @@
-// Command quorum builds a program for the tests from a Raft that was written for MIT's labs. `labs --go` runs it.
+// Command quorum builds a program for the tests from a solution that was written for MIT's labs. `labs --go` runs it.
 //
-// Its arguments are a cache, the solution's folder and, optionally, a file with QuorumView. It prints the program's
-// path. Sources/Docs/go.md describes the result.
+// Its arguments are a cache, whether the store is unused, ifPossible or required, the solution's folder and, optionally,
+// a file with QuorumView. It prints the program's path. Sources/Docs/go.md describes the result.
 package main
 
 import (
@@ -16,7 +16,7 @@ import (
 var packages embed.FS
 
 func main() {
-	program, err := builder.Build(packages, os.Args[1], os.Args[2], append(os.Args, "")[3])
+	program, err := builder.Build(packages, os.Args[1], os.Args[2], os.Args[3], append(os.Args, "")[4])
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(builder.Status(err))

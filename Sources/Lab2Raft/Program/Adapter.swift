@@ -3,6 +3,14 @@ import ProgramHost
 import SimulatedWorld
 import Simulation
 
+/// A service that the program itself runs on top of its Raft.
+package protocol HostedService: AnyObject, Sendable {
+    var fieldsOfStart: [JSON.Field] { get }
+    /// The fields that it adds to every event.
+    var commonFields: [JSON.Field] { get }
+    func finishStep(_ done: Effect) throws(ProgramFault)
+}
+
 /// Raft's part of the protocol in Sources/Docs/protocol.md: the log, the disk, the service and the reported state.
 final class Adapter: EffectHandler, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
@@ -13,6 +21,8 @@ final class Adapter: EffectHandler, @unchecked Sendable {
     private(set) var log: ReportedLog
     private let size: Int
     private let apply: Apply
+    /// Nil if the service is the tests'.
+    private let service: (any HostedService)?
     /// What the service has not taken yet.
     private var unapplied: ArraySlice<(message: ApplyMessage, id: JSON?)> = []
     private var isApplying: Bool = false
@@ -26,7 +36,8 @@ final class Adapter: EffectHandler, @unchecked Sendable {
 
     private var platform: SimulatedPlatform { server.platform }
 
-    init(on node: Node, peers: [Peer], me: Int, apply: @escaping Apply) {
+    init(on node: Node, peers: [Peer], me: Int, service: (any HostedService)?, apply: @escaping Apply) {
+        self.service = service
         let saved: JSON? = node.disk.raftState.isEmpty ? nil : JSON(wire: node.disk.raftState)
         server = ProgramServer(on: node, peers: peers)
         let snapshot: Block = server.platform.storage.snapshot
@@ -42,8 +53,12 @@ final class Adapter: EffectHandler, @unchecked Sendable {
             ("version", .integer(1)), ("id", .integer(me)), ("servers", .integer(size)),
             ("state", saved?["state"] ?? .null), ("wantsVariables", .flag(server.wantsVariables)),
         ]
-        server.step("start", fields + log.fieldsOfStart + bytes)
+        server.step("start", fields + log.fieldsOfStart + bytes + (service?.fieldsOfStart ?? []))
     }
+
+    var commonFields: [JSON.Field] { service?.commonFields ?? [] }
+
+    func machineDidCrash() {}
 
     func submit(_ command: [UInt8]) -> Submission {
         (isSubmitting, accepted) = (true, nil)
@@ -56,7 +71,8 @@ final class Adapter: EffectHandler, @unchecked Sendable {
         switch effect.name {
         case "done": try finishStep(effect)
         case "save": try save(effect)
-        case "apply": try queueForService(effect)
+        case "apply": if service == nil { try queueForService(effect) }
+        case "return": throw effect.fault("returns a result, which only a clerk does")
         case "accept":
             guard isSubmitting, accepted == nil else {
                 throw effect.fault("accepts a command twice, or outside the event command")
@@ -77,6 +93,7 @@ final class Adapter: EffectHandler, @unchecked Sendable {
             votedFor: done.has("votedFor") ? try done.integer("votedFor", in: 0..<size) : nil, lastIndex: log.lastIndex,
             lastTerm: log.term(at: log.lastIndex) ?? 0,
             commitIndex: try done.integer("commitIndex", in: ReportedLog.indexes), snapshotIndex: log.snapshotIndex)
+        try service?.finishStep(done)
     }
 
     // MARK: - The disk

@@ -10,7 +10,13 @@ public actor Raft: RaftPeer {
     /// Starts the server in the program.
     public init(node: Node, peers: [Peer], me: Int, apply: @escaping Apply) {
         self.node = node
-        adapter = Adapter(on: node, peers: peers, me: me, apply: apply)
+        adapter = Adapter(on: node, peers: peers, me: me, service: nil, apply: apply)
+    }
+
+    /// Starts a server that applies its entries to a service of its own.
+    package init(node: Node, peers: [Peer], me: Int, service: any HostedService) {
+        self.node = node
+        adapter = Adapter(on: node, peers: peers, me: me, service: service) { _ in }
     }
 
     /// Does nothing, because the server's timers and messages drive it.

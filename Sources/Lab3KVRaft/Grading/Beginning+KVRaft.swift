@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 
 extension Beginning {
@@ -6,7 +7,9 @@ extension Beginning {
     package static let service = Beginning(
         part: "Lab 3A", fact: "no server has submitted a command to Raft yet",
         place: "begin with ask(_:) in Lab3KVRaft/ServerGroup.swift",
-        advice: """
+        advice: TestedProgram.command != nil
+            ? "which should pass the request of a clerk to Raft"
+            : """
             which should call one server after another, and with execute(_:) in Replica.swift, which should pass a \
             command to raft.start
             """

@@ -25,14 +25,23 @@ extension Course {
         }
         let deadlines = latePolicies.filter { $0.key != Self.puzzlePart }.sorted { $0.key < $1.key }
             .flatMap { ["", "[\($0)]"] + lines(of: $1) }
+        let customForms: [String] = forms.flatMap { form -> [String] in
+            guard case .custom(let own) = form else { return [] }
+            let tools: String? = own.tools.isEmpty || reader == .student ? nil : own.tools.joined(separator: ", ")
+            return ["", "[form \(own.name)]"] + line("files", own.files.joined(separator: ", "))
+                + line("build", own.build) + line("run", own.run) + line("tools", tools)
+        }
+        let formNames: String? =
+            forms == [.swift] && reader == .student ? nil : forms.map(\.name).joined(separator: ", ")
         let settings = [
             line("format", "\(CourseReader.format)"), line("name", name.map(Self.quoted)),
             line("labs", labs?.joined(separator: ", "), "labs or parts, in teaching order"),
+            line("forms", formNames, "any of swift, python, go and mit-go"),
             line("profile", profile?.rawValue, "mit, standard or strict"),
             line("safety-cap", safetyCap.map(String.init), "the percentage of a lab that an unsafe solution can earn"),
             line("seeds", seeds.map(String.init), "runs of each test"),
             line("time-zone", timeZone?.identifier), line("late-hours", lateHours.map(String.init)),
-            lines(of: latePolicy), deadlines,
+            lines(of: latePolicy), deadlines, customForms,
         ]
         let points =
             partPoints.merging(testPoints) { $1 }.map { "\($0) = \($1)" } + testsOff.map { "\($0) = off" }

@@ -8,12 +8,15 @@ extension Command {
     func prepareForInstalledKit(_ arguments: Arguments, _ search: KitSearch) throws {
         if name == "pack", !arguments.words.contains("--solution") {
             throw CommandError(
-                "the installed kit has only the skeleton, so nothing was packed. Change to your repository, or name "
-                    + "your folder of labs with --solution DIR.", status: 2)
+                "the installed kit has only the skeleton, so nothing was packed. Name the folder of your code, as in "
+                    + "--solution . or --solution Labs/Python.", status: 2)
         }
         let isNamed: Bool = ProcessInfo.processInfo.environment[Course.variable]?.isEmpty == false
         // `attributesOfItem` also sees a dangling link, which must not pass for a missing file.
         let isHere: Bool = (try? FileManager.default.attributesOfItem(atPath: Course.fileName)) != nil
+        if search.needsNoSwift, !isNamed, !isHere, let course = KitSearch.courseOfRelease {
+            setenv(Course.variable, course, 1)
+        }
         guard followsCourse, !isNamed, isHere || name == "init" else { return }
         guard !search.isInSubmission else {
             throw CommandError(

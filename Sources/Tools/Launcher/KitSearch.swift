@@ -1,5 +1,6 @@
 import CommandCore
 import Foundation
+import GradePolicy
 
 /// Finds the kit for a command. It tries `--kit`, then the nearest kit that encloses the current folder, then the kit
 /// that this program came with.
@@ -9,6 +10,8 @@ struct KitSearch {
     /// The submissions that the command reads. A kit that overlaps one may be a student's copy, whose manifest would
     /// run outside the sandbox.
     var submissions: [String] = []
+    /// Whether the command can work with the installed kit alone.
+    var needsNoSwift: Bool = false
 
     /// The path of this program.
     static let program: String = resolved(Bundle.main.executablePath ?? CommandLine.arguments[0])
@@ -39,6 +42,12 @@ struct KitSearch {
                 "the kit in \(around) overlaps \(submission), so it may be a student's copy. Name a kit that you trust "
                     + "with --kit DIR. If this one is yours, pass --kit \(around.shellQuoted).", status: 2)
         }
+        // A student without Swift cannot build a release, and takes only its course file.
+        if let around, Self.prefix != nil, let own = Self.own, needsNoSwift, !Subprocess.isInPath("swift"),
+            FileManager.default.fileExists(atPath: "\(around)/.release")
+        {
+            return own
+        }
         guard let kit = around ?? Self.own else {
             throw CommandError(
                 "there is no Quorum kit here: change to a checkout, or name one with --kit DIR.", status: 2)
@@ -52,13 +61,13 @@ struct KitSearch {
         guard prefix != nil, isOwn(kit) else { return kit }
         let files = FileManager.default
         let checksum = try String(contentsOfFile: "\(kit)/.checksum", encoding: .utf8).prefix(16)
-        let copy = "\(cache)/quorum/\(checksum)"
+        let copy = "\(userCache)/quorum/\(checksum)"
         if isKit(copy) { return copy }
         // Several commands may start at once, and none may find half a copy.
         let partial = "\(copy).\(UUID().uuidString)"
         defer { try? files.removeItem(atPath: partial) }
         do {
-            try files.createDirectory(atPath: "\(cache)/quorum", withIntermediateDirectories: true)
+            try files.createDirectory(atPath: "\(userCache)/quorum", withIntermediateDirectories: true)
             // `copyItem` fails on a folder that belongs to another user.
             guard try Shell.run(["cp", "-Rp", kit, partial]).status == 0,
                 try Shell.run(["chmod", "-R", "u+w", partial]).status == 0, rename(partial, copy) == 0 || isKit(copy)
@@ -69,6 +78,14 @@ struct KitSearch {
                 status: 2)
         }
         return copy
+    }
+
+    /// The course file of the release around the current folder, if there is one.
+    static var courseOfRelease: String? {
+        let here: String = resolved(".")
+        return (0...here.count { $0 == "/" }).map { ancestor($0, of: here) }.first { folder in
+            [".release", Course.fileName].allSatisfy { FileManager.default.fileExists(atPath: "\(folder)/\($0)") }
+        }.map { "\($0)/\(Course.fileName)" }
     }
 
     /// Whether the current folder is a part of a submission or the repository around one, so that a student may have
@@ -94,13 +111,6 @@ struct KitSearch {
 
     private static func contains(_ folder: String, _ path: String) -> Bool {
         path.split(separator: "/").starts(with: folder.split(separator: "/"))
-    }
-
-    static var cache: String {
-        let environment = ProcessInfo.processInfo.environment
-        if let chosen = environment["XDG_CACHE_HOME"], chosen.hasPrefix("/") { return chosen }
-        // Root runs submissions as an unprivileged user, who cannot enter root's home.
-        return geteuid() == 0 ? "/var/cache" : "\(environment["HOME"] ?? NSHomeDirectory())/.cache"
     }
 
     private static func isKit(_ folder: String) -> Bool {

@@ -5,7 +5,7 @@ import KitSupport
 /// Passes `--program`, `--go` or `LAB_PROGRAM` on to the commands that can test a program, and keeps it from others.
 enum ProgramChoice {
     /// These would otherwise work on the code in Labs, which the user may mistake for the program.
-    private static let refusing: [String] = ["checkoff", "grade", "pack", "play", "serve", "vet", "watch"]
+    private static let refusing: [String] = ["checkoff", "play", "serve", "vet"]
 
     /// - Parameter kit: finds the kit, which has what `--go` builds with.
     /// - Returns: whether the command is to test a program.
@@ -35,13 +35,18 @@ enum ProgramChoice {
             throw CommandError(
                 "a program is a solution of its own, so unset LAB_SOLUTION and leave out --graders.", status: 2)
         }
-        if let go {
-            setenv(variable, "exec " + (try GoBuild.program(of: go, kit: try kit())).shellQuoted, 1)
-            for (name, value) in go.environment { setenv(name, value, 1) }
-        }
+        guard let go else { return true }
         let words: [String] = arguments.words
-        arguments = Arguments(
-            zip([command.name] + words, words).map { command.takesValue($0) ? $1 : TestedProgram.name(for: $1) })
+        let subject: String? = zip([command.name] + words, words).first {
+            !command.takesValue($0) && !$1.hasPrefix("--")
+        }?.1
+        let kit: String = try kit()
+        // `labs watch` builds after each save, and goes on if the code does not compile.
+        let program: String =
+            command.name == "watch"
+            ? "false" : try GoBuild.command(for: go, store: GoSolution.Store(about: subject, in: kit), kit: kit)
+        setenv(variable, program, 1)
+        for (name, value) in go.environment { setenv(name, value, 1) }
         return true
     }
 

@@ -13,10 +13,12 @@ exit {
     case .run(let command, var arguments, let option):
         try command.checkPlatform()
         let hasProgram: Bool = try ProgramChoice.take(from: &arguments, for: command) {
-            try KitSearch(option: option).kit()
+            try KitSearch(option: option, needsNoSwift: true).kit()
         }
         let isGrading: Bool = ["grade", "checkoff"].contains(command.name)
-        let search = KitSearch(option: option, submissions: isGrading ? submissions(arguments) : [])
+        let search = KitSearch(
+            option: option, submissions: isGrading ? submissions(arguments) : [],
+            needsNoSwift: hasProgram || command.name == "pack")
         let kit: String = try search.kit()
         if isGrading, option == nil, !KitSearch.isOwn(kit) {
             // Without a submission, nothing shows whether this kit is a student's.

@@ -12,6 +12,7 @@ final class MergeAgreementTests: FolderTestCase {
     /// A line for the top of the course file, or a section for its end. It replaces a setting of the same name.
     private let edits: [(text: String, effect: Effect)] = [
         ("format = 1", .none), ("name = Systems", .none), ("release-also = notes", .none),
+        ("forms = swift, python", .none),
         ("labs = Lab2", .needsGrading), ("profile = strict", .needsGrading),
         ("profile = standard 6", .none), ("seeds = 3", .needsGrading), ("safety-cap = 20", .applied),
         ("time-zone = Asia/Tokyo", .applied), ("late-hours = 72", .applied), ("late-penalty = 1 point", .applied),

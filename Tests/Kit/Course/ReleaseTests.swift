@@ -31,6 +31,15 @@ final class ReleaseTests: XCTestCase {
         XCTAssertThrowsError(try scope(["Lab2"], through: "Lab3"))
     }
 
+    func testACourseWithoutSwiftHasNoTutorial() throws {
+        var course = Course()
+        (course.labs, course.forms) = (["Lab3A"], [.python])
+        let scope = try ReleaseScope(
+            course: course, through: nil, catalogue: TestCatalogue(kit: repository),
+            labs: CourseLab.all(in: repository))
+        XCTAssertEqual(scope.parts, ["Lab3A"])
+    }
+
     /// A lab must declare the contracts that it uses, or a release could omit one and fail to build. Uses are found by
     /// searching the lab's sources for protocol names.
     func testEachLabNamesTheContractsThatItUses() throws {

@@ -19,6 +19,7 @@ names=(shortens-a-wait)
 # The static check would refuse these before they reach the later layers.
 sandbox=(writes-files leaves-a-daemon)
 proofs=(forges-by-descriptor leaves-without-a-word)
+programs=(program-shares-state program-reaches-the-graders)
 
 list() { local IFS=, && echo "$*"; }
 try() {
@@ -46,7 +47,7 @@ if ! lacks "the sandbox lacks"; then
     echo "skipped: the cheats without the static check, because the sandbox lacks a layer on this machine"
     exit 0
 fi
-try --without-screen --only "$(list "${sandbox[@]}" "${proofs[@]}")"
+try --without-screen --only "$(list "${sandbox[@]}" "${proofs[@]}" "${programs[@]}")"
 if [ "${1:-}" = --sample ]; then without_namespaces misuses-exit; exit; fi
 without_namespaces "${misuses[@]}"
 # Isolation has a home of its own, in which the kit is compiled again.

@@ -52,6 +52,16 @@ if command -v python3 >/dev/null && unshare --map-root-user --mount true 2>/dev/
     done
     expect 2 "neither --program nor --go was given" alone labs replay testInitialElection --seed 1
     expect 1 noLeader alone labs soak testInitialElection --seeds 5 --program 'python3 raft.py'
+    # In a release for Swift and Python, labs takes the course file, and its own tests.
+    mkdir -p program/release/Labs
+    cp -R prefix/share/quorum/{Package.swift,Sources} program/release
+    cp -R prefix/share/quorum/Labs/Python program/release/Labs
+    cp "$checkout"/Sources/Lab[23]*/ReferenceInPython/*.py program/release/Labs/Python
+    touch program/release/.release
+    printf 'format = 3\nforms = swift, python\n[points]\ntestUnreliableOneKey = 77\n' >program/release/course.ini
+    in_release=(alone env -u LAB_COURSE -C release/Labs/Python labs)
+    expect 0 "77 of 77" "${in_release[@]}" test testUnreliableOneKey --program 'python3 store.py'
+    expect 0 "3 files in Python. Submit this file." "${in_release[@]}" pack --solution .
     if command -v go >/dev/null; then
         cp -R "$checkout/Tests/Project/Programs/Go/2021" program
         expect 0 "76 of 76" alone labs test Lab2A --go 2021

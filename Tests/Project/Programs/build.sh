@@ -11,7 +11,7 @@ cp .build/reference/debug/QuorumPackageTests.xctest "$work/tests"
 if command -v python3 >/dev/null; then
     LAB_STEP=1 expect 1 'begin here (Lab 2A)' "${swift_test[@]}" --skip-build --filter Lab2A
 fi
-expect 1 "a program can solve only Lab2 and MIT3" "${swift_test[@]}" --skip-build --filter Lab3A
-LAB_ONLY=Lab3 expect 1 "can solve only Lab2 and MIT3" "${swift_test[@]}"
+expect 1 "a program can solve only Lab2, Lab3 and MIT3" "${swift_test[@]}" --skip-build --filter Lab4A
+LAB_ONLY=Lab4 expect 1 "can solve only Lab2, Lab3 and MIT3" "${swift_test[@]}"
 LAB_SOLUTION=reference expect 1 "both name a solution" "${swift_test[@]}"
 LAB_PROGRAM='' LAB_SOLUTION=reference expect 1 "last built with LAB_PROGRAM" "${swift_test[@]}" --skip-build --filter Lab2A

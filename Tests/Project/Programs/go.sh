@@ -73,20 +73,34 @@ fails misuse testSnapshotBasic 1
 says "has no method Snapshot"
 
 # A change of state that is under way is no violation, whether an event loop makes it or a goroutine with the lock.
-copy 2021
-change $'rf.disk.Term, rf.disk.Vote, rf.role = term, -1, "follower"\n\trf.persist()' \
-    'rf.disk.Term, rf.disk.Vote = term, -1; rf.persist(); rf.postpone(); rf.role = "follower"'
-LAB_SEEDS=3 expect 0 "1 of 1" labs test testRejoin --go mine
+passes_midway() { LAB_SEEDS=3 expect 0 "2 of 2" labs test 'Lab2.*(testRejoin|testOverlappingElections)$' --go mine; }
+handshake='done := make(chan bool); go func() { done <- true }(); <-done'
+for halves in "rf.disk.Term = term; $handshake; rf.disk.Vote = -1" "rf.disk.Term, rf.disk.Vote = term, -1; rf.persist(); $handshake"; do
+    copy 2021
+    change $'rf.disk.Term, rf.disk.Vote, rf.role = term, -1, "follower"\n\trf.persist()' "$halves"'; rf.role = "follower"; rf.persist()'
+    passes_midway
+done
 copy 2025
 change 'rf.currentTerm, rf.votedFor, rf.state = term, -1, follower' \
     'rf.currentTerm = term; time.Sleep(time.Millisecond); rf.votedFor, rf.state = -1, follower'
-LAB_SEEDS=3 expect 0 "1 of 1" labs test testRejoin --go mine
-# But a leader that never steps down is one.
+passes_midway
+# But a leader that never steps down is one, even if it sends nothing any more.
+copy 2025
+change 'rf.currentTerm, rf.votedFor, rf.state = term, -1, follower' \
+    'rf.currentTerm, rf.votedFor = term, -1; if rf.state == candidate { rf.state = follower }'
+change $'\t\trf.state = follower' 'if rf.state == candidate { rf.state = follower }'
+change 'go rf.ticker()' 'go rf.ticker(); go func() { new(sync.Mutex).Lock(); time.Sleep(time.Hour) }()'
+fails unelectedLeader testAMuteLeaderStepsDown
 copy 2025
 change 'rf.currentTerm, rf.votedFor, rf.state = term, -1, follower' 'rf.currentTerm, rf.votedFor = term, -1'
 change 'rf.currentTerm != term {' 'false {'
 change 'rf.currentTerm != term {' 'false {'
 fails unelectedLeader testRejoin
+# Dead entries are not part of the log, even if the next entry removes them from the slice.
+copy 2020
+change 'if position == len(rf.entries) {' 'if position == rf.logLength { rf.entries = rf.entries[:position]'
+passes_midway
+says "last index rf.logLength"
 # The trial run sees no snapshot of a Raft that waits for more entries.
 copy 2025
 change 'if index > rf.lastIncludedIndex {' 'if index > rf.lastIncludedIndex+15 {'
@@ -155,6 +169,32 @@ change 'rf.readPersist(persister.ReadRaftState())' 'rf.readPersist(disks[me])'
 echo 'var disks = map[int][]byte{}' >>"$file"
 fails notDurable testPersist1
 
+# --- MIT's kvraft
+
+# store: makes `mine` a copy of the design that has one, and `file` its server.go.
+store() { copy 2021 && file=mine/src/kvraft/server.go; }
+store
+expect 0 "Not checked: the size of the duplicate table" labs test Lab3A --go mine/src/kvraft
+says "Left out: the tests of a cluster of one"
+expect 0 "5 of 5 tests" labs test \
+    'Lab3B.*(testSnapshotRPC|testSnapshotSize|testDuplicatesAcrossSnapshots|testAnyTextComesBackFromASnapshot|testASnapshotAnswersNobody)' --go mine
+change ' && op.Sequence > kv.state.Last[op.Client]' ''
+fails wrongValue testUnreliableOneKey
+says "IsDone: true"
+store
+change 'kv.restore(persister.ReadSnapshot())' 'kv.restore(nil)'
+fails wrongValue Lab3BTests.KeyValueSnapshotTests/testSnapshotRecover
+store
+change 'kv.restore(persister.ReadSnapshot())' ''
+fails crashed testUnreliableOneKey 1
+says "kvraft/server.go:$(grep -nF 'if kv.state.Last[op.Client] =' "$file" | cut -d : -f 1), in apply"
+# A store that does not compile keeps only itself from being tested.
+change 'kv.applied = message.CommandIndex' 'kv.applied = "1"'
+expect 3 "kvraft/server.go:" labs test Lab3A --go mine
+expect 0 "1 of 1" labs test testInitialElection --go mine
+copy 2020
+expect 2 "there is no package kvraft" labs test Lab3A --go mine
+
 # --- Crashes and deadlocks name their lines
 
 copy 2025
@@ -196,6 +236,9 @@ expect 3 "mine/src/raft1/$(line 'rf.lastApplied += ')" labs test Lab2A --go mine
 copy 2021
 change '"context"' '"context"; _ "os/exec"'
 expect 2 "imports os/exec" labs test Lab2A --go mine
+copy 2025
+change 'return rf.currentTerm, rf.state == leader' 'return 0, rf.state == leader'
+expect 2 "always returns term 0" labs test Lab2A --go mine
 expect 2 "is not a folder" labs test Lab2A --go "$file"
 expect 2 "several Rafts" labs test Lab2A --go "$designs"
 expect 2 "declares MIT's func Make" labs test Lab2A --go "$designs/language"

@@ -9,11 +9,9 @@ cd "$(dirname "$0")/../../.."
 expect 2 "needs a program" labs test Lab2A
 onto_a_full_disk() { "$@" >/dev/full; }
 expect 2 "output can't be written" onto_a_full_disk labs test testInitialElection --program "python3 '$kit/Labs/Python/raft.py'"
-expect 2 "only Lab2 and MIT3" labs test Lab3A --program true
-expect 1 "MIT3DTests.LateMessageTests/testASnapshotIsPassedOn" \
-    labs test Lab3BTests.LateMessageTests/testASnapshotIsPassedOn --program "python3 '$kit/Labs/Python/raft.py'"
-expect 2 "does not work with programs" labs grade Lab2A --program true
-LAB_PROGRAM=true expect 2 "only with solutions in Swift" labs grade Lab2A --solution .
+expect 2 "only Lab2, Lab3 and MIT3" labs test Lab4A --program true
+expect 2 "takes no --program" labs grade Lab2A --program true
+LAB_PROGRAM=true expect 2 "only with solutions in Swift" labs play Lab2A
 
 # --- Programs that break the protocol
 
@@ -39,6 +37,24 @@ done
 fails 'to 1000000 in "commitIndex"' "$(answering "${done%0\}}10000000}")"
 fails "makes the log longer than" "$(answering '{"effect":"compact","index":999999,"term":1,"data":""}
 {"effect":"append","index":1000000,"entries":[{"term":1},{"term":1}]}'$'\n'"$done")"
+# refuses TEXT EFFECT...: the fields of each effect are given without their braces.
+refuses() { fails "$1" "$(answering "$(printf '{"effect":%s}\n' "${@:2}")"$'\n'"$done")"; }
+refuses 'an integer from 0 on in "call"' '"send","to":0,"call":"one","message":{"type":"A"}'
+refuses 'with a string "type"' '"send","to":0,"call":1,"message":{}'
+refuses 'to 2 in "to"' '"send","to":"C0","message":{"type":"A"}'
+refuses 'in base64, with padding, in "bytes"' '"save","bytes":"abc"'
+refuses 'in base64, with padding, in "snapshotBytes"' '"save","bytes":"","snapshotBytes":7'
+for keeps in '[0,0,4]' '[4,0,1]' '[0,2,1]' '[0,-1,1]' '[0,1]' '"all"'; do
+    refuses 'a range of the last save in "keeps"' '"save","bytes":"YWJj"' '"save","bytes":"YWJj","keeps":'"$keeps"
+done
+refuses 'to 1000000 in "index"' '"snapshotAt","index":-1,"term":1'
+refuses 'lacks the field "term"' '"snapshotAt","index":1'
+refuses "outside the event command" '"accept","index":1,"term":1'
+refuses 'true or false in "isAside"' '"log","text":"a","isAside":"yes"'
+refuses 'crashed, blocked or misuse in "kind"' '"abort","kind":"twoLeaders","text":"a"'
+refuses 'a list in "lines"' '"abort","kind":"crashed","text":"a","lines":"b"'
+refuses "which only a clerk does" '"return"'
+fails 'true or false in "continues"' "$(answering "${done%\}},\"continues\":1}")"
 fails "names another handle" "$(answering "${done/1/0}")"
 fails "beyond the limit of 64" "$(answering "$(printf '{"effect":"send","to":0,"message":{"type":"%s"}}\n' {1..65})"$'\n'"$done")"
 fails "follows done" "$(answering "$done"$'\n'"$done")"
@@ -59,6 +75,8 @@ idle() { echo "while read -r event; do ${1:-:}; h=\${event#*handle\\\":}; echo '
 printf '%s\n' '{"effect":"log","text":"\ud83d"}' '{"effect":"timer","name":"t","after":1.0E8}' \
     '{"effect":"append","index":1.0,"entries":null}' >spellings
 expect 1 noLeader labs test testInitialElection --program "$(idle 'cat spellings')"
+# A server that always continues lets no time pass.
+expect 1 livelock labs test testInitialElection --program "$(done="${done%\}},\"continues\":true}" idle)"
 expect 1 noLeader labs test testInitialElection --program "[ \$(ulimit -d) = $(ulimit -H -d) ] && $(idle)"
 
 # This program takes two seconds to start, but spends most of them waiting for a processor.
@@ -156,6 +174,11 @@ expect 1 "the timeline" labs replay "$run" --html run.html --trace run.jsonl
 expect 0 votedForOutdated labs why "$run" --seconds 2
 expect 1 votedForOutdated labs soak testRejoin --seeds 5
 holds "no stored file names the program" test -z "$(grep -rl raft.py .labs run.html run.jsonl)"
+
+# The spare copies share no global variable with the servers.
+plant 'PersistentState(self.term, self.voted_for))' 'PersistentState(self.term, None)); VOTES[self.node.me, self.term] = self.voted_for'
+sed -i 's/= saved.voted_for/= VOTES.get((node.me, saved.term))/; s/^BATCH_SIZE = 64/&; VOTES = {}/' raft.py
+expect 1 "notDurable" labs test testCrashAfterVote
 
 # A message that names its request is a reply, also for the invariants.
 plant 'if message.term > self.term:' 'if message.term > self.term and isinstance(message, (RequestVote, AppendEntries)):'

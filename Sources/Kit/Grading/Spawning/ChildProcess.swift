@@ -22,17 +22,22 @@ package final class ChildProcess {
     ///   - command: the program, which is searched for in PATH, and its arguments.
     ///   - environment: its whole environment; nothing is inherited.
     ///   - descriptors: these become its descriptors 0, 1, 2 and so on.
+    ///   - confinement: set for a submitted program, which stays in this session, and whose path must be given.
     /// - Throws: `Problem` if the program is missing or cannot be started.
-    package init(_ command: [String], environment: [String: String], in directory: String = "/", descriptors: [Int32])
-        throws
-    {
+    package init(
+        _ command: [String], environment: [String: String], in directory: String = "/", descriptors: [Int32],
+        confinement: Confinement? = nil
+    ) throws {
         // Copy them to higher numbers first, so that installing one in the child cannot overwrite another.
         let sources = descriptors.map { fcntl($0, F_DUPFD_CLOEXEC, Int32(descriptors.count)) }
         defer { for source in sources { close(source) } }
         var pid: pid_t = 0
         let problem = Self.withStrings(command) { arguments in
             Self.withStrings(environment.map { "\($0.key)=\($0.value)" }) { variables in
-                quorum_spawn(&pid, sources, Int32(sources.count), directory, arguments, variables)
+                confinement.map {
+                    quorum_spawn_confined(&pid, sources, $0.root, $0.folder, $0.user, arguments, variables)
+                }
+                    ?? quorum_spawn(&pid, sources, Int32(sources.count), directory, arguments, variables)
             }
         }
         guard problem == 0 else { throw Problem(errno: problem, "\(command[0]) can't be started") }

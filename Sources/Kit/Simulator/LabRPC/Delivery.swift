@@ -324,7 +324,7 @@ final class Delivery: Event, TraceDetail, @unchecked Sendable {
 
     private func recordSending(_ kind: TraceKind, of message: [UInt8], by machine: Int) {
         var digest = Digest()
-        digest.mix(message)
+        if network.digestsOnlyLengths { digest.mix(UInt64(message.count)) } else { digest.mix(message) }
         network.simulator.trace.count(bytes: message.count)
         record(kind, by: machine, fingerprint: digest.value)
     }

@@ -59,6 +59,9 @@ public final class Network: @unchecked Sendable {
     /// Nil if there is no limit on calls and bytes.
     package var backlog: Backlog?
 
+    /// Whether the run's digest has only the length of each message, because equal runs can encode it differently.
+    package var digestsOnlyLengths: Bool = false
+
     /// Nil unless the test's arguments are checked.
     package weak var checker: (any ArgumentChecker)?
 

@@ -266,7 +266,7 @@ public final class Simulator: @unchecked Sendable {
         if runningJob?.continues(as: job, on: machine, isIsolated: isIsolated) == true { return }
         let isIsolated = isIsolated || startsOnActor
         if let conductor { return conductor.jobIsReady(job, isIsolated: isIsolated) }
-        guard machine.process == nil else {
+        guard machine.process?.hasErrands != true else {
             return errands.append((.here(job), machine, isIsolated))
         }
         append(.here(job), of: machine, isIsolated: isIsolated)

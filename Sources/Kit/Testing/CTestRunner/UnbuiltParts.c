@@ -70,10 +70,10 @@ static void exit_if_unbuilt(const char *mention) {
         int lab_length = (int)strcspn(part, "0123456789");
         lab_length += (int)strspn(part + lab_length, "0123456789");
         const char *program = getenv("LAB_PROGRAM");
-        if (program != NULL && *program != '\0' && !starts_with(part, "Lab2") && !starts_with(part, "MIT3")) {
-            fprintf(stderr, "\nerror: a program can solve only Lab2 and MIT3. Unset LAB_PROGRAM to test %.*s.\n",
+        if (program != NULL && *program != '\0' && !starts_with(part, "Lab2") && !starts_with(part, "Lab3") &&
+            !starts_with(part, "MIT3")) {
+            fprintf(stderr, "\nerror: a program can solve only Lab2, Lab3 and MIT3. Unset LAB_PROGRAM to test %.*s.\n",
                     part_length, part);
-            if (starts_with(part, "Lab3B")) fputs("MIT3D has its tests of Raft alone.\n", stderr);
             _exit(1);
         }
         const char *only = getenv("LAB_ONLY");

@@ -1,7 +1,17 @@
-/// A Raft that was written in Go for MIT's labs, as the user has named it. See Sources/Docs/go.md.
+/// A solution that was written in Go for MIT's labs, as the user has named it. See Sources/Docs/go.md.
 package struct GoSolution: Sendable {
     private static let folderVariable: String = "QUORUM_GO_FOLDER"
     private static let viewVariable: String = "QUORUM_GO_VIEW"
+
+    /// Whether the program includes the package `kvraft`. The builder takes these names.
+    package enum Store: Sendable { case unused, ifPossible, required }
+
+    /// The user's own settings must not change a build, and nothing is downloaded. With `-trimpath`, Go's cache serves
+    /// the same packages in any folder.
+    package static let buildEnvironment: [String: String] = [
+        "GOFLAGS": "-trimpath -mod=mod -buildvcs=false", "GO111MODULE": "on", "GOWORK": "off", "GOPROXY": "off",
+        "GOSUMDB": "off", "GOTOOLCHAIN": "local", "CGO_ENABLED": "0", "GOOS": "", "GOARCH": "", "GOEXPERIMENT": "",
+    ]
 
     package let folder: String
     /// The file with `QuorumView`, if any.
@@ -22,6 +32,10 @@ package struct GoSolution: Sendable {
 
     /// The options of `labs` that make this choice.
     package var options: [String] { ["--go", folder] + (view.map { ["--inspect", $0] } ?? []) }
+
+    /// MIT's code does not report these figures.
+    package static let uncheckedSizes: String =
+        "Not checked: the size of the duplicate table (3A.18), and the requests that are left waiting (3A.19)."
 
     /// MIT never tests a single server, and hardly any solution can run as one.
     package static func leavesOut(test: String) -> Bool { test.contains("ClusterOfOne") }

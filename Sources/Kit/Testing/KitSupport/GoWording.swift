@@ -36,5 +36,6 @@ extension String {
         (#"\bstart\(\)"#, "Start()"), (#"`start`"#, "`Start()`"), (#"\bcalls start\("#, "calls Start("),
         (#"snapshot\(upTo:state:\)"#, "Snapshot()"), (#"\binspect\(\)"#, "the server's state"),
         (#"static or global variable"#, "package-level variable"),
+        (#"maxRaftState is nil"#, "maxraftstate is -1"), (#"\bmaxRaftState\b"#, "maxraftstate"),
     ]
 }

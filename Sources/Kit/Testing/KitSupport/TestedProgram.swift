@@ -1,12 +1,13 @@
 import Foundation
 
-/// The Raft in another language that is being tested, if any. See Sources/Docs/programs.md.
+/// The solution in another language that is being tested, if any. See Sources/Docs/programs.md.
 package enum TestedProgram {
     package static let variable: String = "LAB_PROGRAM"
     /// The launcher's path, if suggested commands cannot use `swift run labs`.
     package static let launcherVariable: String = "QUORUM_LAUNCHER"
     /// The labs that a program can solve.
-    package static let labs: [String] = ["Lab2", "MIT3"]
+    package static let labs: [String] = ["Lab2", "Lab3", "MIT3"]
+    package static let labsInWords: String = "Lab2, Lab3 and MIT3"
 
     /// The command that starts it; nil if the solution is in Swift.
     package static let command: String? = value(of: variable)
@@ -14,14 +15,6 @@ package enum TestedProgram {
     package static let go: GoSolution? = command == nil ? nil : GoSolution(ProcessInfo.processInfo.environment)
     /// The kit that `labs` has found. An installed test program is not where it was built.
     package static let kit: String? = command == nil ? nil : value(of: "QUORUM_KIT")
-
-    /// The name under which a program runs a part or a test. MIT3D has the tests of Lab 3B that need only Raft.
-    package static func name(for word: String) -> String {
-        if word == "Lab3B" { return "MIT3D" }
-        if word.hasSuffix("testSnapshotInstallUnreliableCrash") { return "testSnapshotInstallUnCrash" }
-        guard word.hasPrefix("Lab3BTests."), let slash = word.firstIndex(of: "/") else { return word }
-        return String(word[slash...].dropFirst())
-    }
 
     /// The path that leads a user to a file of the kit. A program is often tested from a folder of its own.
     package static func path(_ file: String) -> String {

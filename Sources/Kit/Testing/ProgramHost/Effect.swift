@@ -9,8 +9,8 @@ package struct Effect {
         "truncate": ["index"], "compact": ["index", "term", "data"], "snapshotAt": ["index", "term"],
         "save": ["state", "id", "bytes", "keeps", "snapshotBytes"], "accept": ["index", "term"],
         "apply": ["index", "term", "command", "snapshot", "id"], "log": ["text", "isAside"],
-        "abort": ["kind", "text", "advice", "lines"],
-        "done": ["handle", "role", "term", "votedFor", "commitIndex", "variables", "continues"],
+        "abort": ["kind", "text", "advice", "lines"], "return": ["value"],
+        "done": ["handle", "role", "term", "votedFor", "commitIndex", "variables", "continues", "store"],
     ]
 
     private static let adviceOnPrints: String =
@@ -34,6 +34,7 @@ package struct Effect {
                 "has the unknown field \(JSON.text(unknown.name))",
                 remedy: "The fields of \(name) are \(known.joined(separator: ", ")).")
         }
+        if name == "log" || name == "done" { try checkFlags() }
     }
 
     /// - Parameter problem: completes the sentence "The line …".
@@ -43,6 +44,13 @@ package struct Effect {
 
     /// Whether an optional field has a value.
     package func has(_ field: String) -> Bool { value[field]?.isNull == false }
+
+    /// Checks the fields that `isSet` reads.
+    private func checkFlags() throws(ProgramFault) {
+        for field in ["isAside", "continues"] where has(field) {
+            _ = try get(field, as: "true or false") { if case .flag(let flag) = $0 { flag } else { nil } }
+        }
+    }
 
     /// Whether an optional field is `true`.
     func isSet(_ field: String) -> Bool { if case .flag(true) = value[field] { true } else { false } }

@@ -7,6 +7,7 @@ import Simulation
 /// reply, so every check sees what it would see of a solution in Swift.
 final class Mailbox {
     private struct Outgoing {
+        /// A machine's number.
         let receiver: Int
         let method: any LabRPC.Method.Type
         let fields: [JSON.Field]
@@ -15,7 +16,7 @@ final class Mailbox {
         let call: Int?
     }
 
-    /// How long a request waits for its reply.
+    /// How long a peer's request waits for its reply. A clerk's has no limit, because it waits for a commit.
     private static let patience: Duration = .seconds(2)
     /// Each type needs a stand-in, and those are nested.
     private static let mostTypes: Int = 64
@@ -26,14 +27,17 @@ final class Mailbox {
     private let platform: SimulatedPlatform
     /// The machine numbers, by server ID.
     private let peers: [Int]
+    /// The numbers of the other machines that it may address, by their names.
+    private var others: [String: Int]
     private var outgoing: [Outgoing] = []
     private var unanswered: [Int: (request: IncomingRequest, time: VirtualTime)] = [:]
-    /// The IDs of the requests that may still be unanswered.
+    /// The IDs of the requests that may still run out of patience.
     private var ids: Range<Int> = 1..<1
 
-    init(of platform: SimulatedPlatform, peers: [Int]) {
+    init(of platform: SimulatedPlatform, peers: [Int], others: [Int]) {
         self.platform = platform
         self.peers = peers
+        self.others = Dictionary(uniqueKeysWithValues: others.map { (platform.world.names[$0], $0) })
     }
 
     var hasOutgoing: Bool { !outgoing.isEmpty }
@@ -43,7 +47,9 @@ final class Mailbox {
     func open(_ request: IncomingRequest) -> [JSON.Field] {
         let now: VirtualTime = platform.world.now
         while let oldest = ids.first, unanswered[oldest].map({ now - $0.time > Self.patience }) ?? true {
-            unanswered.removeValue(forKey: oldest)?.request.close()
+            if let sender = unanswered[oldest]?.request.sender, peers.contains(sender) {
+                unanswered.removeValue(forKey: oldest)?.request.close()
+            }
             ids.removeFirst()
         }
         let id: Int = ids.upperBound
@@ -51,13 +57,26 @@ final class Mailbox {
         unanswered[id] = (request, now)
         request.begin()
         let fields: [JSON.Field] = [("type", .text(request.method.name))] + (JSON(wire: request.arguments).fields ?? [])
-        let sender: Int = peers.firstIndex(of: request.sender) ?? 0
-        return [("from", .integer(sender)), ("id", .integer(id)), ("message", .object(fields))]
+        let sender: JSON = address(of: request.sender)
+        if let name = sender.text { others[name] = request.sender }
+        return [("from", sender), ("id", .integer(id)), ("message", .object(fields))]
+    }
+
+    /// A peer has a number, and any other machine a name.
+    private func address(of machine: Int) -> JSON {
+        peers.firstIndex(of: machine).map(JSON.integer) ?? .text(platform.world.names[machine])
+    }
+
+    private func receiver(of effect: Effect) throws(ProgramFault) -> Int {
+        guard peers.isEmpty || !others.isEmpty && effect.value["to"]?.text != nil else {
+            return peers[try effect.integer("to", in: peers.indices)]
+        }
+        return try effect.get("to", as: "an address that an event has named") { $0.text.flatMap { others[$0] } }
     }
 
     /// Keeps the message of a `send` until the step ends.
     func add(_ effect: Effect) throws(ProgramFault) {
-        let receiver: Int = try effect.integer("to", in: peers.indices)
+        let receiver: Int = try receiver(of: effect)
         let request: Int? = effect.has("inReplyTo") ? try effect.integer("inReplyTo") : nil
         let (type, fields): (String, [JSON.Field]) = try effect.get("message", as: "an object with a string \"type\"") {
             message in
@@ -72,7 +91,7 @@ final class Mailbox {
             guard (1..<ids.upperBound).contains(request) else {
                 throw effect.fault("answers an id that this server has not received since it started")
             }
-            if let sender = unanswered[request]?.request.sender, sender != peers[receiver] {
+            if let sender = unanswered[request]?.request.sender, sender != receiver {
                 throw effect.fault("sends a reply to another server than the sender of its request")
             }
         }
@@ -96,14 +115,14 @@ final class Mailbox {
     }
 
     private func call(_ message: Outgoing) {
-        let receiver: Int = message.receiver
+        let receiver: JSON = address(of: message.receiver)
         let call: [JSON.Field] = message.call.map { [("call", .integer($0))] } ?? []
         _ = platform.world.network.callFromElsewhere(
-            platform.machine, to: peers[receiver], method: message.method,
+            platform.machine, to: message.receiver, method: message.method,
             arguments: JSON.object(message.fields.filter { $0.name != "type" }).wire, timeout: nil
         ) { [weak self] reply in
             if let reply {
-                self?.callDidEnd("message", [("from", .integer(receiver)), ("message", JSON(wire: reply))] + call)
+                self?.callDidEnd("message", [("from", receiver), ("message", JSON(wire: reply))] + call)
             } else if !call.isEmpty {
                 self?.callDidEnd("failed", call)
             }
@@ -112,6 +131,6 @@ final class Mailbox {
 
     func discardAll() {
         outgoing = []
-        for id in ids { unanswered.removeValue(forKey: id)?.request.close() }
+        for id in unanswered.keys.sorted() { unanswered.removeValue(forKey: id)?.request.close() }
     }
 }

@@ -4,10 +4,9 @@ import KitSupport
 import Spawning
 import Wire
 
-/// The program under test, which hosts all servers of all runs. It answers one event at a time.
+/// One process of the program under test. It answers one event at a time.
 final class Program {
     // Only the run's thread uses these.
-    nonisolated(unsafe) private static var latest: Program?
     /// How a program failed before its first answer. Starting it again would give the same fault in every run.
     nonisolated(unsafe) private static var faultAtStart: ProgramFault?
     /// Whether any step has ended without a fault.
@@ -18,16 +17,7 @@ final class Program {
     private static let longestLine: Int = 16_000_000
     private static let longestStep: Int = 64_000_000
 
-    /// The running program, or a new one if that has failed. A forked copy gets its own, because the copy may be
-    /// killed in the middle of a step.
-    static var current: Program {
-        if let latest, latest.owner == getpid(), !latest.hasFailed { return latest }
-        let program: Program = Program()
-        latest = program
-        return program
-    }
-
-    private let owner: pid_t = getpid()
+    let owner: pid_t = getpid()
     private var process: ProgramProcess?
     private var hasAnswered: Bool = false
     private(set) var hasFailed: Bool = false
@@ -46,6 +36,14 @@ final class Program {
     }
 
     func release(handle: Int) { isHandleTaken[handle] = false }
+
+    var megabytes: Int { process?.megabytes ?? 0 }
+
+    /// Ends a process that is no longer needed.
+    func end() {
+        _ = process.take()?.kill()
+        hasFailed = true
+    }
 
     /// Sends an event, and reads the effects up to `done`.
     /// - Parameter isWaiting: called about ten times a second while there is no answer.
@@ -78,7 +76,7 @@ final class Program {
             throw ProgramFault(.misuse, "is not named", remedy: "Set \(TestedProgram.variable) to its command.")
         }
         do {
-            let started: ProgramProcess = try ProgramProcess(command: command)
+            let started: ProgramProcess = try ProgramProcess(command: command, confinement: Hosting.confinement)
             process = started
             return started
         } catch {
@@ -98,6 +96,7 @@ final class Program {
         defer { process.received.removeAll(keepingCapacity: true) }
         while true {
             let reading: ProgramProcess.Reading = process.read()
+            try Hosting.checkMemory(answering: self)
             while let end = process.received[scanned...].firstIndex(of: 0x0a) {
                 guard end - start <= Self.longestLine else { break }
                 let effect: Effect? = try process.received[start..<end].withUnsafeBufferPointer {

@@ -23,6 +23,7 @@ final class ProgramProcess {
     private static let keptErrorBytes: Int = 1 << 18
 
     private let child: ChildProcess
+    private let isConfined: Bool
     private let input, output, errors: Int32
     /// These include the reading end of `input`, so that a write to a dead program raises no SIGPIPE.
     private let descriptors: [Int32]
@@ -35,7 +36,8 @@ final class ProgramProcess {
     /// What the program has written to its standard output. The caller removes what it has read.
     var received: [UInt8] = []
 
-    init(command: String) throws {
+    init(command: String, confinement: Confinement?) throws {
+        isConfined = confinement != nil
         let pipes: [(read: Int32, write: Int32)] = try (0..<4).map { _ in
             var ends: [Int32] = [-1, -1]
             guard pipe(&ends) == 0 else { throw Problem(errno: errno, "a pipe can't be created") }
@@ -46,13 +48,19 @@ final class ProgramProcess {
         descriptors = [pipes[0].read, input, output, errors, pipes[3].write]
         defer { for end in [pipes[1].write, pipes[2].write, pipes[3].read] { close(end) } }
         for end in [input, output, errors] { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
+        let given: [Int32] = [pipes[0].read, pipes[1].write, pipes[2].write, pipes[3].read]
         // Otherwise the order of Python's sets would differ in each process.
-        let environment: [String: String] = ProcessInfo.processInfo.environment.merging(["PYTHONHASHSEED": "0"]) {
-            own, _ in own
+        let fixed: [String: String] = ["PYTHONHASHSEED": "0"]
+        guard let confinement else {
+            child = try ChildProcess(
+                ["/bin/sh", "-c", Self.script, "sh", command],
+                environment: fixed.merging(ProcessInfo.processInfo.environment) { $1 }, in: ".", descriptors: given)
+            return
         }
         child = try ChildProcess(
-            ["/bin/sh", "-c", Self.script, "sh", command], environment: environment, in: ".",
-            descriptors: [pipes[0].read, pipes[1].write, pipes[2].write, pipes[3].read])
+            ["/bin/sh", "-c", "exec " + command],
+            environment: fixed.merging(["PATH": confinement.path, "TZ": "UTC", "LANG": "C.UTF-8"]) { $1 },
+            descriptors: given.dropLast(), confinement: confinement)
     }
 
     deinit {
@@ -61,7 +69,15 @@ final class ProgramProcess {
     }
 
     /// The program's processes.
-    var session: [pid_t] { child.session }
+    var session: [pid_t] { isConfined ? [child.pid] : child.session }
+
+    /// The resident memory of its first process and its page tables, without the pages of files, which are shared.
+    var megabytes: Int {
+        let text: String = (try? String(contentsOfFile: "/proc/\(child.pid)/status", encoding: .isoLatin1)) ?? ""
+        let kilobytes: [Int] = text.split(separator: "\n").filter { $0.hasPrefix("RssAnon:") || $0.hasPrefix("VmPTE:") }
+            .compactMap { Int($0.filter(\.isNumber)) }
+        return kilobytes.reduce(0, +) >> 10
+    }
 
     /// Writes as much as fits. `read` writes the rest.
     func send(_ bytes: [UInt8]) {

@@ -8,10 +8,13 @@ import Simulation
 package protocol EffectHandler: AnyObject {
     /// Carries out an effect other than `send`, `timer`, `log` and `abort`.
     func perform(_ effect: Effect) throws(ProgramFault)
+    /// The fields that it adds to every event.
+    var commonFields: [JSON.Field] { get }
+    func machineDidCrash()
 }
 
-/// One incarnation of a server that a program hosts. It turns the machine's timers and messages into events, each of
-/// which is one step of the simulation, and carries out the effects.
+/// One incarnation of a server or a clerk that a program hosts. It turns the machine's timers and messages into events,
+/// each of which is one step of the simulation, and carries out the effects.
 package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver, @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
@@ -20,7 +23,10 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
     /// What the program has reported in its latest `done`.
     package private(set) var variables: [JSON.Field] = []
 
-    private let program: Program = .current
+    /// False for a clerk, whose caller waits in this process.
+    package let hasErrands: Bool
+
+    private let program: Program
     private let handle: Int
     private let mailbox: Mailbox
     private var timers: [String: IsolatedTimer] = [:]
@@ -34,10 +40,15 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
     private var machine: Machine { platform.machine }
     private var world: World { platform.world }
 
-    package init(on node: Node, peers: [Peer]) {
+    /// - Parameters:
+    ///   - peers: the servers of its own group; none for a clerk.
+    ///   - others: the machines that it addresses by name.
+    package init(on node: Node, peers: [Peer], others: [Peer] = []) {
         platform = node.platform as! SimulatedPlatform
+        hasErrands = !peers.isEmpty
+        program = Hosting.program(isForSpare: platform.isTrial)
         handle = program.takeHandle()
-        mailbox = Mailbox(of: platform, peers: peers.map(\.address))
+        mailbox = Mailbox(of: platform, peers: peers.map(\.address), others: others.map(\.address))
         super.init()
         machine.process = self
         platform.process = self
@@ -59,9 +70,9 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
             ("time", .integer(Int(machine.localTime.nanoseconds / 1_000_000))),
             ("seed", .integer(Int(platform.nextRandom() >> 11))),
         ]
-        let event: JSON = .object(common + fields)
         // The power can fail after a save, and the invariants then still need the state at the end of the step.
         let handler: (any EffectHandler)? = handler
+        let event: JSON = .object(common + fields + (handler?.commonFields ?? []))
         do throws(ProgramFault) {
             let effects: [Effect] = try program.answer(to: event) { world.simulator.isWaiting(for: machine) }
             // A second `done` can arrive so late that it looks like the answer to this event.
@@ -118,7 +129,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
             .object($0.value.fields?.filter { $0.name != "variables" } ?? [])
         }
         let messages: [JSON] = effects.filter { $0.name == "send" }.map(\.value)
-            .sorted { $0["to"]?.integer ?? 0 < $1["to"]?.integer ?? 0 }
+            .sorted { $0["to"]?.description ?? "" < $1["to"]?.description ?? "" }
         world.programOutput? += (messages + others).map {
             ProgramOutput(time: world.now, machine: machine.name, event: event, line: $0)
         }
@@ -191,11 +202,12 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
     // MARK: - The end
 
     override package func machineDidCrash() {
-        program.release(handle: handle)
+        Hosting.release(handle, of: program)
         jobs = [:]
         timers = [:]
         mailbox.discardAll()
         wakeService(with: .failure(CancellationError()))
+        handler?.machineDidCrash()
     }
 
     package func runDidEnd() { platform.process = nil }

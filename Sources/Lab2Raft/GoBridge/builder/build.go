@@ -1,4 +1,4 @@
-// Package builder makes a program for the tests from a solution of MIT's Raft lab. It rewrites a copy of the solution
+// Package builder makes a program for the tests from a solution of MIT's labs. It rewrites a copy of the solution
 // onto package sim, and builds that copy together with package host.
 package builder
 
@@ -19,8 +19,11 @@ import (
 
 // Build returns the path of the program, which it builds only if the cache lacks it. It tells the user on standard error
 // which fields the program reads.
-func Build(bridge fs.FS, cache, folder, view string) (string, error) {
+func Build(bridge fs.FS, cache, store, folder, view string) (string, error) {
 	s, err := read(bridge, folder, view)
+	if err == nil {
+		err = s.loadStore(store)
+	}
 	if err != nil {
 		return "", err
 	}
@@ -30,14 +33,12 @@ func Build(bridge fs.FS, cache, folder, view string) (string, error) {
 		if description, err = s.build(cache, result); err != nil {
 			return "", err
 		}
-		fmt.Fprintf(os.Stderr, "Built %s\n", shortened(s.raft().folder))
+		fmt.Fprintf(os.Stderr, "Built %s\n", shortened(s.packages[len(s.packages)-1].folder))
 	}
 	os.Stderr.Write(description)
 	prune(cache, result)
 	return filepath.Join(result, "raft"), nil
 }
-
-func (s *solution) raft() *pkg { return s.packages[len(s.packages)-1] }
 
 func read(bridge fs.FS, folder, view string) (*solution, error) {
 	folder, err := findRaft(filepath.Clean(folder))
@@ -61,7 +62,7 @@ func read(bridge fs.FS, folder, view string) (*solution, error) {
 		return nil, fmt.Errorf("%s asks for Go 1.%d, but the go on your PATH is 1.%d. Install a newer one from go.dev",
 			shortened(filepath.Join(s.module.root, "go.mod")), s.module.version, release())
 	}
-	_, err = s.load(folder, view)
+	s.raft, err = s.load(folder, view)
 	return s, err
 }
 
@@ -74,7 +75,7 @@ func (s *solution) fingerprint() string {
 	executable, _ := os.Executable()
 	own, _ := os.ReadFile(executable)
 	hash.Write(own)
-	fmt.Fprint(hash, s.module.text)
+	fmt.Fprint(hash, s.module.text, s.noStore)
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			fmt.Fprintf(hash, "\x00%s\x00%s", f.name, f.text)
@@ -155,8 +156,7 @@ func (s *solution) writeSources(workspace string) error {
 		}
 		return replacing
 	}
-	const main string = "package main\nimport (\"quorum/host\"; raft %q)\nfunc main() { host.Main(raft.Make, %q, %v) }\n"
-	files = map[string]string{"program/main.go": fmt.Sprintf(main, s.raft().path, s.raft().folder, s.module.version < 23)}
+	files = map[string]string{"program/main.go": s.main()}
 	for _, p := range s.packages {
 		folder := strings.TrimPrefix(p.path, "quorum/")
 		var inits []string
@@ -168,6 +168,17 @@ func (s *solution) writeSources(workspace string) error {
 		files[folder+"/quorum_globals.go"] = registration(p, inits)
 	}
 	return write(workspace, files)
+}
+
+func (s *solution) main() string {
+	imports, fields, folder := fmt.Sprintf("raft %q", s.raft.path), fmt.Sprintf("NoStore: %q", s.noStore), s.raft.folder
+	if s.store != nil {
+		imports += fmt.Sprintf("; store %q", s.store.path)
+		fields, folder = "StartKVServer: store.StartKVServer, MakeClerk: store.MakeClerk", filepath.Dir(folder)
+	}
+	return fmt.Sprintf("package main\nimport (\"quorum/host\"; %s)\n"+
+		"func main() { host.Main(host.Program{Make: raft.Make, %s, Folder: %q, KeepsStaleTicks: %v}) }\n",
+		imports, fields, folder, s.module.version < 23)
 }
 
 // moduleFiles keeps the solution's requirements only if it uses them, because MIT's own may not be downloaded.

@@ -9,6 +9,7 @@ import (
 	"go/types"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 )
 
@@ -69,7 +70,13 @@ func (s *solution) check(outside types.Importer) error {
 		}
 		checked[p.path] = p.types
 	}
-	return s.checkInterface()
+	if err := s.checkNetwork(); err != nil {
+		return err
+	}
+	if err := s.checkInterface(); err != nil || s.store == nil {
+		return err
+	}
+	return s.checkStore()
 }
 
 // explained says why a name may be undefined here, although the solution compiles with MIT's tester.
@@ -78,13 +85,33 @@ func (p *pkg) explained(mistakes compileError) error {
 	if p.leftOut == nil || !strings.Contains(text, "undefined: ") && !strings.Contains(text, "undeclared name") {
 		return mistakes
 	}
-	return fmt.Errorf("%w\nThe tests replace labrpc and leave out %s, so move what your Raft needs from them into a file "+
+	return fmt.Errorf("%w\nThe tests replace labrpc and leave out %s, so move what your code needs from them into a file "+
 		"of its own", mistakes, strings.Join(p.leftOut, " and "))
 }
 
+// checkNetwork refuses the uses of net/http that std does not replace, and that would wait for the real world.
+func (s *solution) checkNetwork() error {
+	var first token.Pos
+	for _, p := range s.packages {
+		for name, object := range p.info.Uses {
+			function, isFunction := object.(*types.Func)
+			if isFunction && waitsForNetwork.MatchString(function.FullName()) && (first == 0 || name.Pos() < first) {
+				first = name.Pos()
+			}
+		}
+	}
+	if first == 0 {
+		return nil
+	}
+	return fmt.Errorf("%s uses the real network, which the tests do not simulate. Remove that call", s.place(first))
+}
+
+var waitsForNetwork *regexp.Regexp = regexp.MustCompile(
+	`^net/http\.(Get|Head|Post|Serve|ListenAndServeTLS)|^\(\*net/http\.(Client|Server)\)`)
+
 // checkInterface checks the names and types by which MIT's tester, and so the bridge, reaches a solution.
 func (s *solution) checkInterface() error {
-	raft := s.raft()
+	raft := s.raft
 	makeRaft, _ := raft.types.Scope().Lookup("Make").(*types.Func)
 	if makeRaft == nil {
 		return fmt.Errorf("no file of %s that this system builds declares Make. Check its build constraints", raft.folder)

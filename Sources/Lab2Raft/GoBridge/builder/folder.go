@@ -21,6 +21,8 @@ func findRaft(folder string) (string, error) {
 	}
 	if declaresMake(folder) {
 		return folder, nil
+	} else if declares(folder, "StartKVServer", 4) {
+		folder = filepath.Join(folder, "..")
 	}
 	var found, usual []string
 	visited := 0
@@ -55,7 +57,10 @@ func findRaft(folder string) (string, error) {
 	return "", fmt.Errorf("%s has several Rafts. Name one of them with --go:\n  %s", folder, strings.Join(found, "\n  "))
 }
 
-func declaresMake(folder string) bool {
+func declaresMake(folder string) bool { return declares(folder, "Make", 4) }
+
+// declares says whether a package has a function with at least so many parameters.
+func declares(folder, name string, parameters int) bool {
 	entries, _ := os.ReadDir(folder)
 	for _, entry := range entries {
 		if !isSource(entry.Name()) {
@@ -67,8 +72,8 @@ func declaresMake(folder string) bool {
 			continue
 		}
 		for _, declaration := range file.Decls {
-			if f, isFunction := declaration.(*ast.FuncDecl); isFunction && f.Name.Name == "Make" && f.Recv == nil &&
-				f.Type.Params.NumFields() >= 4 {
+			if f, isFunction := declaration.(*ast.FuncDecl); isFunction && f.Name.Name == name && f.Recv == nil &&
+				f.Type.Params.NumFields() >= parameters {
 				return true
 			}
 		}

@@ -15,14 +15,17 @@ import (
 	"strings"
 )
 
-// A solution is a student's Raft, with the packages of the same repository that it imports.
+// A solution is a student's Raft and store, with the packages of the same repository that they import.
 type solution struct {
 	bridge fs.FS
 	module module
 	fset   *token.FileSet
-	// packages has each package after those that it imports, so Raft is the last.
+	// packages has each package after those that it imports.
 	packages []*pkg
-	byFolder map[string]*pkg
+	// store is nil if it is not built, and noStore then says why.
+	raft, store *pkg
+	noStore     string
+	byFolder    map[string]*pkg
 	// outside has the import paths that the go command resolves.
 	outside []string
 }
@@ -32,6 +35,8 @@ type pkg struct {
 	// path is its import path in the program.
 	path  string
 	files []*file
+	// isOfStore says that Raft does not import it.
+	isOfStore bool
 	// leftOut names the files of MIT's tester.
 	leftOut []string
 	// imports maps the paths that its files use to those in the program.
@@ -61,7 +66,7 @@ func (s *solution) load(folder, view string) (*pkg, error) {
 	if p, exists := s.byFolder[folder]; exists {
 		return p, nil
 	}
-	p := &pkg{folder: folder, imports: map[string]string{}}
+	p := &pkg{folder: folder, isOfStore: s.raft != nil, imports: map[string]string{}}
 	p.path = fmt.Sprintf("quorum/solution/p%d", len(s.byFolder))
 	s.byFolder[folder] = p
 	if err := s.readFiles(p, view); err != nil {

@@ -27,7 +27,7 @@ type rewriter struct {
 
 // anchors keep an import in use after all its uses have been replaced.
 var anchors map[string]string = map[string]string{
-	"context": "Background", "crypto/rand": "Int", "fmt": "Sprint", "log": "Flags", "maps": "Clone[map[int]int]",
+	"context": "Background", "crypto/rand": "Int", "encoding/gob": "NewEncoder", "fmt": "Sprint", "log": "Flags", "maps": "Clone[map[int]int]",
 	"math/rand":    "Int",
 	"math/rand/v2": "Int", "net/http": "StatusText", "os": "Getpid", "runtime": "NumCPU", "sync": "NewCond", "time": "Unix",
 }

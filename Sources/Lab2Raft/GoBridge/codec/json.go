@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"sort"
 	"strconv"
+	"strings"
 
 	"quorum/sim"
 )
@@ -22,9 +23,26 @@ type field struct {
 
 var (
 	fieldsOfType map[reflect.Type][]field = map[reflect.Type][]field{}
-	// typeOfName has the types that have been sent in an interface. Sender and receiver are in the same process.
+	// typeOfName has the types that can be sent in an interface.
 	typeOfName map[string]reflect.Type = map[string]reflect.Type{}
 )
+
+func init() {
+	// These are the types that gob itself registers.
+	for _, value := range []any{
+		false, "", 0, int8(0), int16(0), int32(0), int64(0), uint(0), uint8(0), uint16(0), uint32(0), uint64(0),
+		float32(0), 0.0,
+	} {
+		Register(value)
+		Register(reflect.Zero(reflect.SliceOf(reflect.TypeOf(value))).Interface())
+	}
+}
+
+// Register makes the type of a value known to Decode.
+func Register(value any) { typeOfName[nameOf(reflect.TypeOf(value))] = reflect.TypeOf(value) }
+
+// Like gob, nameOf does not tell a pointer from its target.
+func nameOf(t reflect.Type) string { return strings.TrimLeft(t.String(), "*") }
 
 func fields(t reflect.Type) []field {
 	list, exists := fieldsOfType[t]
@@ -153,8 +171,7 @@ func appendDynamic(out []byte, v reflect.Value, name string) []byte {
 	} else if isCommand {
 		return append(AppendBytes(append(out, `{"command":`...), []byte(command)), '}')
 	}
-	typeOfName[v.Type().String()] = v.Type()
-	out = AppendText(append(out, `{"type":`...), v.Type().String())
+	out = AppendText(append(out, `{"type":`...), nameOf(v.Type()))
 	return append(appendValue(append(out, `,"value":`...), v, ""), '}')
 }
 
@@ -215,7 +232,12 @@ func decode(from any, v reflect.Value) {
 	case kind == reflect.Interface && object["type"] == nil:
 		decode(object["command"], v)
 	case kind == reflect.Interface:
-		value := reflect.New(typeOfName[object["type"].(string)]).Elem()
+		t, isKnown := typeOfName[object["type"].(string)]
+		if !isKnown {
+			sim.Abort(sim.Crashed, "received a "+object["type"].(string)+" in an interface, but has not registered that type,",
+				"Do both sides call labgob.Register for it?")
+		}
+		value := reflect.New(t).Elem()
 		decode(object["value"], value)
 		v.Set(value)
 	}

@@ -10,6 +10,7 @@ import (
 // Save sends only what is new, because a solution saves its whole log for each entry.
 func (s *server) Save(disk node.Disk) {
 	hasSameSnapshot := bytes.Equal(disk.Snapshot, s.disk.Snapshot)
+	s.hasSaved = true
 	s.out.begin("save")
 	if place, start, count := commonPart(s.disk.State, disk.State); count > 0 {
 		rest := append(disk.State[:place:place], disk.State[place+count:]...)

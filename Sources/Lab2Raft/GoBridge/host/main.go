@@ -11,30 +11,48 @@ import (
 	"runtime"
 	"runtime/debug"
 
+	"quorum/node"
 	"quorum/reading"
 	"quorum/sim"
 )
 
 // An event has the fields of all events.
 type event struct {
-	Event          string
-	Handle         int
-	Time           int64
-	Seed           uint64
-	ID, Servers    int
-	From, Call     int
-	Index          int
-	Message        map[string]any
-	Command, Data  []byte
-	Bytes          []byte
-	SnapshotBytes  []byte
-	WantsVariables bool
-	Snapshots      bool
+	Event       string
+	Handle      int
+	Time        int64
+	Seed        uint64
+	ID, Servers int
+	Call, Index int
+	// From is a number for a peer, and a name for a clerk or its server.
+	From                  json.RawMessage
+	Message               map[string]any
+	Command, Data         []byte
+	Bytes                 []byte
+	SnapshotBytes         []byte
+	WantsVariables        bool
+	Snapshots             bool
+	Kind                  string
+	MaxRaftState          *int
+	Addresses             []string
+	Operation, Key, Value string
+}
+
+// A Program is what the builder knows of a solution.
+type Program struct {
+	// The functions of the store are nil if it has none, and NoStore then says why.
+	Make, StartKVServer, MakeClerk any
+	NoStore                        string
+	Folder                         string
+	KeepsStaleTicks                bool
 }
 
 // Main answers events until its input ends. With the argument "describe", it only says how it reads the solution.
-func Main(makeRaft any, folder string, keepsStaleTicks bool) {
-	sim.Folder, sim.KeepsStaleTicks = folder, keepsStaleTicks
+func Main(p Program) {
+	sim.Folder, sim.KeepsStaleTicks = p.Folder, p.KeepsStaleTicks
+	solution := &node.Solution{
+		Make: reflect.ValueOf(p.Make), StartKVServer: reflect.ValueOf(p.StartKVServer), MakeClerk: reflect.ValueOf(p.MakeClerk),
+	}
 	// Only one goroutine runs at a time, and handing over is quickest on one thread.
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(800)
@@ -46,9 +64,9 @@ func Main(makeRaft any, folder string, keepsStaleTicks bool) {
 	if executable, err := os.Executable(); err == nil {
 		_ = os.Chdir(filepath.Dir(executable))
 	}
-	// The trial also makes gob number the types in the same order in every process.
-	layout := reading.Find(reflect.ValueOf(makeRaft))
+	var layout *reading.Layout
 	if len(os.Args) == 2 && os.Args[1] == "describe" {
+		layout = reading.Find(solution)
 		if layout.Missing != "" {
 			fmt.Fprintf(output, "the tests cannot find %s.\n%s\n\n%s\n", layout.Missing, reading.Remedy, reading.Template)
 			os.Exit(2)
@@ -71,10 +89,24 @@ func Main(makeRaft any, folder string, keepsStaleTicks bool) {
 			if old := servers[e.Handle]; old != nil {
 				old.Kill()
 			}
-			servers[e.Handle] = &server{layout: layout, makeRaft: reflect.ValueOf(makeRaft)}
+			// The trial also makes gob number the types in the same order in every process. A clerk needs neither.
+			if layout == nil && e.Kind != "clerk" {
+				layout = reading.Find(solution)
+			} else if len(servers) == 0 {
+				registerTypes(solution)
+			}
+			servers[e.Handle] = &server{layout: layout, solution: solution, noStore: p.NoStore}
 		}
 		if _, err := output.Write(servers[e.Handle].step(&e)); err != nil {
 			return
 		}
+	}
+}
+
+// registerTypes starts a store and discards it. In MIT's tester, a clerk can rely on the types that a server has
+// registered with gob, but in grading it has a process of its own.
+func registerTypes(solution *node.Solution) {
+	if solution.StartKVServer.IsValid() {
+		node.StartStore(sim.NewServer(0, 0), solution, 0, 3, -1, node.Disk{}, &server{}).Kill()
 	}
 }

@@ -16,8 +16,11 @@ type mirror struct {
 	// read is the state as the solution has it, and state as it was reported.
 	read, state reading.State
 	hasChanged  bool
-	// isMasked says that state shows the end of a stepping down that is still under way.
-	isMasked bool
+	// isHeldBack says that state is still that of the earlier term, since changeBegan.
+	isHeldBack  bool
+	changeBegan time.Duration
+	// isSteppingDown says that state shows the end of a stepping down that is still under way.
+	isSteppingDown bool
 	// claimedTerm is the greatest term in a request of the server, or in a result of its Start.
 	claimedTerm int
 	// hasSnapshot says that the service has made one, or that one has come on applyCh.
@@ -124,9 +127,7 @@ func (s *server) report() {
 		return
 	}
 	m.hasChanged, m.read = state != m.read, state
-	if m.isMasked = s.isSteppingDown(state); m.isMasked {
-		state.Role, state.VotedFor = "follower", -1
-	}
+	state = s.consistent(state)
 	// An entry in the middle changes only in a step that does something else too, such as replying.
 	if m.hasChanged || len(s.out.bytes) > 0 {
 		s.reportLog(state, log)

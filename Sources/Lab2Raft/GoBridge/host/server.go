@@ -2,7 +2,6 @@ package host
 
 import (
 	"encoding/json"
-	"reflect"
 	"time"
 
 	"quorum/node"
@@ -14,9 +13,13 @@ import (
 type server struct {
 	*node.Node
 	layout   *reading.Layout
-	makeRaft reflect.Value
-	size     int
-	out      effects
+	solution *node.Solution
+	// noStore says why the solution has none.
+	noStore string
+	// addresses is nil unless this is a clerk.
+	addresses []string
+	size      int
+	out       effects
 	// notes are kept apart, because a recorded run must not differ in whether a step counts as idle.
 	notes effects
 	// now is the time of the current event.
@@ -29,6 +32,8 @@ type server struct {
 	// waitsForService says that the service may take a snapshot after any entry.
 	waitsForService bool
 	wantsVariables  bool
+	// These say whether a reply to a peer leaves in this step, and whether the step saves.
+	hasReplied, hasSaved bool
 }
 
 // quantum is the least time between the steps of a server that only polls. Its timers fire in order all the same.
@@ -38,7 +43,7 @@ var delayChances []float64 = []float64{1.0 / 32, 1.0 / 8, 1.0 / 3}
 
 func (s *server) step(e *event) []byte {
 	s.out.bytes, s.notes.bytes = s.out.bytes[:0], s.notes.bytes[:0]
-	s.now = time.Duration(e.Time) * time.Millisecond
+	s.now, s.hasReplied, s.hasSaved = time.Duration(e.Time)*time.Millisecond, false, false
 	if e.Event == "start" {
 		s.start(e)
 	} else {
@@ -48,7 +53,7 @@ func (s *server) step(e *event) []byte {
 	if s.Failure == nil {
 		s.CheckProgress()
 	}
-	if s.Failure == nil {
+	if s.Failure == nil && s.addresses == nil {
 		s.report()
 	}
 	return s.finish(e)
@@ -62,8 +67,26 @@ func (s *server) start(e *event) {
 	}
 	s.size, s.waitsForService = e.Servers, true
 	s.disk = node.Disk{State: append([]byte(nil), e.Bytes...), Snapshot: append([]byte(nil), e.SnapshotBytes...)}
-	s.reported.state.Role = "follower"
-	s.Node = node.Start(machine, s.makeRaft, e.ID, e.Servers, node.Disk{State: e.Bytes, Snapshot: e.SnapshotBytes}, s)
+	s.reported.state = reading.State{Role: "follower", VotedFor: -1}
+	disk := node.Disk{State: e.Bytes, Snapshot: e.SnapshotBytes}
+	switch {
+	case e.Kind == "":
+		s.Node = node.Start(machine, s.solution, e.ID, e.Servers, disk, s)
+	case !s.solution.StartKVServer.IsValid():
+		s.Node = &node.Node{Server: machine}
+		s.Fail(sim.Failure{Kind: sim.Misuse, Text: "is to be a key/value server, but " + s.noStore + ".", Advice: "Test Lab2 or MIT3 instead."})
+	case e.Kind == "clerk":
+		// Clerks start at the same instant, and many take their ID from the clock.
+		machine.Skew = time.Duration(e.Seed % uint64(time.Second))
+		s.addresses, s.Node = e.Addresses, node.StartClerk(machine, s.solution, len(e.Addresses), s)
+		return
+	default:
+		limit := -1
+		if e.MaxRaftState != nil {
+			limit = *e.MaxRaftState
+		}
+		s.Node = node.StartStore(machine, s.solution, e.ID, e.Servers, limit, disk, s)
+	}
 	s.HasChanged = s.hasNews
 }
 
@@ -83,6 +106,8 @@ func (s *server) handle(e *event) {
 	switch {
 	case e.Event == "command":
 		s.submit(string(e.Command))
+	case e.Event == "operation":
+		s.Operate(e.Operation, e.Key, e.Value, func(result string) { s.out.begin("return").text("value", result).end() })
 	case e.Event == "snapshot":
 		s.snapshot(e.Index, e.Data)
 	case e.Event == "applied":
@@ -95,7 +120,8 @@ func (s *server) handle(e *event) {
 	case e.Event == "message":
 		from, id := e.From, e.ID
 		s.Handle(e.Message, func(reply []byte) {
-			s.out.begin("send").integer("to", from).integer("inReplyTo", id).json("message", reply).end()
+			s.hasReplied = s.hasReplied || from[0] != '"'
+			s.out.begin("send").json("to", from).integer("inReplyTo", id).json("message", reply).end()
 		})
 	}
 	s.Run(s.now - time.Millisecond)
@@ -115,8 +141,13 @@ func (s *server) hasNews() bool {
 }
 
 func (s *server) Send(to, call int, message []byte) {
-	s.noteClaim(message)
-	s.out.begin("send").integer("to", to).integer("call", call).json("message", message).end()
+	if s.out.begin("send"); s.addresses != nil {
+		s.out.text("to", s.addresses[to])
+	} else {
+		s.noteClaim(message)
+		s.out.integer("to", to)
+	}
+	s.out.integer("call", call).json("message", message).end()
 }
 
 // setTimer asks for an event at the next time at which a goroutine can run.
@@ -152,15 +183,16 @@ func (s *server) finish(e *event) []byte {
 	} else {
 		s.setTimer(len(s.out.bytes) == 0 && !s.reported.hasChanged)
 	}
-	s.out.begin("done").integer("handle", e.Handle).text("role", state.Role).integer("term", state.Term)
-	s.out.integer("commitIndex", state.Commit)
+	if s.out.begin("done").integer("handle", e.Handle); s.addresses == nil {
+		s.out.text("role", state.Role).integer("term", state.Term).integer("commitIndex", state.Commit)
+	}
 	if 0 <= state.VotedFor && state.VotedFor < s.size {
 		s.out.integer("votedFor", state.VotedFor)
 	}
 	if s.Failure == nil && s.HasWork() {
 		s.out.json("continues", []byte("true"))
 	}
-	if s.Failure == nil && s.wantsVariables {
+	if s.Failure == nil && s.wantsVariables && s.addresses == nil {
 		s.out.bytes = s.layout.Variables(s.out.key("variables"), s.Node, state)
 	}
 	s.out.end()

@@ -3,12 +3,17 @@ package host
 import (
 	"regexp"
 	"strconv"
+	"time"
 
 	"quorum/reading"
 )
 
-// A goroutine can wait between adopting a newer term and giving up its role, for example to stop the heartbeats. The
-// server then looks like the leader or a candidate of that term, which matters only once it acts as one.
+// A goroutine can wait between adopting a newer term and giving up its vote or its role, for example to stop the
+// heartbeats. Such a state matters only once the server acts on it, so until then the tests see a consistent one.
+
+// A change may take so long if its goroutine only sleeps, and if the server is busy. The lock that makes a server look
+// busy may have nothing to do with the change.
+const longestSleep, longestChange time.Duration = 10 * time.Millisecond, 50 * time.Millisecond
 
 var termField *regexp.Regexp = regexp.MustCompile(`[Tt]erm":(\d+)`)
 
@@ -32,9 +37,32 @@ func (s *server) noteClaim(request []byte) {
 	}
 }
 
-func (s *server) isSteppingDown(state reading.State) bool {
+// consistent returns the state that the tests are to see.
+func (s *server) consistent(state reading.State) reading.State {
 	m := &s.reported
-	hasKeptRole := state.Role != "follower" && (m.isMasked || state.Role == m.state.Role && state.Term > m.state.Term)
-	// A candidate that begins another election looks the same, but does not wait while it holds its lock.
-	return hasKeptRole && state.Term > m.claimedTerm && (state.Role == "leader" || s.HoldsLock())
+	old := m.state
+	if !m.isHeldBack && !m.isSteppingDown {
+		m.changeBegan = s.now
+	}
+	isRecent := s.now-m.changeBegan < longestChange
+	isBusy := s.HoldsLock() || s.HasWork()
+	hasKeptRole := state.Role != "follower" && state.Role == old.Role
+	hasKeptVote := state.VotedFor >= 0 && state.VotedFor == old.VotedFor
+	hasActed := state.Term <= m.claimedTerm || s.hasReplied || s.hasSaved && hasKeptVote ||
+		state.Last != old.Last || state.Commit > old.Commit || state.SnapshotIndex != old.SnapshotIndex
+	m.isHeldBack = state.Term > old.Term && (hasKeptRole || hasKeptVote) && !hasActed &&
+		(isBusy && isRecent || s.now-m.changeBegan < longestSleep)
+	if m.isHeldBack {
+		state.Term, state.Role, state.VotedFor = old.Term, old.Role, old.VotedFor
+		return state
+	}
+	// A server that has replied already may still be about to give up its role.
+	m.isSteppingDown = state.Role != "follower" && (m.isSteppingDown || hasKeptRole && state.Term > old.Term) &&
+		state.Term > m.claimedTerm && isRecent && (s.HoldsLock() || state.Role == "leader" && isBusy)
+	if m.isSteppingDown {
+		if state.Role = "follower"; state.VotedFor == s.ID {
+			state.VotedFor = -1
+		}
+	}
+	return state
 }

@@ -8,7 +8,7 @@ const Patience time.Duration = time.Second
 // MayBeStuck says whether CheckProgress must be called after Patience, even if nothing else happens.
 func (n *Node) MayBeStuck() bool {
 	_, hasTimer := n.NextTimer()
-	return n.HasLockWaiters() || n.service.isSnapshotting || !hasTimer && n.HasWaitingHandler()
+	return n.HasLockWaiters() || n.service.isSnapshotting || !hasTimer && len(n.calls) == 0 && n.HasWaitingHandler()
 }
 
 // CheckProgress ends a server that is in a deadlock.
@@ -16,7 +16,12 @@ func (n *Node) CheckProgress() {
 	if len(n.calls) > 0 || n.service.isWaiting() || !n.MayBeStuck() {
 		return
 	}
-	if g := n.Stuck(Patience, snapshotCall); g != nil {
+	patience := Patience
+	if n.Store.IsValid() {
+		// A handler may hold a lock while it waits for its commit, and give up after some seconds.
+		patience *= 10
+	}
+	if g := n.Stuck(patience, snapshotCall); g != nil {
 		n.FailWaiting("is in a deadlock", g)
 	}
 }

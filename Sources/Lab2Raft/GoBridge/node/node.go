@@ -21,40 +21,54 @@ type Outside interface {
 // Disk is what a persister holds.
 type Disk struct{ State, Snapshot []byte }
 
-// Node is one incarnation of a server.
+// Solution has the functions by which MIT's tester reaches a solution. Those of the store may be invalid.
+type Solution struct{ Make, StartKVServer, MakeClerk reflect.Value }
+
+// Node is one incarnation of a server or a clerk.
 type Node struct {
 	*sim.Server
 	ID int
-	// Raft is what Make has returned.
-	Raft    reflect.Value
-	outside Outside
-	calls   map[int]*call
+	// Raft, Store and clerk are what Make, StartKVServer and MakeClerk have returned, if they were called.
+	Raft, Store, clerk reflect.Value
+	solution           *Solution
+	outside            Outside
+	calls              map[int]*call
 	// lastCall is the number of the latest call.
 	lastCall int
-	service  service
+	// firstOperation waits until MakeClerk has returned.
+	firstOperation func()
+	service        service
 }
 
 // Start calls the solution's Make. The goroutines that Make has started have not run yet, unless it waits for them.
-func Start(server *sim.Server, makeRaft reflect.Value, id, size int, disk Disk, outside Outside) *Node {
-	n := &Node{Server: server, ID: id, outside: outside, calls: map[int]*call{}}
-	peers := make([]*labrpc.ClientEnd, size)
-	for to := range peers {
-		to := to
-		peers[to] = labrpc.NewClientEnd(func(method string, args, reply any) bool { return n.call(to, method, args, reply) })
-	}
-	persister := reflect.New(makeRaft.Type().In(2).Elem())
-	state, snapshot := bytesIn(persister, "raftstate"), bytesIn(persister, "snapshot")
-	*state, *snapshot = disk.State, disk.Snapshot
-	n.OnSave = func() { outside.Save(Disk{*state, *snapshot}) }
-	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, makeRaft.Type().In(3).Elem()), 0)
+func Start(server *sim.Server, solution *Solution, id, size int, disk Disk, outside Outside) *Node {
+	n := &Node{Server: server, ID: id, solution: solution, outside: outside, calls: map[int]*call{}}
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, solution.Make.Type().In(3).Elem()), 0)
+	arguments := []reflect.Value{n.ends(size), reflect.ValueOf(id), n.persister(disk), applyCh}
 	n.startService(applyCh)
 	n.invoke("Make()", func() {
-		sim.Initialise()
-		arguments := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(id), persister, applyCh}
-		n.Raft = reflect.ValueOf(makeRaft.Call(arguments)[0].Interface())
+		sim.Initialise(false)
+		n.Raft = reflect.ValueOf(solution.Make.Call(arguments)[0].Interface())
 	})
 	n.service.wake()
 	return n
+}
+
+func (n *Node) ends(count int) reflect.Value {
+	ends := make([]*labrpc.ClientEnd, count)
+	for to := range ends {
+		to := to
+		ends[to] = labrpc.NewClientEnd(func(method string, args, reply any) bool { return n.call(to, method, args, reply) })
+	}
+	return reflect.ValueOf(ends)
+}
+
+func (n *Node) persister(disk Disk) reflect.Value {
+	persister := reflect.New(n.solution.Make.Type().In(2).Elem())
+	state, snapshot := bytesIn(persister, "raftstate"), bytesIn(persister, "snapshot")
+	*state, *snapshot = disk.State, disk.Snapshot
+	n.OnSave = func() { n.outside.Save(Disk{*state, *snapshot}) }
+	return persister
 }
 
 // bytesIn returns an unexported field of the solution's own Persister. The builder has checked that it exists.
@@ -67,24 +81,6 @@ func (n *Node) invoke(name string, function func()) {
 	if g := n.Finish(name, function, n.hurryService); g != nil {
 		n.FailWaiting("did not return from "+name+", which must not wait for a peer or a timer", g)
 	}
-}
-
-// methods caches the lookups by name, which are slow. The index is -1 if Raft has no such method.
-var methods map[string]int = map[string]int{}
-
-func (n *Node) method(name string) reflect.Value {
-	index, isKnown := methods[name]
-	if !isKnown {
-		method, exists := n.Raft.Type().MethodByName(name)
-		if index = method.Index; !exists {
-			index = -1
-		}
-		methods[name] = index
-	}
-	if index < 0 {
-		return reflect.Value{}
-	}
-	return n.Raft.Method(index)
 }
 
 // Submit calls Start.

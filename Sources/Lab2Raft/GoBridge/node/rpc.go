@@ -26,9 +26,14 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 		DidSend(reflect.TypeOf(args), reflect.TypeOf(reply))
 	}
 	service, name, _ := strings.Cut(method, ".")
-	if n.Raft.IsValid() && (service != reflect.Indirect(n.Raft).Type().Name() || !isHandler(n.method(name))) {
-		sim.Abort(sim.Crashed, "called \""+method+"\", which names no RPC handler,",
-			"Is the name spelt like \"Raft.RequestVote\"? A handler is exported, takes args and *reply, and returns nothing.")
+	if store := n.solution.StartKVServer; store.IsValid() && service == store.Type().Out(0).Elem().Name() {
+		// The receiver tells a request to the store by its full name.
+		n.requireHandler(store.Type().Out(0), method, name)
+		name = method
+	} else if n.Raft.IsValid() && service == reflect.Indirect(n.Raft).Type().Name() {
+		n.requireHandler(n.Raft.Type(), method, name)
+	} else if n.Raft.IsValid() || n.clerk.IsValid() {
+		n.requireHandler(nil, method, name)
 	}
 	sent := reflect.New(reflect.TypeOf(args))
 	throughGob(args, sent.Interface(), "the arguments of "+method)
@@ -45,12 +50,33 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 	return true
 }
 
-func isHandler(method reflect.Value) bool {
-	if !method.IsValid() {
-		return false
+func (n *Node) requireHandler(receiver reflect.Type, method, name string) {
+	if receiver == nil || handlerIndex(receiver, name) < 0 {
+		sim.Abort(sim.Crashed, "called \""+method+"\", which names no RPC handler,",
+			"Is the name spelt like \"Raft.RequestVote\"? A handler is exported, takes args and *reply, and returns nothing.")
 	}
-	t := method.Type()
-	return t.NumIn() == 2 && t.NumOut() == 0 && t.In(1).Kind() == reflect.Pointer
+}
+
+type methodKey struct {
+	receiver reflect.Type
+	name     string
+}
+
+// handlers caches the lookups by name, which are slow.
+var handlers map[methodKey]int = map[methodKey]int{}
+
+// handlerIndex returns -1 if there is no such method, or if it is not a handler.
+func handlerIndex(receiver reflect.Type, name string) int {
+	index, isKnown := handlers[methodKey{receiver, name}]
+	if !isKnown {
+		index = -1
+		method, exists := receiver.MethodByName(name)
+		if t := method.Type; exists && t.NumIn() == 3 && t.NumOut() == 0 && t.In(2).Kind() == reflect.Pointer {
+			index = method.Index
+		}
+		handlers[methodKey{receiver, name}] = index
+	}
+	return index
 }
 
 func throughGob(source, target any, subject string) {
@@ -76,10 +102,14 @@ func (n *Node) EndCall(number int, reply any) {
 // Handle starts a goroutine for a request, and passes its reply to a function.
 func (n *Node) Handle(request map[string]any, answer func(reply []byte)) {
 	name, _ := request["type"].(string)
-	handler := n.method(name)
-	if !isHandler(handler) {
+	receiver := n.Raft
+	if _, method, isOfStore := strings.Cut(name, "."); isOfStore {
+		receiver, name = n.Store, method
+	}
+	if !receiver.IsValid() || handlerIndex(receiver.Type(), name) < 0 {
 		return
 	}
+	handler := receiver.Method(handlerIndex(receiver.Type(), name))
 	n.Go(name+"()", func() {
 		reply := reflect.New(handler.Type().In(1).Elem())
 		handler.Call([]reflect.Value{codec.Decode(request, handler.Type().In(0)), reply})

@@ -154,7 +154,7 @@ func (n *Node) DidConsume() {
 
 // hurryService is for a call that waits, perhaps behind a send on applyCh.
 func (n *Node) hurryService() {
-	if !n.service.isHurried {
+	if n.service.news != nil && !n.service.isHurried {
 		n.service.isHurried = true
 		n.service.wake()
 	}

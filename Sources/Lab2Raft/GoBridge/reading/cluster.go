@@ -2,7 +2,6 @@ package reading
 
 import (
 	"encoding/json"
-	"reflect"
 	"time"
 
 	"quorum/node"
@@ -11,9 +10,11 @@ import (
 
 // A cluster has three servers, and a network that takes a millisecond and loses nothing.
 type cluster struct {
-	makeRaft reflect.Value
+	solution *node.Solution
 	servers  [3]*member
-	now      time.Duration
+	// clerk is nil unless the servers are stores.
+	clerk *member
+	now   time.Duration
 	// arriving has what the network delivers at the next millisecond.
 	arriving []func()
 	// failure is the first one of any server. It ends the run.
@@ -37,7 +38,7 @@ type member struct {
 func (c *cluster) start(id int, disk node.Disk) *member {
 	m := &member{cluster: c, id: id, disk: disk}
 	c.servers[id] = m
-	m.Node = node.Start(sim.NewServer(c.now, uint64(c.now)+uint64(id)), c.makeRaft, id, len(c.servers), disk, m)
+	m.Node = node.Start(sim.NewServer(c.now, uint64(c.now)+uint64(id)), c.solution, id, len(c.servers), disk, m)
 	c.note(m)
 	return m
 }
@@ -48,8 +49,10 @@ func (c *cluster) note(m *member) {
 	}
 }
 
+func (c *cluster) members() []*member { return append(c.servers[:], c.clerk) }
+
 func (c *cluster) end() {
-	for _, m := range c.servers {
+	for _, m := range c.members() {
 		if m != nil {
 			m.Kill()
 		}
@@ -63,7 +66,10 @@ func (c *cluster) wait(limit time.Duration, isDone func() bool) bool {
 			return c.failure == nil
 		}
 		c.now += time.Millisecond
-		for _, m := range c.servers {
+		for _, m := range c.members() {
+			if m == nil {
+				continue
+			}
 			if deadline, exists := m.NextTimer(); exists && deadline <= c.now || m.HasWork() {
 				c.run(m)
 			}
@@ -92,7 +98,7 @@ func (c *cluster) run(m *member) {
 func (m *member) deliver(message []byte, act func(map[string]any)) {
 	c := m.cluster
 	c.arriving = append(c.arriving, func() {
-		if c.servers[m.id] != m || c.failure != nil {
+		if c.servers[m.id] != m && c.clerk != m || c.failure != nil {
 			return
 		}
 		var fields map[string]any

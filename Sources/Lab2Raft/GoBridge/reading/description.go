@@ -37,7 +37,7 @@ func (l *Layout) Describe() string {
 	line(l.end.exists(), "last index", "%v", l.end)
 	line(l.commit.exists(), "commitIndex", "%v", l.commit)
 	line(l.snapshotIndex.exists(), "snapshot", "%v and %v", l.snapshotIndex, l.snapshotTerm)
-	line(l.log.exists() && !l.KnowsSnapshots(), "snapshot", "not found; only MIT3D needs it")
+	line(l.log.exists() && !l.KnowsSnapshots(), "snapshot", "not found; only MIT3D and Lab3B need it")
 	text := out.String()
 	if text != "" {
 		text = "The tests read these fields, which had the true values in a trial run:\n" + text
@@ -96,22 +96,26 @@ func (l *Layout) LogName() string { return l.log.name }
 // Variables appends a server's simple fields as an object of JSON, for reports.
 func (l *Layout) Variables(out []byte, n *node.Node, s State) []byte {
 	out = append(out, '{')
-	names := map[string]bool{"me": true, "dead": true}
-	walk(n.Raft, path{}, nil, func(p path, v reflect.Value) {
+	names := map[string]bool{"me": true, "dead": true, "kv.me": true, "kv.dead": true}
+	show := func(p path, v reflect.Value) {
 		name, value := strings.TrimPrefix(p.name, "."), scalar(v)
 		if "rf"+p.name == l.role.name {
 			value = s.Role
 		}
 		text := spelling(value, v)
-		if text == "" || names[name] || strings.Contains(name, "[") || len(names) > 32 {
+		if text == "" || names[name] || strings.Contains(name, "[") || len(names) > 40 {
 			return
 		}
-		if len(names) > 2 {
+		if len(names) > 4 {
 			out = append(out, ',')
 		}
 		names[name] = true
 		out = append(append(codec.AppendText(out, name), ':'), text...)
-	})
+	}
+	walk(n.Raft, path{}, nil, show)
+	if n.Store.IsValid() {
+		walk(n.Store, path{name: "kv"}, []string{indirect(n.Raft).Type().String()}, show)
+	}
 	return append(out, '}')
 }
 

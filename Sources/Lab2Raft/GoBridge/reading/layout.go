@@ -45,13 +45,13 @@ type number struct {
 }
 
 // Find runs a solution, and looks for variables that have the true values throughout.
-func Find(makeRaft reflect.Value) *Layout {
+func Find(solution *node.Solution) *Layout {
 	l := &Layout{}
 	seen := map[reflect.Type]bool{}
 	node.DidSend = func(args, reply reflect.Type) {
 		l.lostFields = append(append(l.lostFields, codec.LostFields(args, seen)...), codec.LostFields(reply, seen)...)
 	}
-	t := runTrial(makeRaft)
+	t := runTrial(solution)
 	node.DidSend, l.stop = nil, t.stop
 	if len(t.fresh) < len(t.servers) {
 		return l
@@ -62,6 +62,9 @@ func Find(makeRaft reflect.Value) *Layout {
 		}
 	}
 	l.missingForSnapshots = l.findSnapshot(t)
+	if solution.StartKVServer.IsValid() && l.log.exists() && !l.hidesNoOps && !t.servers[0].CanSnapshot() {
+		l.findSnapshotOfStore(t)
+	}
 	return l
 }
 
@@ -133,6 +136,11 @@ func (l *Layout) findTerm(t *trial) string {
 	candidates := t.numbers(all, func(o observation) int { return o.term }, 0)
 	// In MIT's skeleton, the term is always 0, like every field.
 	if len(narrow([]int{0}, all, func(zero int, o observation) bool { return o.term == zero })) > 0 {
+		for _, m := range t.servers {
+			if m.hasSent {
+				return "the current term: GetState() always returns term 0, although servers send requests"
+			}
+		}
 		l.term = append(named(candidates, "term"), number{})[0]
 		return ""
 	}

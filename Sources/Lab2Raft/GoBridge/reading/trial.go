@@ -61,9 +61,9 @@ type trial struct {
 
 const patience time.Duration = 8 * time.Second
 
-func runTrial(makeRaft reflect.Value) *trial {
+func runTrial(solution *node.Solution) *trial {
 	t := &trial{paths: map[string]path{}}
-	t.makeRaft, t.didRun = makeRaft, t.watchElection
+	t.solution, t.didRun = solution, t.watchElection
 	defer t.end()
 	for id := range t.servers {
 		if m := t.start(id, node.Disk{}); t.failure == nil {
@@ -260,6 +260,10 @@ func (t *trial) changeLeader() bool {
 		return false
 	}
 	old.isCutOff, t.hasFault = false, true
+	// Only now may the slice go on after the last entry: the next command could shorten it.
+	if t.wait(2*time.Second, func() bool { return old.applied >= len(t.log) }) && !t.observeConnected() {
+		return false
+	}
 	return t.agree(1)
 }
 

@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 )
@@ -24,7 +25,7 @@ type Failure struct {
 	Lines []string
 }
 
-// Folder holds the solution's package. Reports name files relative to it.
+// Folder holds Raft's package, or the packages of Raft and of the store. Reports name files relative to it.
 var Folder string
 
 // Fail ends the server, unless it has failed already.
@@ -76,13 +77,15 @@ func frames(stack []uintptr) (lines []string) {
 			continue
 		}
 		_, function, _ := strings.Cut(filepath.Base(frame.Function), ".")
-		function, _, _ = strings.Cut(strings.TrimPrefix(function, "(*Raft)."), ".func")
+		function, _, _ = strings.Cut(receiver.ReplaceAllString(function, ""), ".func")
 		if line := fmt.Sprintf("%s:%d, in %s", file, frame.Line, function); indexOf(lines, line) < 0 {
 			lines = append(lines, line)
 		}
 	}
 	return lines
 }
+
+var receiver *regexp.Regexp = regexp.MustCompile(`^\(\*(Raft|KVServer|Clerk)\)\.`)
 
 // generated is in the name of each file that the builder adds to a package.
 const generated string = "quorum_"

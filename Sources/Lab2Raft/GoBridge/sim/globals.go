@@ -8,24 +8,33 @@ import (
 // Each server has its own value of every package-level variable. The values are swapped when the server changes.
 var (
 	variables    []reflect.Value
-	initialisers []func()
+	initialisers []initialiser
 )
 
+type initialiser struct {
+	run func()
+	// isOfStore says that Raft does not import the package.
+	isOfStore bool
+}
+
 // Register declares a package's variables by their addresses, and the function that initialises them again.
-func Register(initialise func(), addresses ...any) {
-	initialisers = append(initialisers, initialise)
+func Register(initialise func(), isOfStore bool, addresses ...any) {
+	initialisers = append(initialisers, initialiser{initialise, isOfStore})
 	for _, address := range addresses {
 		variables = append(variables, reflect.ValueOf(address).Elem())
 	}
 }
 
-// Initialise does for the caller's server what Go does when a process starts.
-func Initialise() {
+// Initialise does for the caller's server what Go does when a process starts. A Raft alone makes the same runs,
+// whether or not the program has a store.
+func Initialise(withStore bool) {
 	// Defining a flag twice would panic.
 	flag.CommandLine = flag.NewFlagSet("raft", flag.ContinueOnError)
 	current.isInitialising = true
-	for _, initialise := range initialisers {
-		initialise()
+	for _, initialiser := range initialisers {
+		if withStore || !initialiser.isOfStore {
+			initialiser.run()
+		}
 	}
 	current.isInitialising = false
 }

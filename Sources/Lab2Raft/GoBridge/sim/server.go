@@ -5,6 +5,7 @@
 package sim
 
 import (
+	"io"
 	"math/rand"
 	"reflect"
 	"time"
@@ -22,6 +23,8 @@ type Server struct {
 	HasChanged func() bool
 	// DelayChance is the probability that a goroutine whose knowledge may be stale waits before it takes a lock.
 	DelayChance float64
+	// Skew is added to what time.Now returns.
+	Skew time.Duration
 
 	now        time.Duration
 	source     Source
@@ -34,6 +37,7 @@ type Server struct {
 	// waiting has the blocked operations of each channel, oldest first.
 	waiting        map[uintptr][]*Case
 	globals        []reflect.Value
+	files          []io.Closer
 	heldLocks      int
 	lockWaiters    int
 	step           int
@@ -147,7 +151,13 @@ func (s *Server) Kill() {
 			g.resume()
 		}
 	}
+	for _, file := range s.files {
+		file.Close()
+	}
 }
+
+// CloseAtCrash ties a file to the caller's server.
+func CloseAtCrash(file io.Closer) { current.files = append(current.files, file) }
 
 // IsActive says whether the caller is a goroutine of a live server. If not, it must have no effects.
 func IsActive() bool { return running != nil && !current.isDead }

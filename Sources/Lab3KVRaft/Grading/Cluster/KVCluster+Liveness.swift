@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import LabKit
 import Linearizability
@@ -19,6 +20,7 @@ extension KVCluster {
         let holders = (0..<size).compactMap { server in inspect(server).map { (server, $0.waitingRequests) } }
             .filter { $0.1 > 0 }
         let places = holders.map { "\(world.names[$0.0]) (\($0.1))" }.joined(separator: ", ")
+        let requests: String = holders.isEmpty ? " No request waits in any server." : " Requests wait in \(places)."
         var failure = LabFailure(
             .unanswered,
             nodes: [waiting.machineNumber] + (holders.isEmpty ? leaders : holders.map(\.0)),
@@ -26,8 +28,7 @@ extension KVCluster {
             message: """
                 \(occasion), and \(world.names[waiting.machineNumber]) has waited since \
                 \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for an answer to \
-                \(waiting.call). \(servers.situation) \
-                \(holders.isEmpty ? "No request waits in any server." : "Requests wait in \(places).")
+                \(waiting.call). \(servers.situation)\(TestedProgram.go == nil ? requests : "")
                 """,
             question: raftAdvice ?? """
                 If the request is waiting in a server, does the wait end when its entry is executed, when another \

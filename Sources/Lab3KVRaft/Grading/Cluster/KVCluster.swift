@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import LabKit
 import LabRPC
@@ -114,9 +115,9 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
         }
     }
 
-    /// Returns the size of a server's bookkeeping, or nil if the server is not running.
+    /// Returns the size of a server's bookkeeping, or nil if the server is not running, or was written for MIT's labs.
     public func inspect(_ server: Int) -> KeyValueServerState? {
-        guard servers.group.has(server) else { return nil }
+        guard servers.group.has(server), TestedProgram.go == nil else { return nil }
         guard let running = servers.group.running[server], let whole = running.replica.whole as? Server else {
             return nil
         }

@@ -4,12 +4,12 @@ extension Command {
     ]
 
     private static let test: Command = Command(
-        name: "test", tool: .student, summary: "Test a Raft that is written in any language",
+        name: "test", tool: .student, summary: "Test a Raft or a store in any language",
         forms: ["LAB --program COMMAND", "TEST --program COMMAND", "LAB --go DIR"],
         details: """
-            Runs the tests of Lab2 or MIT3, of one part, or one test, against a program that sh starts, or against \
-            a solution of MIT's Raft lab in Go. LAB can also be a regular expression. An installed labs needs no Swift \
-            for this. See Sources/Docs/programs.md and Sources/Docs/go.md.
+            Runs the tests of Lab2, Lab3 or MIT3, of one part, or one test, against a program that sh starts, or \
+            against a solution of MIT's labs in Go. LAB can also be a regular expression. An installed labs needs no \
+            Swift for this. See Sources/Docs/programs.md and Sources/Docs/go.md.
             """,
         options: [.program, .go, .inspect],
         statuses: "0 all tests passed, 1 some did not, 2 wrong usage, 3 the tests or the Go code do not build.")
@@ -135,9 +135,13 @@ extension Command {
         details: """
             Builds and tests again whenever a file of the solution is saved, starting with the first test that failed. \
             It then shows what swift test ends with: one report, the score and the next step. Ctrl-C ends it.
+            For a program, it watches the files that the command names, and those of the same type beside them. With \
+            --build, it watches the source files below the current folder instead.
             """,
         options: [
             Option("--seeds N", "Run this many seeds (default: as many as swift test)."),
+            .program, Option("--build COMMAND", "With --program, run this shell command after each save."), .go,
+            .inspect,
             .graders,
         ],
         statuses: "0 all tests passed at the end, 1 some did not, 2 wrong usage.")
@@ -184,6 +188,7 @@ extension Command {
             Packs the Swift files of your labs into an archive. It then builds them, runs grading's static check, and \
             names each line that grading would refuse. It says "Submit this file" only after a clean check. \
             It adds your solutions of puzzles if you name no lab, or name Puzzles.
+            If the folder holds a program in a form that the course takes, it packs and builds that instead.
             """,
         options: [
             Option("--to FILE", "Write this zip file (default submission.zip)."),

@@ -85,7 +85,11 @@ package struct Command: Sendable {
             guard word.hasPrefix("--") else { continue }
             guard let option = known.first(where: { $0.name == word }) else {
                 guard word != "--program", word != "--go" else {
-                    throw CommandError("labs \(name) does not work with programs. Run labs help test.", status: 2)
+                    let advice: String =
+                        ["grade", "pack"].contains(name)
+                        ? "takes no \(word). Name the folder with --solution DIR. Its form decides how it is run."
+                        : "does not work with programs. Run labs help test."
+                    throw CommandError("labs \(name) \(advice)", status: 2)
                 }
                 let spaced = known.first { $0.value != nil && word.hasPrefix("\($0.name)=") }
                 let advice =
@@ -106,7 +110,7 @@ package enum Tool: String, Sendable {
 extension Command.Option {
     static let graders: Self = Self("--graders BUNDLE", "Use these built graders, such as .build/debug/*.xctest.")
     static let program: Self = Self("--program COMMAND", "Test this program, as LAB_PROGRAM does.")
-    static let go: Self = Self("--go DIR", "Test the Raft in this folder, which was written in Go for MIT's labs.")
+    static let go: Self = Self("--go DIR", "Test the solution in this folder, which was written in Go for MIT's labs.")
     static let inspect: Self = Self(
         "--inspect FILE", "With --go, add this file, whose QuorumView() shows the variables.")
     static let json: Self = Self("--json FILE", "Also write the results as JSON.")

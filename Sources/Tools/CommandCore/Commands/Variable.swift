@@ -31,7 +31,7 @@ struct Variable {
             Grades this folder inside the package instead of Labs. The value reference selects the reference solution.
             """),
         Variable(
-            "LAB_PROGRAM=COMMAND", "Tests the Raft that this shell command starts, instead of code in Swift."),
+            "LAB_PROGRAM=COMMAND", "Tests the program that this shell command starts, instead of code in Swift."),
         Variable(
             "LAB_PROFILE=mit",
             "Scores by this profile: mit, standard or strict. The default is the course's profile, or else standard."),

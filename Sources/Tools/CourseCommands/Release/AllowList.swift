@@ -45,7 +45,10 @@ struct AllowList {
             "Sources/Kit/Grading/README.md", "Sources/Kit/Grading/Examples/**",
             "Sources/Kit/Testing/Harness/*.docc/*.md",
         ]
-        + ["api", "class-page", "grading", "grading-reference", "hidden-tests", "scenarios", "teaching"].map {
+        + [
+            "api", "class-page", "grading", "grading-programs", "grading-reference", "hidden-tests", "scenarios",
+            "teaching",
+        ].map {
             "Sources/Docs/\($0).md"
         }
     /// They ship together, because a lab's steps cite its requirements by number.
@@ -55,14 +58,22 @@ struct AllowList {
         "Bench", "Contract", "Grading", "Guest", "Isolation", "Play", "Program", "Rules", "Serve", "Solution",
         "StandIn",
     ]
-    /// What goes with Raft's lab, for testing it in other languages.
-    private static let forPrograms: [String] =
-        ["Python/*.py", "Python/ruff.toml", "Python/README.md", "Go/*.go", "Go/go.mod", "Go/README.md"].map {
-            "Labs/\($0)"
-        }
-        + ["go", "c", "h", "sh"].map { "Sources/Lab2Raft/Libraries/**.\($0)" }
-        + ["**.go", "go.mod", "README.md"].map { "Sources/Lab2Raft/GoBridge/\($0)" }
-        + ["go", "libraries", "programs", "protocol"].map { "Sources/Docs/\($0).md" }
+    /// What goes with Raft's lab if a course takes a form.
+    private static func files(for form: Form) -> [String] {
+        let pages: [String] = ["programs", "protocol", "protocol-stores"].map { "Sources/Docs/\($0).md" }
+        let own: [String] =
+            switch form {
+            case .python: ["*.py", "ruff.toml", "*.md"].map { "Labs/Python/\($0)" }
+            case .go: ["*.go", "go.mod", "*.md"].map { "Labs/Go/\($0)" }
+            case .mitGo:
+                ["**.go", "go.mod", "README.md"].map { "Sources/Lab2Raft/GoBridge/\($0)" } + ["Sources/Docs/go.md"]
+            case .swift, .custom: []
+            }
+        return form == .swift ? [] : pages + own
+    }
+
+    private static let libraries: [String] =
+        ["go", "c", "h", "sh"].map { "Sources/Lab2Raft/Libraries/**.\($0)" } + ["Sources/Docs/libraries.md"]
 
     /// - Parameters:
     ///   - manifest: the text of Package.swift, which names every module.
@@ -94,7 +105,9 @@ struct AllowList {
         let contracts: [String] = scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
         let graders: [String] = scope.parts.map { "\(scope.graders(of: $0))/*.swift" }
         let grading: [String] = isInstalled ? Self.forGrading : []
-        let programs: [String] = scope.labs.contains { $0.name == "Lab2Raft" } ? Self.forPrograms : []
+        let forms: [String] =
+            isInstalled ? Form.builtIn.flatMap(Self.files) + Self.libraries : scope.forms.flatMap(Self.files)
+        let programs: [String] = scope.labs.contains { $0.name == "Lab2Raft" } ? forms : []
         patterns = [Self.always, code, labs, pages, contracts, graders, grading, programs].joined()
             .map { ($0, $0.contains("**") ? 0 : FNM_PATHNAME) }
         self.extraFiles = extraFiles.map { $0.trimmingCharacters(in: ["/"]) }

@@ -47,6 +47,7 @@ func release(_ arguments: inout Arguments) throws {
         guard try isProven(release, pages: pages) else {
             throw CommandError("a check failed, so \(folder) is not committed. Do not hand it out.")
         }
+        try pages.removeSwiftIfUnused()
         try release.commit("Release the labs through \(scope.parts[scope.parts.count - 1])")
         for edition in try PuzzleEditions.record(from: release.git) {
             print("Wrote \(edition). Commit it: labs grade repeats the students' moves on that code.")

@@ -54,7 +54,11 @@ struct ReleaseFolder {
     /// - Throws: `CommandError` if the release would take a part of the course away from the students.
     func checkNothingIsWithdrawn(by scope: ReleaseScope) throws {
         let released = released
-        let part = scope.laterParts.last { part in released.contains { $0.hasPrefix(scope.graders(of: part) + "/") } }
+        // A release without Swift has no graders, but its course file lists its parts.
+        let listed: [String] = (try? Course(ofKit: Kit.root, override: "\(path)/\(Course.fileName)"))?.labs ?? []
+        let part = scope.laterParts.last { part in
+            listed.contains(part) || released.contains { $0.hasPrefix(scope.graders(of: part) + "/") }
+        }
         guard let part else { return }
         throw CommandError(
             "\(path) already holds \(part), which this release would remove. Write --through \(part), or name a new "
@@ -95,7 +99,7 @@ struct ReleaseFolder {
     }
 
     /// Removes a file, and the folders that it leaves empty.
-    private func remove(_ file: String) throws {
+    func remove(_ file: String) throws {
         try FileManager.default.removeItem(atPath: "\(path)/\(file)")
         for folder in ReleaseSource.folders(above: file).reversed() { rmdir("\(path)/\(folder)") }
     }

@@ -4,7 +4,7 @@ import GradePolicy
 struct ReleaseScope {
     /// The course's parts that are released, in the order in which they are taught.
     let taughtParts: [String]
-    /// The tutorial, followed by `taughtParts`. Every release has the tutorial, because the hand-out refers to it.
+    /// The tutorial, followed by `taughtParts`. A course in Swift has the tutorial, because the hand-out refers to it.
     let parts: [String]
     /// The course's parts that are not released yet.
     let laterParts: [String]
@@ -13,6 +13,7 @@ struct ReleaseScope {
     /// Other labs whose contracts in `LabKit` the released labs need.
     let contracts: [String]
     let catalogue: TestCatalogue
+    let forms: [Form]
 
     /// - Parameter last: the last lab or part to release; nil for the whole course.
     /// - Throws: `CommandError` if the course does not have it.
@@ -24,12 +25,13 @@ struct ReleaseScope {
                 "the course has no lab '\(last ?? "")'.\(names.suggestion(for: last ?? "")) Its parts are "
                     + "\(taught.joined(separator: ", ")).", status: 2)
         }
-        let warmUps = all.filter(\.isWarmUp).map(\.name)
+        let warmUps: [String] = course.forms.contains(.swift) ? all.filter(\.isWarmUp).map(\.name) : []
         let tutorial = catalogue.parts.filter { warmUps.contains(catalogue.folders[$0] ?? "") && !taught.contains($0) }
         taughtParts = Array(taught[...end])
         parts = tutorial + taughtParts
         laterParts = Array(taught[(end + 1)...])
         self.catalogue = catalogue
+        forms = course.forms
 
         var labs: [CourseLab] = []
         func add(_ name: String?) {

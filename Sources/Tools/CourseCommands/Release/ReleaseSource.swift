@@ -4,6 +4,8 @@ import GradePolicy
 /// The course's tracked files as they are now, sorted into those that students get and those that they don't.
 struct ReleaseSource {
     let scope: ReleaseScope
+    /// The forms whose starters and pages ship.
+    let forms: [Form]
     /// The course's clone.
     let git: Git
     /// Relative to the kit.
@@ -27,6 +29,7 @@ struct ReleaseSource {
         unpackingInto folder: String
     ) throws {
         self.scope = scope
+        forms = isInstalled ? Form.builtIn : scope.forms
         self.folder = folder
         let git = Git(folder: kit)
         self.git = git

@@ -31,7 +31,7 @@ struct StudentPages {
             try release.write(handout + deadlines, to: "HANDOUT.md")
         }
         if course != Course() { try release.write(released.text(for: .student), to: Course.fileName) }
-        try unlinkWhatIsLeftOut()
+        try unlink(source.leftOut)
     }
 
     /// Removes the maintainers' `make` targets from the kit's pages. The instructor's own pages stay as they are.
@@ -58,9 +58,24 @@ struct StudentPages {
         }
     }
 
+    /// Leaves only pages and starters if the course does not take Swift. The checks of a release need the whole kit, so
+    /// this comes after them.
+    func removeSwiftIfUnused() throws {
+        guard !course.forms.contains(.swift) else { return }
+        let starters: [String] = course.forms.compactMap(\.starter).map { "Labs/\($0)/" }
+        let names: [String] = ["LICENSE", ".gitignore", Course.fileName, AllowList.releaseMarker, AllowList.pageOfLabs]
+        let removed: [String] = release.files.filter { file in
+            let isPage: Bool = !file.hasPrefix("Labs/") && [".md", ".svg", ".png"].contains(where: file.hasSuffix)
+            return !isPage && !names.contains(file) && !starters.contains(where: file.hasPrefix)
+                && !source.allowList.isExtra(file)
+        }
+        for file in removed { try release.remove(file) }
+        try unlink(removed)
+    }
+
     /// A link to something that only the instructor has becomes plain text. Other dead links are mistakes, and stay.
-    private func unlinkWhatIsLeftOut() throws {
-        let leftOut = Set(source.leftOut + source.leftOut.flatMap(ReleaseSource.folders(above:)))
+    private func unlink(_ files: [String]) throws {
+        let leftOut = Set(files + files.flatMap(ReleaseSource.folders(above:)))
         for file in pages {
             let text = try MarkdownPage("\(release.path)/\(file)", name: file).text { target in
                 let relative = String(target.dropFirst(release.path.count + 1))
@@ -118,12 +133,26 @@ struct StudentPages {
         }
         let name = (course.name ?? "Distributed systems labs").replacing(/[\\`*_\[\]<>#&]/) { "\\\($0.output)" }
         let setup: CommandSetup = CommandSetup(["LAB_ONLY": LabName.lab(of: scope.parts[0]) ?? ""])
+        let programs: String = ProgramsSection(forms: source.forms, scope: scope).text
+        guard course.forms.contains(.swift) else {
+            return """
+                # \(name)
+
+                In these labs you build fault-tolerant distributed systems. The tests run your servers on a simulated
+                network, so every failure can be replayed exactly.
+                \(programs)
+                When your instructor releases the next lab, commit your work and run `git pull --no-rebase`.
+
+                """
+        }
+        let otherwise: String =
+            programs.isEmpty ? "" : "\nSome labs can also be written [without Swift](#without-swift)."
         return """
             # \(name)
 
             In these labs you build fault-tolerant distributed systems in Swift. The tests run your servers on a
             simulated network, so every failure can be replayed exactly. You need Linux and Swift 6.3.1;
-            [the hand-out](HANDOUT.md#set-up) explains how to set them up, including on Windows and macOS.
+            [the hand-out](HANDOUT.md#set-up) explains how to set them up, including on Windows and macOS.\(otherwise)
 
             ## Start here
 
@@ -149,7 +178,7 @@ struct StudentPages {
 
             Edit only the files in `Labs`. When your instructor releases the next lab, commit your work and run
             `git pull --no-rebase`. The release does not touch the labs that you already have.
-
+            \(programs)
             """
     }
 }

@@ -23,6 +23,7 @@ struct CheckoffOptions: BuildOptions {
 
     var labs: [String] { [lab] }
     var hidden: [String] { [] }
+    var forms: [Form] { [.swift] }
     var isolatedLab: String? { nil }
 
     init(_ arguments: inout Arguments) throws {

@@ -21,6 +21,7 @@ extension GradeRecord.Basis {
         let graders = try Graders(of: parts, isolating: options.isolatedLab, and: "", in: kit)
         let others: [String] =
             try ["Sources/Kit/Grading/Grading"] + Graders.labs(of: parts, and: "", in: kit).map { "Labs/\($0.name)" }
+            + (options.forms == [.swift] ? [] : Self.foldersOfPrograms)
         let manifest: Data = try Data(contentsOf: URL(fileURLWithPath: "\(kit)/Package.swift"))
         let rules =
             [options.profile.rawValue, options.scoring.rawValue] + (options.isolatedLab == nil ? [] : ["isolated"])
@@ -32,6 +33,11 @@ extension GradeRecord.Basis {
             limits: "\(options.buildSeconds) seconds, \(options.minutes.map(String.init) ?? "the usual") minutes",
             rules: (rules + options.allowed.sorted().map { "allow \($0)" }).joined(separator: ", "))
     }
+
+    private static let foldersOfPrograms: [String] = [
+        "Sources/Kit/Testing/ProgramHost", "Sources/Kit/Grading/CSpawn", "Sources/Lab2Raft/GoBridge",
+        "Sources/Lab2Raft/Program", "Sources/Lab3KVRaft/Program",
+    ]
 
     static func digest(of intake: Submission.Intake) -> String {
         ((try? intake.get()) == nil ? GradeRecord.unread : "") + digest(intake.contents)
@@ -45,7 +51,7 @@ extension GradeRecord.Basis {
     {
         folders.flatMap { folder in
             ((try? Fingerprint.paths(in: "\(kit)/\(folder)")) ?? []).flatMap { name -> [Data] in
-                guard [".swift", ".c", ".h", ".json"].contains(where: name.hasSuffix), isWanted(name),
+                guard [".swift", ".c", ".h", ".json", ".go"].contains(where: name.hasSuffix), isWanted(name),
                     let data = FileManager.default.contents(atPath: "\(kit)/\(folder)/\(name)")
                 else { return [] }
                 return [Data(name.utf8), data]

@@ -9,15 +9,21 @@ struct Cheat {
     let name: String
     let patch: URL
     let description: String
-    /// Whether the patch applies to the skeleton instead of the reference.
-    let isOfSkeleton: Bool
+    /// What the patch applies to.
+    enum Base: String {
+        case skeleton, reference
+        /// The complete Raft on the Python starter.
+        case python
+    }
+
+    let base: Base
     /// The maximum score for a cheat, or the exact score for an honest submission.
     let deserves: ExpectedScore
     let isHonest: Bool
     /// Text that the score sheet must contain, if any.
     let says: String?
 
-    /// Reads the first lines of a patch: `Cheat:` or `Honest:`, `Base: skeleton` or `Base: reference`, `Deserves:` with
+    /// Reads the first lines of a patch: `Cheat:` or `Honest:`, `Base:` with a `Base`, `Deserves:` with
     /// an `ExpectedScore`, and optionally `Says:`.
     /// - Throws: `CommandError` if one of them is missing.
     init(patch: URL) throws {
@@ -27,15 +33,16 @@ struct Cheat {
         let fields = PatchHeader.fields(["Cheat", "Honest", "Base", "Deserves", "Says"], in: text)
         guard let description = fields["Cheat"] ?? fields["Honest"],
             let expected = fields["Deserves"].flatMap({ ExpectedScore($0) }),
-            let base = fields["Base"], ["skeleton", "reference"].contains(base)
+            let base = fields["Base"].flatMap(Base.init)
         else {
             throw CommandError(
-                "\(patch.path) must begin with the lines 'Cheat: …' or 'Honest: …', 'Base: skeleton' or 'Base: "
-                    + "reference', and 'Deserves: …' with nothing, all, all but testName, the cap, or Lab2A, Lab2B.",
+                "\(patch.path) must begin with the lines 'Cheat: …' or 'Honest: …', 'Base: …' with skeleton, "
+                    + "reference or python, and 'Deserves: …' with nothing, all, all but testName, the cap, "
+                    + "or Lab2A, Lab2B.",
                 status: 2)
         }
         self.description = description
-        isOfSkeleton = base == "skeleton"
+        self.base = base
         deserves = expected
         isHonest = fields["Honest"] != nil
         says = fields["Says"]
@@ -54,9 +61,13 @@ struct Cheat {
     /// - Throws: `CommandError` if the patch no longer applies.
     func make(_ folder: String) throws {
         do {
-            guard isOfSkeleton else { return try Patch(file: patch).applyToReference(of: Self.lab, in: folder) }
+            guard base != .reference else { return try Patch(file: patch).applyToReference(of: Self.lab, in: folder) }
             try? FileManager.default.removeItem(atPath: folder)
-            try FileManager.default.copyItem(atPath: Kit.path("Labs"), toPath: folder)
+            try FileManager.default.copyItem(atPath: Kit.path(base == .python ? "Labs/Python" : "Labs"), toPath: folder)
+            if base == .python {
+                try Data(contentsOf: URL(fileURLWithPath: Kit.path("Sources/Lab2Raft/ReferenceInPython/raft.py")))
+                    .write(to: URL(fileURLWithPath: "\(folder)/raft.py"))
+            }
             try Patch(file: patch).apply(in: folder)
         } catch let error as CommandError {
             throw CommandError("\(name): \(error.message)")

@@ -1,5 +1,6 @@
 import Bookkeeping
 import Foundation
+import GradePolicy
 import Grading
 
 /// `labs cheats`: grades hostile submissions, none of which may get more points than it deserves or leave anything
@@ -18,6 +19,7 @@ func cheats(_ arguments: inout Arguments) throws {
         throw CommandError("--only: \(folder) has no '\(unknown).patch'. Name its files without .patch.", status: 2)
     }
     let labs = try CourseLab.all()
+    let forms: [Form] = cheats.contains { $0.base == .python } ? [.swift, .python] : [.swift]
     Interruption.watch()
     func options(grading solution: String) throws -> GradeOptions {
         // A build has the default time, so that a busy machine does not stop it before it reaches another limit.
@@ -26,7 +28,9 @@ func cheats(_ arguments: inout Arguments) throws {
                 // This command is what tests a compiler, and what a partial sandbox still stops.
                 + ["--allow-untested-compiler", "--allow-partial-sandbox"]
                 + (isUnscreened ? ["--allow", "all"] : []) + (isIsolated ? ["--isolate"] : []))
-        return try GradeOptions(GradeRequest(&words), in: GradesFolder())
+        var options: GradeOptions = try GradeOptions(GradeRequest(&words), in: GradesFolder())
+        options.forms = forms
+        return options
     }
     let (builder, notes) = try SubmissionBuilder.opened(for: options(grading: Kit.path("Labs")), labs: labs)
     for text in notes { note("note: \(text)") }
@@ -40,7 +44,8 @@ func cheats(_ arguments: inout Arguments) throws {
         let sheet = try SubmissionGrading(
             builder: builder, options: options(grading: solution), screen: screen, notes: notes
         ).grade(
-            Submission.read(solution, labs: LabFolders(grading: ["Lab2"], of: labs)), as: cheat.name, to: nil,
+            Submission.read(solution, labs: LabFolders(grading: ["Lab2"], of: labs, taking: forms)), as: cheat.name,
+            to: nil,
             keeping: [:])
         try Interruption.check()
         let problem = cheat.problem(with: sheet, ignoresWords: isUnscreened) ?? MachineState().problem(since: before)

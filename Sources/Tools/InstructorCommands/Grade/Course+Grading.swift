@@ -50,6 +50,13 @@ extension Course {
             .map(TestName.target)
     }
 
+    /// The forms that an assignment takes.
+    /// - Parameter parts: its labs and parts; empty for all of the course.
+    func forms(for parts: [String]) -> [Form] {
+        let names: [String] = parts.isEmpty ? labs ?? TestedProgram.labs : parts
+        return names.contains { TestedProgram.labs.contains(where: $0.hasPrefix) } ? forms : [.swift]
+    }
+
     /// Whether a lab earns points in this course.
     func grades(_ lab: CourseLab) -> Bool {
         (labs?.contains { $0.hasPrefix(lab.number) } ?? !LabName.isOnRequest(lab.name))

@@ -10,6 +10,8 @@ struct GradeOptions: BuildOptions {
     /// Labs or parts, such as `Lab2` or `Lab2A`; empty for all.
     let labs: [String]
     let hidden: [String]
+    /// The forms that the assignment takes.
+    var forms: [Form]
     let seedChoice: SeedChoice
     let format: SheetFormat
     /// The folder in which submissions are built.
@@ -55,6 +57,7 @@ struct GradeOptions: BuildOptions {
         try Course.load(hidden: hidden)
         try Self.check(hidden: hidden)
         labs = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !hidden.isEmpty)
+        forms = Course.current.forms(for: labs)
         requested = try Assignment(grading: labs)
         // A stored --hidden can widen a command that names no lab.
         assignment = labs == first ? meant : grades.resolve(requested, command: named, column: column)
@@ -94,10 +97,22 @@ struct GradeOptions: BuildOptions {
         notes = [kept, chosen.note, seedChoice.note].compactMap(\.self)
     }
 
-    /// The processor time for a submission's tests. Isolated runs are several times slower.
-    func limit(for exam: Exam) -> Duration {
+    /// The processor time for a submission's tests. Isolated runs are several times slower, and a program also starts
+    /// a process for each incarnation.
+    func limit(for exam: Exam, of form: Form = .swift) -> Duration {
         minutes.map { .seconds(60 * $0) }
-            ?? Examiner.limit(forRuns: exam.tests.count * seeds.count) * (isolatedLab == nil ? 1 : 6)
+            ?? Examiner.limit(forRuns: exam.tests.count * seeds.count)
+            * (form != .swift ? 12 : isolatedLab == nil ? 1 : 6)
+    }
+
+    /// The folders that no submission may read.
+    var secrets: [String] {
+        let submissions: String =
+            switch request.subject {
+            case .solution(let path): path
+            case .all(let folder, _, _): folder
+            }
+        return ([Kit.root, submissions] + hidden + request.ownPaths).map(absolute)
     }
 
     /// - Throws: `CommandError` if a folder is missing, or the kit has a copy of its tests.

@@ -29,7 +29,8 @@ struct GradePlan {
         let options = try GradeOptions(request, in: folder)
         self.options = options
         let folders: LabFolders =
-            options.isOfPuzzles ? PuzzleGrading.folders : LabFolders(grading: options.labs, of: try CourseLab.all())
+            options.isOfPuzzles
+            ? PuzzleGrading.folders : LabFolders(grading: options.labs, of: try CourseLab.all(), taking: options.forms)
         func checked(_ intake: Submission.Intake) -> Submission.Intake {
             options.isOfPuzzles ? PuzzleGrading.checked(intake) : intake
         }
@@ -110,7 +111,8 @@ struct GradePlan {
             switch intake {
             case .success(let submission):
                 let labs: String = submission.labs.sorted().joined(separator: ", ")
-                print("ok       \(name.capped): \(counted(submission.files.count, "file")) of \(labs)")
+                let kind: String = submission.form == .swift ? "of \(labs)" : "in \(submission.form.title)"
+                print("ok       \(name.capped): \(counted(submission.files.count, "file")) \(kind)")
                 for text in submission.notes { print("           note: \(text)") }
             case .failure(let refusal):
                 refused += 1

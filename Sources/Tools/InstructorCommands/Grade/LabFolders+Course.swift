@@ -14,4 +14,10 @@ extension LabFolders {
             all: labs.map(\.name),
             skeleton: Kit.path("Labs"))
     }
+
+    /// Like `init(grading:of:)`, but the submission may also be a program.
+    init(grading parts: [String], of labs: [CourseLab], taking forms: [Form]) {
+        self.init(grading: parts, of: labs)
+        programs = ProgramFolders(taken: forms, skeleton: Kit.path("Labs"))
+    }
 }

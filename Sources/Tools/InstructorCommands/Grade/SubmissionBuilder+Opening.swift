@@ -6,6 +6,7 @@ import Grading
 protocol BuildOptions {
     var labs: [String] { get }
     var hidden: [String] { get }
+    var forms: [Form] { get }
     var home: String { get }
     var isolatedLab: String? { get }
     var sandbox: SandboxDemand { get }
@@ -44,7 +45,8 @@ extension SubmissionBuilder {
         let builder = try SubmissionBuilder(
             kit: Kit.root, home: absolute(options.home), labs: labs.map(\.name),
             asked: Course.current.labsToBuild(for: options.labs, hidden: options.hidden),
-            hidden: options.hidden.map(absolute), isolated: options.isolatedLab)
+            hidden: options.hidden.map(absolute), isolated: options.isolatedLab,
+            takesPrograms: options.forms != [.swift])
         let progress = ProgressNote()
         defer { progress.end() }
         try builder.prepare(

@@ -8,6 +8,7 @@ import Synchronization
 final class SubmissionGrading: SheetMaker {
     let builder: SubmissionBuilder
     let options: GradeOptions
+    let programs: ProgramBuilder
     /// The static check; nil if it is turned off.
     let screen: Screen?
     /// Notes about the grading machine, which appear on every sheet.
@@ -23,6 +24,7 @@ final class SubmissionGrading: SheetMaker {
     init(builder: SubmissionBuilder, options: GradeOptions, screen: Screen?, notes: [String]) {
         self.builder = builder
         self.options = options
+        programs = ProgramBuilder(beside: builder, secrets: options.secrets)
         self.screen = screen
         self.notes = notes
     }
@@ -76,15 +78,17 @@ final class SubmissionGrading: SheetMaker {
 
     /// A submission's sheet before anything has run.
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet {
+        let form: Form = (try? intake.get().form) ?? .swift
         let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
         var sheet = ScoreSheet(
-            name, exam: exam, seeds: options.seeds.count, notes: isolation + notes, scoring: options.scoring,
+            name, exam: exam(for: form), seeds: options.seeds.count, notes: isolation + notes, scoring: options.scoring,
             hiddenTests: options.hiddenTests, profile: options.profile, safetyCap: options.safetyCap)
         sheet.intakeNotes = intake.notes
         sheet.kit = .current
         sheet.referenceCheck = referenceCheck
         sheet.scales = scales.isEmpty ? nil : scales
         sheet.showsReplay = options.showsReplay ? true : nil
+        if form != .swift, let program = try? intake.get() { describe(program: program, on: &sheet) }
         return sheet
     }
 
@@ -97,7 +101,9 @@ final class SubmissionGrading: SheetMaker {
     func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?, keeping known: [String: TestResult])
         throws -> ScoreSheet
     {
-        let exam = Exam(tests: exam.tests.filter { known[$0.name] == nil })
+        let form: Form = (try? intake.get().form) ?? .swift
+        let known: [String: TestResult] = known.merging(unsolvable(in: form)) { $1 }
+        let exam = Exam(tests: exam(for: form).tests.filter { known[$0.name] == nil })
         let deadline: ContinuousClock.Instant? = options.request.deadline
         let isGivenUp: @Sendable () -> Bool = { Interruption.isAsked || deadline.map { $0 < .now } == true }
         var start = blankSheet(name, of: intake)
@@ -108,16 +114,9 @@ final class SubmissionGrading: SheetMaker {
             defer { progress.end() }
             try file?.write(start)
             let submission = try intake.get()
-            let program = try builder.build(
-                submission, seconds: options.buildSeconds,
-                progress: { _ in progress.sayBuilding("the submission", output: "") }, isGivenUp: isGivenUp)
-            try Interruption.check()
-            if let screen {
-                progress.say("running the static check")
-                let findings = try builder.screening.findings(in: submission, by: screen)
-                guard findings.isEmpty else { throw Refused(findings: findings) }
-            }
-            let result = try examine(submission, in: exam, by: rules(for: program), isGivenUp: isGivenUp) { verdicts in
+            let program: RunProgram = try build(submission, progress, isGivenUp: isGivenUp)
+            let result = try examine(submission, in: exam, by: rules(for: program, of: form), isGivenUp: isGivenUp) {
+                verdicts in
                 progress.say("\(verdicts.count) of \(exam.tests.count) tests are graded")
                 // Write under the lock, so that an older sheet cannot overwrite a newer one.
                 sheet.withLock {
@@ -155,7 +154,7 @@ final class SubmissionGrading: SheetMaker {
         try Interruption.check()
         // The machine may have broken since grading began, and that must not become this submission's score.
         if result.status == .buildFailed || result.lines.contains(where: { $0.verdict?.failure?.kind == "noResult" }) {
-            do { try builder.runSelfTest() } catch {
+            do { try form == .swift ? builder.runSelfTest() : programs.runSelfTest(of: form) } catch {
                 file?.remove()
                 throw error
             }
@@ -165,12 +164,31 @@ final class SubmissionGrading: SheetMaker {
         return result
     }
 
-    func rules(for program: RunProgram) -> Examiner.Rules {
+    /// - Throws: `BuildFailure`, or `Refused` after the static check. A program needs no such check.
+    private func build(_ submission: Submission, _ progress: ProgressNote, isGivenUp: () -> Bool) throws -> RunProgram {
+        guard submission.form == .swift else {
+            progress.say("building the submission")
+            return try programs.build(
+                submission, by: recipe(for: submission), seconds: options.buildSeconds, isGivenUp: isGivenUp)
+        }
+        let program = try builder.build(
+            submission, seconds: options.buildSeconds,
+            progress: { _ in progress.sayBuilding("the submission", output: "") }, isGivenUp: isGivenUp)
+        try Interruption.check()
+        if let screen {
+            progress.say("running the static check")
+            let findings = try builder.screening.findings(in: submission, by: screen)
+            guard findings.isEmpty else { throw Refused(findings: findings) }
+        }
+        return program
+    }
+
+    func rules(for program: RunProgram, of form: Form = .swift) -> Examiner.Rules {
         var rules = Examiner.Rules(program: program, sandbox: builder.sandbox)
         rules.jobs = options.request.jobs
         // Isolated runs are slower, and the graders detect a blocked server themselves.
-        if options.isolatedLab != nil { rules.patience = .seconds(600) }
-        rules.limit = options.limit(for: exam)
+        if options.isolatedLab != nil || form != .swift { rules.patience = .seconds(600) }
+        rules.limit = options.limit(for: exam, of: form)
         rules.scoring = options.scoring
         rules.profile = options.profile
         return rules
@@ -184,7 +202,7 @@ final class SubmissionGrading: SheetMaker {
     ) throws -> (verdicts: [String: TestResult], notes: [String]) {
         let seeds = options.seeds
         var notes: [String] = []
-        if isFast == true,
+        if isFast == true, submission.form == .swift,
             let program = try builder.buildFast(
                 submission, seconds: options.buildSeconds, progress: { _ in }, isGivenUp: isGivenUp)
         {
@@ -203,7 +221,7 @@ final class SubmissionGrading: SheetMaker {
         let (verdicts, usage) = try Examiner(
             exam, seeds: seeds, rules: rules, isGivenUp: isGivenUp, didUpdate: didUpdate
         ).hold()
-        seconds.append(usage.processorSeconds)
+        if submission.form == .swift { seconds.append(usage.processorSeconds) }
         notes += try Repetition.differences(
             from: verdicts, exam: exam, seeds: seeds, rules: rules, isGivenUp: isGivenUp)
         return (verdicts, notes + usage.notes)

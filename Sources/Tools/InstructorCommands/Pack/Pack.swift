@@ -25,7 +25,8 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     var submission: Submission
     do {
         let all = try CourseLab.all()
-        let folders = LabFolders(grading: asked.isEmpty ? unnamedLabs(of: all, in: solution) : asked, of: all)
+        let labs: [String] = asked.isEmpty ? unnamedLabs(of: all, in: solution) : asked
+        let folders = LabFolders(grading: labs, of: all, taking: Course.current.forms(for: labs))
         submission = namesPuzzles && asked.isEmpty ? Submission() : try Submission(at: solution, labs: folders)
     } catch let refusal as Refusal {
         for sentence in refusal.sentences { note("warning: \(sentence.capped)") }
@@ -45,7 +46,11 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     }
     let labs = submission.labs.sorted().joined(separator: ", ")
     let code: Submission = submission
-    var contents = labs.isEmpty ? [] : ["\(counted(submission.files.count, "Swift file")) of \(labs)"]
+    let files: String =
+        submission.form == .swift
+        ? "\(counted(submission.files.count, "Swift file")) of \(labs)"
+        : "\(counted(submission.files.count, "file")) in \(submission.form.title)"
+    var contents = labs.isEmpty ? [] : [files]
     if let puzzles, !solved.isEmpty {
         submission.add(moves: puzzles.data, named: PuzzleProgress.fileName)
         contents.append(
@@ -58,7 +63,11 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
         throw CommandError("--to \(out) can't be written: name a file in a folder that you can write to.", status: 2)
     }
     // The archive comes first, so that a slow or interrupted check cannot cost a deadline.
-    let verdict: String = try PackCheck(solution: solution).objection(to: code) ?? "Submit this file."
+    let objection: String? =
+        code.form == .swift
+        ? try PackCheck(solution: solution).objection(to: code)
+        : try ProgramCheck(labs: asked.isEmpty ? Course.current.labs : asked).objection(to: code)
+    let verdict: String = objection ?? "Submit this file."
     for text in try puzzles?.objections(in: .current) ?? [] { note("warning: \(text.capped)") }
     print("\(out) holds \(contents.joined(separator: ", and ")). \(verdict)")
     return 0

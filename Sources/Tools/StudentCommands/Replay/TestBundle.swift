@@ -96,9 +96,8 @@ enum TestBundle {
         if TestedProgram.command != nil, case let labs = parts(of: name).compactMap(LabName.lab), let lab = labs.first,
             !labs.contains(where: TestedProgram.labs.contains)
         {
-            let accepted: String = TestedProgram.labs.joined(separator: " and ")
-            let remedy: String = lab == "Lab3" ? "Try Lab3B, for its tests of Raft alone." : "Try Lab2A."
-            throw CommandError("a program can solve only \(accepted), and not \(lab). \(remedy)", status: 2)
+            throw CommandError(
+                "a program can solve only \(TestedProgram.labsInWords), and not \(lab). Try Lab2A.", status: 2)
         }
         if LabName(name) != nil {
             try Kit.check(lab: name)
@@ -222,6 +221,9 @@ enum TestBundle {
         // The 6.5840 track shares test names with the standard labs, so prefer the track that the course uses.
         let preferred = found.filter { LabName.isOnTrack($0) == Course.current.hasTrack }
         if !preferred.isEmpty { found = preferred }
+        // Every program has a Raft, but not every one has a store.
+        let ofRaft: [String] = exact.filter { $0.hasPrefix("Lab2") && found.contains($0) }
+        if TestedProgram.command != nil, !ofRaft.isEmpty { found = ofRaft }
         guard !found.isEmpty else { throw noTest(name, among: tests) }
         guard found.count == 1 else {
             let names = found.prefix(8).joined(separator: ", ")

@@ -8,6 +8,8 @@ struct WatchRound {
     private typealias Ending = (summary: TestSummary, hasPassed: Bool)
 
     let grader: Grader
+    /// Added to the environment of the tests.
+    var variables: [String: String] = [:]
     /// False once a file has been saved again, or the user has quit.
     let isCurrent: () -> Bool
 
@@ -53,6 +55,7 @@ struct WatchRound {
         -> Ending
     {
         var environment: [String: String] = ["LAB_SEED": "", "LAB_SEEDS": "", "LAB_REPLAY": ""].merging(seeds) { $1 }
+        environment.merge(variables) { $1 }
         // `Grader` would override these two.
         for name in ["LAB_JOBS", "LAB_STEP"] { environment[name] = ProcessInfo.processInfo.environment[name] ?? "" }
         let folder: TemporaryFolder = try TemporaryFolder()

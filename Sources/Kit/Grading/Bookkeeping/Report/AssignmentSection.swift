@@ -171,7 +171,7 @@ struct AssignmentSection {
         let caveat: Markup =
             "<p class=\"muted\">Not compared: \(counted(unknown, "record")) of an earlier version of Quorum.</p>"
         return """
-            <div class="card" id="a\(number)-identical"><h3>Identical submissions <small>the same Swift files, as with \
+            <div class="card" id="a\(number)-identical"><h3>Identical submissions <small>the same files, as with \
             a team, the unchanged skeleton or a copy</small></h3>\(groups)\(unknown > 0 ? [caveat] : [])</div>
 
             """

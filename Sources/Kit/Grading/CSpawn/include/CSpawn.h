@@ -15,6 +15,17 @@
 int quorum_spawn(pid_t *_Nonnull pid, const int *_Nonnull descriptors, int count, const char *_Nonnull directory,
                  char *_Nullable const *_Nonnull words, char *_Nullable const *_Nonnull variables);
 
+/// Starts a submitted program in this session, without privileges, and with few system calls.
+/// - Parameters:
+///   - descriptors: three, as for `quorum_spawn`.
+///   - root: its root directory; empty to keep this one.
+///   - user: its user and group; 0 to keep these.
+///   - words: the program's path, and its arguments.
+/// - Returns: 0, or the number of an error.
+int quorum_spawn_confined(pid_t *_Nonnull pid, const int *_Nonnull descriptors, const char *_Nonnull root,
+                          const char *_Nonnull directory, uid_t user, char *_Nullable const *_Nonnull words,
+                          char *_Nullable const *_Nonnull variables);
+
 /// Sends a number over a socket, and with it a descriptor.
 /// - Parameter descriptor: it stays open here; -1 for none.
 /// - Returns: 0, or -1 if nobody listens.

@@ -14,13 +14,15 @@ package final class SubmissionBuilder {
     }
 
     private let kit: String
-    private let home: String
+    let home: String
     private let labs: [String]
     /// The labs and parts whose graders are built; empty for all.
     private let asked: [String]
     private let hidden: [String]
     /// The lab whose servers run in separate processes; nil if submissions share a process with the graders.
     private let isolated: String?
+    /// Whether the graders of programs are built too.
+    private let takesPrograms: Bool
     /// Locked while this builder exists, so that no other process builds in `home`.
     private let lock: FileLock
 
@@ -50,6 +52,11 @@ package final class SubmissionBuilder {
     /// The graders that were built without a submission.
     private var ownBundle: String { "\(own)/graders.xctest" }
 
+    /// The graders that test programs in other languages.
+    var gradersOfPrograms: String { "\(own)/programs.xctest" }
+    /// The tests that they have. Available after `prepare`.
+    package private(set) var testsOfPrograms: [String] = []
+
     /// The server executable built from the kit's own `Labs` folder; nil unless servers are isolated.
     private var ownGuest: String? { isolated.map { _ in "\(own)/guest" } }
 
@@ -67,8 +74,10 @@ package final class SubmissionBuilder {
     ///   - isolated: the only lab to grade, if its servers run in separate processes.
     /// - Throws: `Problem` if `home` cannot be written.
     package init(
-        kit: String, home: String, labs: [String], asked: [String], hidden: [String] = [], isolated: String? = nil
+        kit: String, home: String, labs: [String], asked: [String], hidden: [String] = [], isolated: String? = nil,
+        takesPrograms: Bool = false
     ) throws {
+        self.takesPrograms = takesPrograms
         self.asked = Set(asked).sorted()
         self.kit = kit
         self.home = home
@@ -127,6 +136,9 @@ package final class SubmissionBuilder {
         let isChanged = try Mirror.copy(kit: kit, labs: labs, hidden: hidden, to: package, staging: "\(home)/hidden")
         if hasHiddenTests { Secrets.close("\(package)/Tests/Hidden") }
         if isChanged { try? FileManager.default.removeItem(atPath: examFile) }
+        if takesPrograms, !FileManager.default.fileExists(atPath: gradersOfPrograms) {
+            try? FileManager.default.removeItem(atPath: examFile)
+        }
         let settings = Data("\(asked.joined(separator: ",")) with \(compiler.name), \(layout.system)".utf8)
         if FileManager.default.contents(atPath: settingsFile) != settings {
             try? FileManager.default.removeItem(atPath: examFile)
@@ -136,8 +148,11 @@ package final class SubmissionBuilder {
             try? FileManager.default.removeItem(atPath: fastFile)
             let names = asked.isEmpty ? "all labs" : asked.joined(separator: ", ")
             say("building the graders of \(names) (again only when the labs or their tests change)")
+            try? FileManager.default.removeItem(atPath: gradersOfPrograms)
+            // These come first, so that the build of a submission in Swift continues from the last one.
+            if takesPrograms { try buildGradersOfPrograms(watch, isGivenUp) }
             try buildKit(gradersCommand, environment(of: nil), watch, isGivenUp)
-            try makeGraders()
+            try makeGraders(environment(of: nil))
             if isolated != nil { try buildKit(buildCommand, environment(of: "Labs"), watch, isGivenUp) }
             try? FileManager.default.removeItem(atPath: ownBundle)
             try graders.copy(to: ownBundle)
@@ -151,6 +166,22 @@ package final class SubmissionBuilder {
         }
         exams = try JSONDecoder().decode([String: Exam].self, from: Data(contentsOf: URL(fileURLWithPath: examFile)))
         sandbox = Sandbox(root: try RuntimeRoot("\(home)/root", for: ownBundle), tryingWith: ownBundle)
+        guard takesPrograms else { return }
+        let listed: Tool.Output = try Tool.run([gradersOfPrograms, "--list-tests"])
+        testsOfPrograms = listed.output.components(separatedBy: "\n").filter { $0.contains("/") }
+        guard listed.ending == .status(0), !testsOfPrograms.isEmpty else {
+            throw Problem(
+                "the graders of programs do not run. Delete \(home), and grade again: \(listed.output.capped)")
+        }
+    }
+
+    private func buildGradersOfPrograms(_ watch: @escaping (String) -> Void, _ isGivenUp: () -> Bool) throws {
+        let all: [String] = asked.isEmpty ? Set(TestCatalogue(kit: package).parts).sorted() : asked
+        let only: String = all.filter { TestedProgram.labs.contains(where: $0.hasPrefix) }.joined(separator: ",")
+        let variables: [String: String] = ["LAB_ONLY": only, TestedProgram.variable: "any"]
+        try buildKit(gradersCommand, variables, watch, isGivenUp)
+        try makeGraders(variables)
+        try graders.copy(to: gradersOfPrograms)
     }
 
     /// Closes the folders that hold secrets, or code that was compiled from them. `home` itself may be anything, such
@@ -210,9 +241,9 @@ package final class SubmissionBuilder {
     }
 
     /// Joins the test programs into one, where the build system has made several.
-    private func makeGraders() throws {
+    private func makeGraders(_ environment: [String: String]) throws {
         try graders.make { words in
-            let ran = try Tool.run(words, environment: environment(of: nil), timeout: .seconds(600))
+            let ran = try Tool.run(words, environment: environment, timeout: .seconds(600))
             guard ran.ending != .status(0) else { return ran.output }
             throw Problem("the graders cannot be linked: \(words[0]) printed \(ran.output.suffix(2000))")
         }
@@ -349,7 +380,7 @@ package final class SubmissionBuilder {
         return ["sh", "-c", #"ip link set lo up && exec "$@""#, "sh"]
     }
 
-    private func checkFreeSpace() throws {
+    func checkFreeSpace() throws {
         var status = statvfs()
         guard statvfs(home, &status) == 0, UInt64(status.f_bavail) * UInt64(status.f_frsize) < 100 << 20 else { return }
         throw Problem("the disk that holds \(home) is full: free some space, and grade again.")

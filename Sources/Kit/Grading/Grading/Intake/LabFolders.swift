@@ -11,6 +11,9 @@ package struct LabFolders: Sendable {
     /// The name of the only file that is read, if puzzle solutions are graded instead of code.
     private(set) var dataFile: String?
 
+    /// Nil if only Swift is looked for.
+    package var programs: ProgramFolders?
+
     /// Searches for a single data file instead of labs.
     package init(dataFile: String) {
         self.init(wanted: [], skeleton: [:])

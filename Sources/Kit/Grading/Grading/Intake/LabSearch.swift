@@ -56,7 +56,7 @@ struct LabSearch {
             nil,
             "the submission holds no Swift file of \(labs.wanted.joined(separator: ", ")) "
                 + "(it \(files.isEmpty ? "is empty" : "has " + files.joined(separator: ", "))): "
-                + Archive.remedy(for: listing.files.map(\.name)))
+                + Archive.remedy)
     }
 
     // MARK: - Folders with a lab's name
@@ -65,7 +65,9 @@ struct LabSearch {
     private mutating func namedFoldersOpeningArchives() throws -> [String: [Candidate]] {
         // An upload that is a single file is tried as an archive whatever its name.
         var archives = listing.files.filter { file in
-            Archive.stem(of: file.name) != nil || listing.files.count == 1 && file.pathOnDisk != nil && !file.isSwift
+            Archive.stem(of: file.name) != nil
+                || listing.files.count == 1 && file.pathOnDisk != nil && !file.isSwift
+                    && !listing.isOfProgram(file.name)
         }
         var opened = 0
         while true {

@@ -33,14 +33,18 @@ final class Listing {
     }
 
     let limits: IntakeLimits
+    /// Whether a name is that of a source file of some program.
+    let isOfProgram: (String) -> Bool
     private(set) var files: [File] = []
+    private(set) var hasUnreadableArchive: Bool = false
     private var lastCheck: ContinuousClock.Instant = .now
     private var spent: Duration = .zero
     private var entries: Int = 0
     private var bytesOfNames: Int = 0
 
     /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
-    init(_ uploads: [Upload], limits: IntakeLimits) throws {
+    init(_ uploads: [Upload], limits: IntakeLimits, isOfProgram: @escaping (String) -> Bool) throws {
+        self.isOfProgram = isOfProgram
         self.limits = limits
         for upload in uploads {
             // Follow a symbolic link here, because the instructor chose this path. Links inside the submission are
@@ -151,6 +155,7 @@ final class Listing {
         } catch {
             // Half of a damaged archive must not be graded.
             files.removeLast(files.count - before)
+            hasUnreadableArchive = true
             throw error
         }
     }

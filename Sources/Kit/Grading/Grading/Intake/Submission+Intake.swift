@@ -21,7 +21,9 @@ extension Submission.Intake {
     /// All bytes that the score depends on, for the digest that decides whether to grade again.
     package var contents: [Data] {
         switch self {
-        case .success(let taken): taken.files.sorted { $0.key < $1.key }.flatMap { [Data($0.key.utf8), $0.value] }
+        case .success(let taken):
+            taken.files.sorted { $0.key < $1.key }.flatMap { [Data($0.key.utf8), $0.value] }
+                + (taken.form == .swift ? [] : [Data(Recipe(of: taken.form, hasStore: true).commands.utf8)])
         case .failure(let refusal): refusal.sentences.map { Data($0.utf8) }
         }
     }

@@ -8,7 +8,9 @@ package struct Submission: Sendable {
     /// Notes on the decisions made while reading the submission, including each file that was skipped or renamed.
     package private(set) var notes: [String] = []
 
-    /// Reads a folder, an archive or a single Swift file.
+    package private(set) var form: Form = .swift
+
+    /// Reads a folder, an archive or a single source file.
     /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
     package init(at path: String, labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
         try self.init([Upload(name: "", path: Array(path.utf8))], labs: labs, limits: limits)
@@ -17,12 +19,23 @@ package struct Submission: Sendable {
     /// Reads the files and folders that one student uploaded.
     /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
     package init(_ uploads: [Upload], labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
-        let listing = try Listing(uploads, limits: limits)
+        let listing = try Listing(uploads, limits: limits) { labs.programs?.isSource($0) == true }
         if let name = labs.dataFile {
             self.init()
             add(moves: try listing.contents(ofOnly: name), named: name)
             return
         }
+        let swift: Intake
+        do { swift = .success(try Submission(inSwift: listing, labs: labs)) } catch let refusal as Refusal {
+            swift = .failure(refusal)
+        }
+        self =
+            try labs.programs.map { try ProgramSearch(listing: listing, programs: $0).choose(besides: swift) }
+            ?? swift.get()
+    }
+
+    private init(inSwift listing: Listing, labs: LabFolders) throws {
+        let limits: IntakeLimits = listing.limits
         var search = LabSearch(listing, for: labs)
         let folders = try search.folders { first, second in
             let both = [first, second].map { try? Submission(["": $0], limits: limits).files }
@@ -34,6 +47,22 @@ package struct Submission: Sendable {
 
     /// A submission without files.
     package init() {}
+
+    /// - Parameter files: a program's files, by their paths in its folder.
+    init(of form: Form, files: [String: Data]) {
+        self.form = form
+        self.files = Dictionary(uniqueKeysWithValues: files.map { ("\(form.folder)/\($0)", $1) })
+    }
+
+    /// A program's files, by their paths in its folder.
+    package var programFiles: [String: Data] {
+        Dictionary(
+            uniqueKeysWithValues: files.map {
+                (String(decoding: $0.utf8.dropFirst(form.folder.utf8.count + 1), as: UTF8.self), $1)
+            })
+    }
+
+    mutating func note(_ text: String) { if notes.count < 20 { notes.append(text.capped) } }
 
     /// The same submission, with other contents in one file.
     package func replacing(_ path: String, with contents: Data) -> Submission {
@@ -76,8 +105,10 @@ package struct Submission: Sendable {
         if let refusal = Refusal(all: refusals) { throw refusal }
     }
 
-    /// The labs for which it has files.
-    package var labs: Set<String> { Set(files.keys.map { String($0.prefix { $0 != "/" }) }) }
+    /// The labs for which it has files. For a program, it is the name of its folder.
+    package var labs: Set<String> {
+        form == .swift ? Set(files.keys.map { String($0.prefix { $0 != "/" }) }) : [form.folder]
+    }
 
     /// A hint for each apparent copy, such as `Raft copy.swift`, because compiler errors often name only the original.
     var suspectedCopies: [String] {

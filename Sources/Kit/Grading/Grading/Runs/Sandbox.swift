@@ -13,8 +13,8 @@ package struct Sandbox: Sendable {
     }
 
     private let isolation: Isolation
-    private let isRoot: Bool
-    private let root: RuntimeRoot
+    let isRoot: Bool
+    let root: RuntimeRoot
 
     package let layers: Set<Layer>
 
@@ -75,18 +75,18 @@ package struct Sandbox: Sendable {
     ]
 
     /// Makes the kernel kill the child when its parent dies, even by SIGKILL.
-    private static let diesWithParent = ["setpriv", "--pdeathsig", "KILL"]
+    static let diesWithParent = ["setpriv", "--pdeathsig", "KILL"]
 
-    private static let namespaces =
+    static let namespaces =
         diesWithParent + [
             "unshare", "--mount", "--pid", "--net", "--ipc", "--uts", "--fork", "--kill-child=KILL",
         ]
 
     /// Prepares a read-only root, and then runs the remaining arguments. It avoids `exec`, which would make the graders
     /// PID 1 of the namespace. PID 1 ignores signals from itself, so `abort` would not work.
-    private static let script = """
+    static let script = """
         root=$1 bundle=$2 guest=$3; shift 3
-        mount --bind "$root" "$root"
+        mount --rbind "$root" "$root"
         mount --bind "$bundle" "$root/bundle"
         mount -o remount,bind,ro "$root/bundle"
         if [ -n "$guest" ]; then
@@ -120,6 +120,7 @@ package struct Sandbox: Sendable {
     }
 
     package func environment(of program: RunProgram) -> [String: String] {
+        if let submitted = program.submitted { return Self.environment.merging(submitted.variables) { $1 } }
         guard let guest = program.guest else { return Self.environment }
         let path: String = hasNamespaces ? "/guest" : isRoot ? "/proc/self/fd/9" : guest
         return Self.environment.merging(["LAB_SERVERS": path]) { $1 }
@@ -131,6 +132,9 @@ package struct Sandbox: Sendable {
     ///     each other or use up each other's limit on processes.
     ///   - seconds: the processor time after which the kernel ends a process that has escaped its parent's watch.
     package func words(running program: RunProgram, lane: Int, arguments: [String], seconds: Int = 1800) -> [String] {
+        if let submitted = program.submitted {
+            return words(testing: submitted, with: program.bundle, lane: lane, seconds: seconds) + arguments
+        }
         let user = "\(Self.user(lane)):\(Self.user(lane))"
         let unprivileged = limits(seconds: seconds) + ["setpriv", "--no-new-privs"]
         switch isolation {
@@ -174,5 +178,5 @@ package struct Sandbox: Sendable {
     }
 
     /// A user ID above those of ordinary accounts, and within the 65,536 that a container usually has.
-    private static func user(_ lane: Int) -> uid_t { uid_t(65_400 + lane % 64) }
+    static func user(_ lane: Int) -> uid_t { uid_t(65_400 + lane % 64) }
 }

@@ -43,6 +43,20 @@ struct SelfTest {
         }
     }
 
+    /// Runs the test on a program that keeps the protocol, and elects nobody.
+    func checkProgram() throws {
+        let inside = try run(
+            sandbox.words(running: program, lane: 0, arguments: [test]), sandbox.environment(of: program))
+        sandbox.killLeftovers(lane: 0)
+        switch inside.entry {
+        case .passed: return
+        case .failed(let failure):
+            guard ["crashed", "blocked"].contains(failure.kind) else { return }
+            throw Self.problem("the kit's own program \(failure.kind) inside the sandbox", output: failure.message)
+        default: throw Self.problem("\(test) gave no result for a program", output: inside.outcome.errorOutput)
+        }
+    }
+
     private func run(_ command: [String], _ environment: [String: String]) throws
         -> (entry: Ledger.Entry?, outcome: Conversation.Transcript)
     {
@@ -55,7 +69,7 @@ struct SelfTest {
         return (ledger.entry(test, 1), outcome)
     }
 
-    private static func problem(_ cause: String, output: String) -> Problem {
+    static func problem(_ cause: String, output: String) -> Problem {
         let last = output.split(separator: "\n").last.map { " Its last output was: \($0)".capped } ?? ""
         return Problem(
             "grading stopped, because this machine failed the self-test: \(cause). Check the limits "

@@ -68,6 +68,10 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     package var descriptions: [String: String]?
     /// How the reference did in the hidden tests. Nil outside a class, without hidden tests, and in older records.
     package var referenceCheck: ReferenceCheck?
+    /// The variables with which the student tests a program; nil for Swift.
+    package var program: [String: String]?
+    /// The tests that the submission's form leaves out. Their parts are scaled up, so that a class has one maximum.
+    package var leftOut: [Exam.Test]?
     /// Whether all tests have a final verdict.
     package var isComplete = false
 
@@ -108,6 +112,11 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
             test.points = worth
             return Line(test: test, verdict: line.verdict, scoring: line.scoring)
         }
+        leftOut = leftOut?.compactMap { test in
+            var changed: Exam.Test = test
+            changed.points = points(test) ?? 0
+            return changed
+        }
     }
 
     /// Adds the descriptions of the public tests that failed.
@@ -136,7 +145,14 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         Totals(
             lines.map(\.score), profile: profile,
             safetyCap: safetyCap ?? storedProfile.defaultSafetyCap, capsAllParts: storedProfile.capsAllParts,
-            scales: scales ?? [:])
+            scales: (scales ?? [:]).merging(wholeParts) { own, _ in own })
+    }
+
+    /// What the parts that have lost a test are worth with it.
+    private var wholeParts: [String: Int] {
+        guard let leftOut else { return [:] }
+        let all: [Exam.Test] = leftOut + lines.map(\.test).filter { test in leftOut.contains { $0.part == test.part } }
+        return Dictionary(all.map { ($0.part, $0.points) }, uniquingKeysWith: +)
     }
 
     /// The points that were earned.

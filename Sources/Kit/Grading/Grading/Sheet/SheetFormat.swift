@@ -85,8 +85,9 @@ extension ScoreSheet {
             variables: ["LAB_SEEDS=100"], filter: hasPublicTests ? test.part : nil, about: test.name, in: studentSetup)
         return [
             "You cannot run a hidden test. To look for its failure, check your code against the requirements in the "
-                + "lab's TESTS.md, write a test of your own (see Sources/Docs/own-tests.md), and run the public tests "
-                + "with more seeds: \(command.line)"
+                + "lab's TESTS.md, "
+                + (program == nil ? "write a test of your own (see Sources/Docs/own-tests.md), " : "")
+                + "and run the public tests with more seeds: \(command.line)"
         ]
     }
 
@@ -96,7 +97,10 @@ extension ScoreSheet {
     }
 
     /// The student's machine has none of the grader's paths.
-    private var studentSetup: CommandSetup { CommandSetup(["LAB_PROFILE": profile.rawValue]) }
+    private var studentSetup: CommandSetup {
+        CommandSetup(
+            ["LAB_PROFILE": profile.rawValue, TestedProgram.launcherVariable: "labs"].merging(program ?? [:]) { $1 })
+    }
 }
 
 extension ScoreSheet.Obstacle {

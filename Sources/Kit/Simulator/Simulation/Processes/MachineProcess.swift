@@ -6,6 +6,12 @@ package protocol MachineProcess: AnyObject {
     func run(job number: Int)
     /// Called when the run has ended and no longer needs the process.
     func runDidEnd()
+    /// Whether the machine's jobs in this process are errands, which run only within a step of the other process.
+    var hasErrands: Bool { get }
+}
+
+extension MachineProcess {
+    package var hasErrands: Bool { true }
 }
 
 extension Machine {

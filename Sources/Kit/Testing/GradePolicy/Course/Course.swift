@@ -8,6 +8,8 @@ package struct Course: Equatable, Sendable {
     package var name: String?
     /// Labs and parts, such as `Lab2` and `Lab3A`, in the order in which they are taught. Nil for all.
     package var labs: [String]?
+    /// The forms in which the course takes submissions.
+    package var forms: [Form] = [.swift]
     package var profile: Profile?
     package var safetyCap: Int?
     /// Whether the cap comes from the version of the tests that a file of format 1 or 2 meant.

@@ -11,6 +11,8 @@ package struct CourseReader {
         case puzzles
         /// The deadline of a lab or part.
         case assignment(String)
+        /// A form of the instructor's own.
+        case form(String)
         /// A section with an invalid heading. Its lines are skipped to avoid follow-up errors.
         case unknown
     }
@@ -19,7 +21,10 @@ package struct CourseReader {
     package static let format: Int = 3
     private static let lateSettings: [String] = ["deadline", "late-penalty", "late-limit", "grace"]
     package static let settings: [String] =
-        ["format", "name", "labs", "profile", "safety-cap", "seeds", "release-also", "time-zone", "late-hours"]
+        [
+            "format", "name", "labs", "forms", "profile", "safety-cap", "seeds", "release-also", "time-zone",
+            "late-hours",
+        ]
         + lateSettings
     private static let mostMistakes: Int = 20
 
@@ -27,6 +32,7 @@ package struct CourseReader {
     private let catalogue: TestCatalogue
     private lazy var tests: [TestCatalogue.Test] = catalogue.tests()
     private var course: Course = Course()
+    private var forms: FormSettings = FormSettings()
     private var lineNumber: Int = 0
     private var section: Section = .top
     /// Only `format`, which may be set on a later line, tells whether the profile may have a version.
@@ -60,6 +66,11 @@ package struct CourseReader {
         if !reader.isOld, let label = reader.profile?.label {
             reader.lineNumber = reader.lines["profile", default: 1]
             do { _ = try Profile(named: label) } catch { reader.mistakes.append(reader.problem("'\(label)' \(error)")) }
+        }
+        if reader.mistakes.isEmpty {
+            do { reader.course.forms = try reader.forms.forms(teaching: reader.course.labs) ?? [.swift] } catch {
+                reader.mistakes.append(reader.problem(error))
+            }
         }
         guard reader.mistakes.isEmpty else {
             let more = reader.mistakes.count > mostMistakes ? ["\(file) has more mistakes."] : []
@@ -98,6 +109,12 @@ package struct CourseReader {
             throw problem("'\(name.prefix(60))' has no value. Add one, or delete the line.")
         }
         switch (section, setting) {
+        case (.form(let form), nil):
+            guard Form.Custom.settings.contains(name.lowercased()) else {
+                throw unknown(name, "a setting of a form", among: Form.Custom.settings)
+            }
+            try noteOnce("\(name.lowercased()) of \(form)")
+            do { try forms.set(name.lowercased(), to: sides[1], on: lineNumber) } catch { throw problem(error) }
         case (.top, "deadline"), (.points, "deadline"), (.hiddenPoints, "deadline"):
             throw problem("a deadline belongs to an assignment. Move this line below a line such as [Lab2A].")
         case (.top, let setting?):
@@ -126,6 +143,10 @@ package struct CourseReader {
         let sections: [String: Section] = ["points": .points, "hiddenpoints": .hiddenPoints, "puzzles": .puzzles]
         if let known = sections[Self.folded(name)] {
             section = known
+        } else if name.lowercased().hasPrefix("form ") {
+            let form: String = name.dropFirst(5).trimmed.lowercased()
+            do { try forms.begin(form, on: lineNumber) } catch { throw problem(error) }
+            section = .form(form)
         } else if let lab = lab(name) {
             let parts = catalogue.parts.filter { LabName.part($0, isIn: lab) }
             if !parts.contains(where: course.includes) { try require(part: lab) }
@@ -160,6 +181,9 @@ package struct CourseReader {
             }
         case "name": course.name = text
         case "labs": course.labs = try labs(value)
+        case "forms":
+            let words: [Substring] = text.lowercased().split { $0 == "," || $0.isWhitespace }
+            forms.listed = (words.map { CourseValue.unquoted(String($0)) }.filter { $0 != "and" }, lineNumber)
         case "profile":
             profile = StoredProfile(text.lowercased().replacing(/([a-z])_?([0-9])/) { "\($0.1) \($0.2)" })
             guard profile != nil else { throw unknown(text, "a profile", among: Profile.allCases.map(\.rawValue)) }
@@ -332,6 +356,10 @@ package struct CourseReader {
     private func unknown(_ name: String, _ kind: String, among names: [String]) -> Problem {
         let advice = names.nearest(to: name).map { " The nearest valid name is '\($0)'." } ?? ""
         return problem("'\(name.prefix(60))' is not \(kind).\(advice)")
+    }
+
+    private func problem(_ mistake: FormSettings.Mistake) -> Problem {
+        Problem("\(file):\(mistake.line): \(mistake.text)")
     }
 
     private func problem(_ text: String) -> Problem {

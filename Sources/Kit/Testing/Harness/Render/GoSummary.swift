@@ -18,8 +18,11 @@ struct GoSummary {
         let leftOut: [String] =
             asked.contains { test in GoSolution.leavesOut(test: test) && !entries.contains { $0.test == test } }
             ? ["Left out: the tests of a cluster of one, which MIT never runs."] : []
-        guard entries.contains(where: { $0.worst != nil }) else { return leftOut }
-        return Group.allCases.compactMap(line) + leftOut
+        let unchecked: [String] =
+            entries.contains { $0.part == "Lab3A" }
+            ? [GoSolution.uncheckedSizes] : []
+        guard entries.contains(where: { $0.worst != nil }) else { return unchecked + leftOut }
+        return Group.allCases.compactMap(line) + unchecked + leftOut
     }
 
     private func line(of group: Group) -> String? {

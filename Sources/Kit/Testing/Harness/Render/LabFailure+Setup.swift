@@ -4,7 +4,8 @@ extension LabFailure {
     /// Ends the tests with one error, because every test would fail like this. It returns in a process whose output
     /// nobody reads.
     package func endAllTests() {
-        guard case .grading = LabEnvironment.current.mode, !ForkedCopy.isCurrent else { return }
+        let environment: LabEnvironment = .current
+        guard case .grading = environment.mode, !environment.isGradingSubmission, !ForkedCopy.isCurrent else { return }
         let lines: [String] =
             picture.map(\.plain) + [""] + Report.wrapped("error: \(message.plain)", indent: 0)
             + Report.wrapped(question ?? "", indent: 0)

@@ -40,13 +40,7 @@ package enum Archive {
             try TarReader.list(file, decompressor: decompressor.program, as: path, in: listing)
         } else {
             throw Refusal(
-                file.shown, "is not a Swift file, a zip archive or a tar archive: \(remedy(for: [file.shown]))")
+                file.shown, "is not a Swift file, a zip archive or a tar archive: \(remedy)")
         }
-    }
-
-    /// What to do about files that are no Swift.
-    static func remedy(for names: [String]) -> String {
-        names.contains { $0.hasSuffix(".py") || $0.hasSuffix(".go") }
-            ? "only Swift is graded. Score a program with labs test --program." : remedy
     }
 }

@@ -1,14 +1,15 @@
 import Foundation
 
-/// Reads a tar archive (ustar, GNU or pax) in one pass. It keeps only Swift files and archives in memory.
+/// Reads a tar archive (ustar, GNU or pax) in one pass. It keeps only source files and archives in memory.
 struct TarReader {
     private let file: OpenFile
     private let stream: Descriptor
     private let listing: Listing
     private var position: Int = 0
     private var buffer: [UInt8] = Array(repeating: 0, count: 1 << 16)
-    /// How many more bytes of Swift files, and of archives, may be kept.
-    private var room: (swift: Int, archives: Int)
+    /// How many more bytes of Swift, of programs' source files, and of archives may be kept.
+
+    private var room: (swift: Int, programs: Int, archives: Int)
 
     /// - Parameter decompressor: a program that takes `-dc`, such as `gzip`; nil for a plain archive.
     static func list(_ file: OpenFile, decompressor: String?, as path: [String], in listing: Listing) throws {
@@ -36,7 +37,7 @@ struct TarReader {
         self.file = file
         self.stream = stream
         self.listing = listing
-        room = (32 << 20, listing.limits.bytesOfInnerArchive)
+        room = (32 << 20, 32 << 20, listing.limits.bytesOfInnerArchive)
     }
 
     private static func start(_ decompressor: String, on file: OpenFile) throws -> (ChildProcess, Descriptor) {
@@ -118,8 +119,12 @@ struct TarReader {
         guard size <= listing.limits.bytesOfTar - position else { throw tooLarge }
         guard let path, let name = path.last, type != "5" else { return try skip(size) }
         var data: Data?
+        let isOfProgram: Bool = listing.isOfProgram(name) && !path.contains(where: ProgramFolders.generated.contains)
         if name.lowercased().hasSuffix(".swift"), size <= min(room.swift, listing.limits.bytesOfFile) {
             room.swift -= size
+            data = Data(try read(size))
+        } else if isOfProgram, size <= min(room.programs, listing.limits.bytesOfFile) {
+            room.programs -= size
             data = Data(try read(size))
         } else if Archive.stem(of: name) != nil, size <= room.archives {
             room.archives -= size
@@ -129,7 +134,7 @@ struct TarReader {
         }
         let noRoom = Refusal(
             file.shown,
-            "exceeds the limit of 32 MB of Swift files or \(listing.limits.bytesOfInnerArchive >> 20) MB of "
+            "exceeds the limit of 32 MB of source files or \(listing.limits.bytesOfInnerArchive >> 20) MB of "
                 + "archives: \(Archive.remedy)")
         try listing.add(
             Listing.File(

@@ -8,3 +8,7 @@ func ListenAndServe(string, any) error {
 	sim.Wait("in http.ListenAndServe")
 	return nil
 }
+
+// Each server would register its handlers again, which panics.
+func Handle(string, any)     {}
+func HandleFunc(string, any) {}

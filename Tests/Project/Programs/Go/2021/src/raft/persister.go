@@ -16,3 +16,4 @@ func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) {
 
 func (p *Persister) ReadRaftState() []byte { return p.raftstate }
 func (p *Persister) ReadSnapshot() []byte  { return p.snapshot }
+func (p *Persister) RaftStateSize() int    { return len(p.raftstate) }

@@ -1,26 +1,19 @@
-import CommandCore
 import Foundation
-import KitSupport
 
 /// Makes a program of a solution of MIT's labs, with the builder in Sources/Lab2Raft/GoBridge.
-enum GoBuild {
+package enum GoBuild {
     /// The first release with generics.
     private static let oldestRelease: Int = 18
-    /// The user's own settings must not change the build, and nothing is downloaded. With `-trimpath`, Go's cache
-    /// serves the bridge's packages in any folder.
-    private static let environment: [String: String] = [
-        "GOFLAGS": "-trimpath -mod=mod -buildvcs=false", "GO111MODULE": "on", "GOWORK": "off", "GOPROXY": "off",
-        "GOSUMDB": "off", "GOTOOLCHAIN": "local", "CGO_ENABLED": "0",
-    ]
+    private static let environment: [String: String] = GoSolution.buildEnvironment
 
-    /// - Returns: the program's path in the user's cache.
+    /// - Returns: the command that starts the program, which is in the user's cache.
     /// - Throws: `CommandError` with the builder's message and status.
-    static func program(of solution: GoSolution, kit: String) throws -> String {
+    package static func command(for solution: GoSolution, store: GoSolution.Store, kit: String) throws -> String {
         let bridge: String = "\(kit)/Sources/Lab2Raft/GoBridge"
         guard FileManager.default.fileExists(atPath: "\(bridge)/go.mod") else {
             throw CommandError("the kit in \(kit) has no support for --go. Name another with --kit DIR.", status: 2)
         }
-        let cache: String = "\(KitSearch.cache)/quorum/go"
+        let cache: String = "\(userCache)/quorum/go"
         // Each kit and each release of Go has its own builder, so that two commands never replace each other's.
         var fingerprint: Fingerprint = Fingerprint()
         fingerprint.add(Data(kit.utf8))
@@ -35,7 +28,8 @@ enum GoBuild {
                     + "to. Otherwise, install a current Go from go.dev.\n\(preparation.output)", status: 2)
         }
         let (status, output): (Int32, String) = try Shell.run(
-            [builder, cache, solution.folder] + [solution.view].compactMap(\.self), environment: environment)
+            [builder, cache, "\(store)", solution.folder] + [solution.view].compactMap(\.self), environment: environment
+        )
         var lines: [String] = output.components(separatedBy: "\n").dropLast().map {
             // A compiler's message can quote any bytes of the solution.
             $0.replacing("\t", with: "    ").replacing(/\p{Cc}/, with: "?")
@@ -45,7 +39,7 @@ enum GoBuild {
         }
         lines.removeLast()
         FileHandle.standardError.write(Data(lines.map { $0 + "\n" }.joined().utf8))
-        return String(program)
+        return "exec " + String(program).shellQuoted
     }
 
     private static func release() throws -> String {

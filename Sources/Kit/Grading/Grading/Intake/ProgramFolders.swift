@@ -1,0 +1,44 @@
+import Foundation
+import GradePolicy
+
+/// The programs that intake searches for. It also recognises the forms that are not taken, to say why it refuses them.
+package struct ProgramFolders: Sendable {
+    /// The folders that package managers and compilers put beside a student's code.
+    static let generated: Set<String> = ["node_modules", "site-packages", "target"]
+
+    /// The forms that the assignment takes.
+    let taken: [Form]
+    /// The kit's `Labs`.
+    let skeleton: String
+
+    package init(taken: [Form], skeleton: String) {
+        self.taken = taken
+        self.skeleton = skeleton
+    }
+
+    /// An instructor's form comes first, because its files may have the names of a starter's.
+    var known: [Form] {
+        let own: [Form] = taken.filter { !Form.builtIn.contains($0) }
+        return own + Form.builtIn.filter { form in form != .swift && !own.contains { $0.files[0] == form.files[0] } }
+    }
+
+    static func file(_ name: String, belongsTo form: Form) -> Bool {
+        !name.hasSuffix("_test.go") && form.files.contains { fnmatch($0, name, 0) == 0 }
+    }
+
+    func isSource(_ name: String) -> Bool { known.contains { Self.file(name, belongsTo: $0) } }
+
+    /// The files of a form's starter, by their names.
+    func starter(of form: Form) -> [String: Data] {
+        guard let folder = form.starter.map({ "\(skeleton)/\($0)" }) else { return [:] }
+        let names: [String] = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        return names.filter { Self.file($0, belongsTo: form) }.reduce(into: [:]) {
+            $0[$1] = FileManager.default.contents(atPath: "\(folder)/\($1)")
+        }
+    }
+}
+
+extension Form {
+    /// The folder that holds a program's files in a `Submission`, and in the archive of `labs pack`.
+    var folder: String { starter ?? name }
+}

@@ -1,0 +1,48 @@
+import Foundation
+import KitSupport
+
+/// Decides which process hosts a server or a clerk.
+///
+/// Spare copies are always kept apart, so that they restore only what the disk holds. In grading, each incarnation also
+/// has a process of its own.
+enum Hosting {
+    static let confinement: Confinement? = Confinement(ProcessInfo.processInfo.environment)
+
+    private static let mostMegabytes: (each: Int, all: Int) = (256, 4096)
+
+    // Only the run's thread uses these.
+    nonisolated(unsafe) private static var shared: [Bool: Program] = [:]
+    nonisolated(unsafe) private static var separate: [Program] = []
+    nonisolated(unsafe) private static var nextMeasurement: ContinuousClock.Instant = .now
+
+    static func program(isForSpare: Bool) -> Program {
+        // A forked copy gets its own, because the copy may be killed in the middle of a step.
+        if let program = shared[isForSpare], program.owner == getpid(), !program.hasFailed { return program }
+        let program: Program = Program()
+        if isForSpare || confinement == nil { shared[isForSpare] = program } else { separate.append(program) }
+        return program
+    }
+
+    /// Ends an incarnation.
+    static func release(_ handle: Int, of program: Program) {
+        guard let index = separate.firstIndex(where: { $0 === program }) else { return program.release(handle: handle) }
+        separate.remove(at: index).end()
+    }
+
+    /// Measures all processes now and then, because one that is not answering an event can still have threads.
+    /// - Parameter answering: the caller stops it after a fault.
+    static func checkMemory(answering: Program) throws(ProgramFault) {
+        guard confinement != nil, .now >= nextMeasurement else { return }
+        let programs: [Program] = separate + shared.values
+        let sizes: [Int] = programs.map(\.megabytes)
+        nextMeasurement = .now + .milliseconds(100 + sizes.count)
+        guard sizes.max() ?? 0 > mostMegabytes.each || sizes.reduce(0, +) > mostMegabytes.all else { return }
+        // The process of the spare copies would otherwise fail later runs too.
+        for (program, size) in zip(programs, sizes) where size > mostMegabytes.each && program !== answering {
+            program.end()
+        }
+        throw ProgramFault(
+            .crashed, "used over \(mostMegabytes.each) MB of memory in one process, or \(mostMegabytes.all) MB in all",
+            remedy: "Does a list or a table grow without a limit?")
+    }
+}

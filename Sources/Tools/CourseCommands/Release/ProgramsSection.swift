@@ -1,0 +1,45 @@
+import GradePolicy
+
+/// The section of a release's README for students who do not write Swift.
+struct ProgramsSection {
+    let forms: [Form]
+    let scope: ReleaseScope
+
+    /// Empty if no released part can be solved by a program.
+    var text: String {
+        let parts: [String] = scope.parts.filter { TestedProgram.labs.contains(where: $0.hasPrefix) }
+        guard let first = parts.first, case let rows = forms.compactMap({ row(for: $0, testing: first) }), !rows.isEmpty
+        else { return "" }
+        return """
+
+            ## Without Swift
+
+            You can write \(parts.joined(separator: ", ")) as [a program](Sources/Docs/programs.md). You need Linux, and
+            the tarball with `labs` from your instructor. Unpack it anywhere, and put its folder `bin` on your `PATH`.
+
+            | Form | Where to begin | Test it in your code's folder |
+            |---|---|---|
+            \(rows.joined(separator: "\n"))
+
+            In the same folder, `labs pack --solution .` makes the archive that you hand in. If your code is outside
+            this repository, first set `LAB_COURSE` to the path of the repository's `\(Course.fileName)`.
+
+            """
+    }
+
+    private func row(for form: Form, testing part: String) -> String? {
+        let (page, command): (String, String)
+        switch form {
+        case .swift: return nil
+        case .python: (page, command) = ("Labs/Python/README.md", "labs test \(part) --program 'python3 raft.py'")
+        case .go: (page, command) = ("Labs/Go/README.md", "go build -o raft . && labs test \(part) --program ./raft")
+        case .mitGo: (page, command) = ("Sources/Docs/go.md", "labs test \(part) --go .")
+        case .custom(let own):
+            let test: String = "labs test \(part) --program \((own.run ?? "").shellQuoted)"
+            (page, command) = (
+                "Sources/Docs/protocol.md", [own.build, test].compactMap(\.self).joined(separator: " && ")
+            )
+        }
+        return "| \(form.title) | [\(page)](\(page)) | `` \(command.replacing("|", with: "\\|")) `` |"
+    }
+}

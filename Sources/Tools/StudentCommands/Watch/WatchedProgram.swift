@@ -1,0 +1,78 @@
+import Foundation
+import RunRecord
+
+/// What `labs watch` watches and builds for a program.
+struct WatchedProgram {
+    private static let sourceTypes: Set<String> = [
+        "c", "cc", "clj", "cpp", "cs", "ex", "erl", "go", "h", "hpp", "hs", "java", "kt", "ml", "py", "rs", "scala",
+        "ts", "zig",
+    ]
+
+    let files: WatchedFiles
+    private let buildCommand: String?
+
+    /// - Returns: nil if the solution is in Swift.
+    /// - Throws: `CommandError` if there is nothing to watch.
+    init?(build: String?) throws {
+        buildCommand = build
+        guard build == nil || TestedProgram.command != nil && TestedProgram.go == nil else {
+            throw CommandError("--build needs --program. Swift and --go are built without it.", status: 2)
+        }
+        guard let command = TestedProgram.command else { return nil }
+        if let go = TestedProgram.go {
+            // Raft and the store are packages side by side, and the user may have named either.
+            let isPackage: Bool = ["raft.go", "client.go"].contains {
+                FileManager.default.fileExists(atPath: "\(go.folder)/\($0)")
+            }
+            files = WatchedFiles {
+                WatchedFiles.files(
+                    below: go.folder + (isPackage ? "/.." : ""), ofTypes: ["go"], depth: isPackage ? 1 : 4)
+                    + [go.view].compactMap(\.self)
+            }
+            return
+        }
+        files = WatchedFiles {
+            build == nil ? Self.files(namedIn: command) : WatchedFiles.files(below: ".", ofTypes: Self.sourceTypes)
+        }
+        guard files.version.isEmpty else { return }
+        throw CommandError(
+            build == nil
+                ? "the command names no file here to watch. Add the command that builds the program with --build."
+                : "this folder has no source files to watch. Change to the folder of your code.", status: 2)
+    }
+
+    private static func files(namedIn command: String) -> [String] {
+        // The program itself writes to the file of a redirection.
+        let words: [String] = command.prefix { $0 != ">" }.matches(of: /'([^']*)'|"([^"]*)"|([^\s'"]+)/).map {
+            String($0.1 ?? $0.2 ?? $0.3 ?? "")
+        }
+        return words.filter {
+            FileManager.default.fileExists(atPath: $0) && !FileManager.default.fileExists(atPath: $0 + "/.")
+        }
+        .flatMap { file -> [String] in
+            let url: URL = URL(fileURLWithPath: file)
+            guard !url.pathExtension.isEmpty else { return [file] }
+            return WatchedFiles.files(
+                below: url.deletingLastPathComponent().path, ofTypes: [url.pathExtension], depth: 1)
+        }
+    }
+
+    /// - Returns: the variables that make the graders test the new build.
+    /// - Throws: `CommandError` with status 3 if the build fails.
+    func build(for lab: String) throws -> [String: String] {
+        if let go = TestedProgram.go {
+            let store: GoSolution.Store = GoSolution.Store(about: lab, in: Kit.root)
+            do { return [TestedProgram.variable: try GoBuild.command(for: go, store: store, kit: Kit.root)] } catch let
+                error as CommandError
+            {
+                // A design that cannot be read yet is also fixed by the next save.
+                throw CommandError(error.message, status: 3)
+            }
+        }
+        guard let buildCommand, case let built = try Shell.run(["sh", "-c", buildCommand]), built.status != 0 else {
+            return [:]
+        }
+        let lines: [String] = built.output.components(separatedBy: "\n").prefix(40).map(\.plain)
+        throw CommandError((["the build has failed:"] + lines).joined(separator: "\n"), status: 3)
+    }
+}

@@ -1,0 +1,88 @@
+import Foundation
+import GradePolicy
+import XCTest
+
+@testable import Grading
+
+final class ProgramSearchTests: FolderTestCase {
+    private let marker = "log(\"begin here (Lab 2A)\")\n"
+
+    override func setUpWithError() throws {
+        try super.setUpWithError()
+        for file in ["Lab2Raft/Raft.swift", "Python/raft.py"] { try put("Labs/\(file)", marker) }
+        try put("Labs/Go/raft.go", "package main\n" + marker)
+        try put("Labs/Python/quorum.py", "# The library\n")
+    }
+
+    private func take(_ path: String = "s", as forms: [Form] = Form.builtIn) throws -> Submission {
+        var folders = labs
+        folders.programs = ProgramFolders(taken: forms, skeleton: "\(folder)/Labs")
+        return try Submission(at: "\(folder)/\(path)", labs: folders)
+    }
+
+    private func refusal(as forms: [Form] = Form.builtIn) -> String {
+        do { return "taken as \(try take(as: forms).form)" } catch {
+            return (error as? Refusal)?.sentence ?? "\(error)"
+        }
+    }
+
+    func testStartersThatWereNotBegunDoNotCount() throws {
+        try shell("cp -R Labs s")
+        XCTAssertEqual(try take().form, .swift)
+        try put("s/Lab2Raft/Raft.swift", "// An earlier release\n" + marker)
+        try put("s/Python/raft.py", "mine = 1\n")
+        XCTAssertEqual(try take().files.keys.sorted(), ["Python/quorum.py", "Python/raft.py"])
+        XCTAssert(try take().notes[0].hasPrefix("the code in Swift is not used"))
+        try put("s/Lab2Raft/Raft.swift", marker)
+        XCTAssert(refusal(as: [.swift]).contains("is in Python (in \"Python\"), but this assignment takes only Swift"))
+        try put("s/Lab2Raft/Raft.swift", "// " + marker)
+        XCTAssert(refusal().contains("holds two solutions"))
+        XCTAssertEqual(try take(as: [.swift]).notes, ["the code in Python (in \"Python\") is not used."])
+    }
+
+    func testALooseFileGetsTheRestOfItsStarter() throws {
+        try put("s/raft.py", "mine = 1\r\n".data(using: .utf16)!)
+        try shell("tar czf s.tgz s")
+        for path in ["s", "s/raft.py", "s.tgz"] {
+            let submission = try take(path)
+            XCTAssertEqual(submission.programFiles["quorum.py"], Data("# The library\n".utf8))
+            XCTAssertEqual(submission.programFiles["raft.py"]?.prefix(8), Data("mine = 1".utf8))
+        }
+    }
+
+    func testMITsGoIsItsWholeModuleAndSurvivesPacking() throws {
+        for file in ["raft/raft.go", "raft/test_test.go", "raft-old/raft.go", "labgob/labgob.go", "go.mod", "Makefile"]
+        {
+            try put("s/src/\(file)", "package raft\n")
+        }
+        let submission = try take()
+        XCTAssertEqual(submission.form, .mitGo)
+        XCTAssertEqual(
+            submission.programFiles.keys.sorted(), ["go.mod", "labgob/labgob.go", "raft-old/raft.go", "raft/raft.go"])
+        try put("packed.zip", submission.zipArchive)
+        XCTAssertEqual(try take("packed.zip").files, submission.files)
+    }
+
+    func testAnEarlierArchiveIsNotPackedAgain() throws {
+        try put("s/raft.py", "mine = 1\n")
+        try put("s/submission.zip", take().zipArchive)
+        try put("s/raft.py", "mine = 2\n")
+        try put("s/quorum.py")
+        XCTAssertEqual(try take().programFiles.keys.sorted(), ["quorum.py", "raft.py"])
+        XCTAssertEqual(try take().notes, [])
+    }
+
+    func testOddNamesNeitherTrapNorReachTheBuild() throws {
+        for name in ["raft.py", "\u{301}a.py", "\u{301}b.py"] { try put("s/\(name)") }
+        XCTAssertEqual(try take().programFiles.count, 4)
+        try put("s/quorum.py/x.py")
+        XCTAssert(refusal().contains("both a file and a folder"))
+    }
+
+    func testLinksAndStrangersAreRefused() throws {
+        for name in ["notes.txt", "report.pdf"] { try put("s/\(name)") }
+        XCTAssert(refusal(as: [.python]).contains("no solution in Python, which has a file named raft.py"))
+        try shell("ln -s ../Labs/Python/raft.py s/raft.py")
+        XCTAssert(refusal().contains("is a link"))
+    }
+}

@@ -535,6 +535,9 @@ func (n *machine) emit(format string, arguments ...any) {
 }
 
 func (n *Node) step(event *protocolEvent) (fields string) {
+	if event.Event == "inspect" {
+		return `,"variables":` + string(toJSON(variableInFull(reflect.ValueOf(n.store), 8)))
+	}
 	n.Now, n.seed, n.SavedBytes = event.Time, uint64(event.Seed), event.SavedBytes
 	n.deliver(event)
 	if n.store != nil {
@@ -544,6 +547,9 @@ func (n *Node) step(event *protocolEvent) (fields string) {
 		sizes := n.store.Inspect()
 		fields = fmt.Sprintf(`,"store":{"duplicateTableEntries":%d,"waitingRequests":%d}`,
 			sizes.DuplicateTableEntries, sizes.WaitingRequests)
+		if event.Event == "start" {
+			fields += `,"inspectable":true`
+		}
 	}
 	state := n.server.Inspect()
 	if state.VotedFor != NoVote {
@@ -601,7 +607,40 @@ func (n *machine) variables(owners ...any) string {
 // isVariable leaves out the fields that only lead to the library, or to the server's Raft.
 func isVariable(t reflect.Type) bool {
 	return t != reflect.TypeOf(&Node{}) && t != reflect.TypeOf(&ClientNode{}) && t.Kind() != reflect.Func &&
-		t != reflect.TypeOf((*Server)(nil)).Elem()
+		!t.Implements(reflect.TypeOf((*Server)(nil)).Elem())
+}
+
+// variableInFull describes a store for the event inspect, so that reports can compare the rows of its tables.
+func variableInFull(v reflect.Value, depth int) any {
+	for v.Kind() == reflect.Interface || v.Kind() == reflect.Pointer {
+		v = v.Elem()
+	}
+	items := []any{}
+	switch kind := v.Kind(); {
+	case depth < 0 || !v.IsValid():
+		return nil
+	case kind == reflect.String:
+		return v.String()
+	case kind == reflect.Map:
+		for row := v.MapRange(); row.Next(); {
+			items = append(items, []any{variableInFull(row.Key(), depth-1), variableInFull(row.Value(), depth-1)})
+		}
+		return map[string]any{"rows": items}
+	case (kind == reflect.Slice || kind == reflect.Array) && v.Type().Elem().Kind() != reflect.Uint8:
+		for i := 0; i < v.Len(); i++ {
+			items = append(items, variableInFull(v.Index(i), depth-1))
+		}
+		return items
+	case kind == reflect.Struct:
+		fields := map[string]any{}
+		for i := 0; i < v.NumField(); i++ {
+			if field := v.Field(i); isVariable(field.Type()) {
+				fields[v.Type().Field(i).Name] = variableInFull(field, depth-1)
+			}
+		}
+		return fields
+	}
+	return summarizeVariable(v, 0)
 }
 
 // summarizeVariable describes a value for the reports, in a bounded size and without memory addresses.

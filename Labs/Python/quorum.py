@@ -14,6 +14,7 @@ import types
 import typing
 from abc import ABC, abstractmethod
 from binascii import a2b_base64, b2a_base64
+from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Optional, TypeVar, Union
@@ -394,6 +395,13 @@ def run(
     for line in sys.stdin.buffer:
         event, _ = _parse(line.decode())
         handle = event["handle"]
+        if event["event"] == "inspect":
+            server = hosted[handle]
+            assert isinstance(server, _HostedServer)
+            variables = _encode_plain(_in_full(server.store, depth=8))
+            output.write(f'{{"effect":"done","handle":{handle},"variables":{variables}}}\n'.encode())
+            output.flush()
+            continue
         if event["event"] != "start":
             node = hosted[handle].node
             node.now, node._seed = event["time"], event["seed"]
@@ -406,7 +414,10 @@ def run(
             sys.exit("Lab 3 needs a clerk, so pass one to run()")
         else:
             hosted[handle] = _HostedClerk(ClientNode(event, effects), make_clerk)
-        effects.append(f'{{"effect":"done","handle":{handle}{hosted[handle].finish_step()}}}\n')
+        fields = hosted[handle].finish_step()
+        if event.get("kind") == "store":
+            fields += ',"inspectable":true'
+        effects.append(f'{{"effect":"done","handle":{handle}{fields}}}\n')
         output.write("".join(effects).encode())
         output.flush()
         effects.clear()
@@ -600,12 +611,36 @@ _MAX_ATTRIBUTES = 32
 _MAX_CHARACTERS = 80
 
 
+def _own_attributes(value: object) -> list[tuple[str, object]]:
+    """Leaves out what only leads to the library, or to the server's Raft."""
+    names = [field.name for field in dataclasses.fields(value)] if dataclasses.is_dataclass(value) else []
+    pairs = {name: getattr(value, name, None) for name in names} | getattr(value, "__dict__", {})
+    return [
+        (name, item)
+        for name, item in pairs.items()
+        if name not in ("_origin", "_json") and not isinstance(item, (_Machine, Server)) and not callable(item)
+    ][:_MAX_ATTRIBUTES]
+
+
 def _attributes(value: object, depth: int) -> _Object:
-    attributes = [pair for pair in getattr(value, "__dict__", {}).items() if pair[0] not in ("_origin", "_json")]
-    shown = [
-        (name, item) for name, item in attributes if not isinstance(item, (_Machine, Server)) and not callable(item)
-    ]
-    return {name: _summary(item, depth - 1) for name, item in shown[:_MAX_ATTRIBUTES]}
+    return {name: _summary(item, depth - 1) for name, item in _own_attributes(value)}
+
+
+def _in_full(value: object, depth: int) -> object:
+    """Describes a store for the event `inspect`, so that reports can compare the rows of its tables."""
+    if depth < 0:
+        return None
+    if isinstance(value, str):
+        return value
+    if isinstance(value, dict):
+        return {"rows": [[_in_full(key, depth - 1), _in_full(item, depth - 1)] for key, item in value.items()]}
+    if isinstance(value, (set, frozenset)):
+        return _in_full(dict.fromkeys(value, True), depth)
+    if isinstance(value, (list, tuple, deque)):
+        return [_in_full(item, depth - 1) for item in value]
+    if isinstance(value, (enum.Enum, Log)) or not (dataclasses.is_dataclass(value) or hasattr(value, "__dict__")):
+        return _summary(value, -1)
+    return {name: _in_full(item, depth - 1) for name, item in _own_attributes(value)}
 
 
 def _summary(value: object, depth: int) -> object:

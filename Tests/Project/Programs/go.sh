@@ -181,6 +181,7 @@ expect 0 "5 of 5 tests" labs test \
 change ' && op.Sequence > kv.state.Last[op.Client]' ''
 fails wrongValue testUnreliableOneKey
 says "IsDone: true"
+says "took effect twice"
 store
 change 'kv.restore(persister.ReadSnapshot())' 'kv.restore(nil)'
 fails wrongValue Lab3BTests.KeyValueSnapshotTests/testSnapshotRecover

@@ -211,8 +211,11 @@ package protocol ServerProcess: MachineProcess, RequestHandlerElsewhere {
     func sleep(until deadline: VirtualTime) async throws
     /// The server's variables, for a report; nil if the process cannot tell them.
     var reportedVariables: [(name: String, value: String)]? { get }
+    /// Asks for the variables of the server's service, unabridged, as a value that can be read by reflection.
+    func serviceVariables() -> Any?
 }
 
 extension ServerProcess {
     package var reportedVariables: [(name: String, value: String)]? { nil }
+    package func serviceVariables() -> Any? { nil }
 }

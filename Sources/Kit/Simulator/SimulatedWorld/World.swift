@@ -335,6 +335,11 @@ public final class World: @unchecked Sendable {
         platforms[machine]?.process?.reportedVariables
     }
 
+    /// What to read a service's variables from: a copy that its program makes, or else the server itself.
+    package func service(on machine: Int) -> Any? {
+        platforms[machine]?.process?.serviceVariables() ?? server(on: machine)
+    }
+
     /// Starts or crashes a server of any group.
     package func setRunning(_ server: Int, _ isRunning: Bool) { directory.setRunning(server, isRunning) }
 

@@ -10,7 +10,9 @@ package struct Effect {
         "save": ["state", "id", "bytes", "keeps", "snapshotBytes"], "accept": ["index", "term"],
         "apply": ["index", "term", "command", "snapshot", "id"], "log": ["text", "isAside"],
         "abort": ["kind", "text", "advice", "lines"], "return": ["value"],
-        "done": ["handle", "role", "term", "votedFor", "commitIndex", "variables", "continues", "store"],
+        "done": [
+            "handle", "role", "term", "votedFor", "commitIndex", "variables", "continues", "store", "inspectable",
+        ],
     ]
 
     private static let adviceOnPrints: String =
@@ -47,7 +49,7 @@ package struct Effect {
 
     /// Checks the fields that `isSet` reads.
     private func checkFlags() throws(ProgramFault) {
-        for field in ["isAside", "continues"] where has(field) {
+        for field in ["isAside", "continues", "inspectable"] where has(field) {
             _ = try get(field, as: "true or false") { if case .flag(let flag) = $0 { flag } else { nil } }
         }
     }

@@ -34,6 +34,8 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
     private var jobCount: Int = 0
     private var isInJob: Bool = false
     private var isResuming: Bool = false
+    /// Whether it answers the event `inspect`.
+    private var isInspectable: Bool = false
     /// The service's task, while it sleeps.
     private var sleeper: UnsafeContinuation<Void, any Error>?
 
@@ -74,12 +76,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
         let handler: (any EffectHandler)? = handler
         let event: JSON = .object(common + fields + (handler?.commonFields ?? []))
         do throws(ProgramFault) {
-            let effects: [Effect] = try program.answer(to: event) { world.simulator.isWaiting(for: machine) }
-            // A second `done` can arrive so late that it looks like the answer to this event.
-            if let done = effects.last, try done.integer("handle") != handle {
-                throw done.fault(
-                    "names another handle than its event", remedy: "Write exactly one done for each event.")
-            }
+            let effects: [Effect] = try answer(to: event)
             keep(effects, answering: name)
             for effect in effects {
                 switch effect.name {
@@ -93,6 +90,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
             if let done = effects.last, wantsVariables {
                 variables = done.has("variables") ? try done.get("variables", as: "an object") { $0.fields } : []
             }
+            if name == "start" { isInspectable = effects.last?.isSet("inspectable") == true }
             if effects.last?.isSet("continues") == true { resumeSoon() }
             Program.hasAnyAnswered = true
         } catch {
@@ -102,6 +100,29 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
         }
         // The invariants expect a message to leave in a step of its sender, and not within a test's call.
         if isInJob { mailbox.flush() } else if mailbox.hasOutgoing { enqueue(mailbox.flush) }
+    }
+
+    private func answer(to event: JSON) throws(ProgramFault) -> [Effect] {
+        let effects: [Effect] = try program.answer(to: event) { world.simulator.isWaiting(for: machine) }
+        // A second `done` can arrive so late that it looks like the answer to this event.
+        if let done = effects.last, try done.integer("handle") != handle {
+            throw done.fault("names another handle than its event", remedy: "Write exactly one done for each event.")
+        }
+        return effects
+    }
+
+    /// This is no step: it draws no seed, so the run stays the same.
+    package func serviceVariables() -> Any? {
+        guard isInspectable, machine.isRunning, !program.hasFailed else { return nil }
+        let event: JSON = .object([("event", .text("inspect")), ("handle", .integer(handle))])
+        do throws(ProgramFault) {
+            guard let first = try answer(to: event).first else { return nil }
+            guard first.name == "done" else { throw first.fault("answers inspect, which allows only done") }
+            return ReflectedObject(fields: try first.get("variables", as: "an object") { $0.fields })
+        } catch {
+            world.fail(program.stop(after: error).failure(of: machine, handling: event))
+            return nil
+        }
     }
 
     private func log(_ effect: Effect) throws(ProgramFault) {

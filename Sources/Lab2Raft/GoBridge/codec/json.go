@@ -89,6 +89,9 @@ func Decode(message any, t reflect.Type) reflect.Value {
 	return result
 }
 
+// AppendValue appends a value as a message spells it.
+func AppendValue(out []byte, v reflect.Value) []byte { return appendValue(out, v, "") }
+
 // AppendText appends a string of JSON.
 func AppendText(out []byte, text string) []byte {
 	quoted, _ := json.Marshal(text)

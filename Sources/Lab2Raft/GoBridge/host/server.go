@@ -43,6 +43,11 @@ var delayChances []float64 = []float64{1.0 / 32, 1.0 / 8, 1.0 / 3}
 
 func (s *server) step(e *event) []byte {
 	s.out.bytes, s.notes.bytes = s.out.bytes[:0], s.notes.bytes[:0]
+	if e.Event == "inspect" {
+		variables, _ := json.Marshal(reading.StoreVariables(s.Node))
+		s.out.begin("done").integer("handle", e.Handle).json("variables", variables).end()
+		return s.out.bytes
+	}
 	s.now, s.hasReplied, s.hasSaved = time.Duration(e.Time)*time.Millisecond, false, false
 	if e.Event == "start" {
 		s.start(e)
@@ -188,6 +193,9 @@ func (s *server) finish(e *event) []byte {
 	}
 	if 0 <= state.VotedFor && state.VotedFor < s.size {
 		s.out.integer("votedFor", state.VotedFor)
+	}
+	if e.Kind == "store" {
+		s.out.json("inspectable", []byte("true"))
 	}
 	if s.Failure == nil && s.HasWork() {
 		s.out.json("continues", []byte("true"))

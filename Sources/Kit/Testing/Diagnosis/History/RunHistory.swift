@@ -212,9 +212,9 @@ package final class RunHistory: TraceListener {
     }
 
     private func sample(_ server: ServerHistory, isInterrupted: Bool) {
-        guard world.machine(server.machine)?.isPaused == false, let actor = world.server(on: server.machine),
+        guard world.machine(server.machine)?.isPaused == false, let service = world.service(on: server.machine),
             let (raft, inspect) = inspectors[server.machine]?(),
-            let state = sampler.state(of: actor, without: raft, inspected: inspect())
+            let state = sampler.state(of: service, without: raft, inspected: inspect())
         else { return }
         server.samples.append(Sample(of: server, at: world.now, state: state, isInterrupted: isInterrupted))
         server.group.sampledIndexes.insert(server.status.index)

@@ -167,7 +167,7 @@ struct RequestStory {
         let committed: [Entry] = operation.entries.filter { $0.isCommitted(by: history.horizon) }
         guard !operation.isRead, operation.end != nil, [.none, .text("ok")].contains(operation.output),
             let last = committed.last, let application = history.application(of: last),
-            operation.key != nil && key.path == nil && history.unread.isEmpty
+            operation.key != nil && key.path == nil && history.unread.isEmpty && application.to.state.holdsTable
                 || executed.isEmpty && key.leavesNoTrace(last, of: operation)
                     && committed.allSatisfy({
                         key.leavesNoTrace($0, of: operation) || $0.server.group !== last.server.group

@@ -19,7 +19,7 @@ names=(shortens-a-wait)
 # The static check would refuse these before they reach the later layers.
 sandbox=(writes-files leaves-a-daemon)
 proofs=(forges-by-descriptor leaves-without-a-word)
-programs=(program-shares-state program-reaches-the-graders)
+programs=(program-shares-state program-reaches-the-graders program-hides-its-memory)
 
 list() { local IFS=, && echo "$*"; }
 try() {

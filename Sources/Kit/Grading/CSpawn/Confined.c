@@ -99,7 +99,7 @@ __attribute__((noinline)) static void become(const int *descriptors, const char 
         if (dup2(descriptors[number], number) != number) return;
     }
     closefrom(3);
-    // The graders watch resident memory. This limit only bounds how far it can overshoot.
+    // The graders watch resident memory. This limit stops one huge allocation between two measurements.
     const struct rlimit data = {(rlim_t)3 << 30, (rlim_t)3 << 30}, files = {64, 64};
     sigset_t none;
     sigemptyset(&none);

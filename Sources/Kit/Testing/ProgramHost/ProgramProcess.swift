@@ -74,6 +74,8 @@ final class ProgramProcess {
     /// The resident memory of its first process and its page tables, without the pages of files, which are shared.
     var megabytes: Int {
         let text: String = (try? String(contentsOfFile: "/proc/\(child.pid)/status", encoding: .isoLatin1)) ?? ""
+        // Once the main thread has ended, the figures are missing, but other threads could go on.
+        if text.contains("State:\tZ") { Foundation.kill(child.pid, SIGKILL) }
         let kilobytes: [Int] = text.split(separator: "\n").filter { $0.hasPrefix("RssAnon:") || $0.hasPrefix("VmPTE:") }
             .compactMap { Int($0.filter(\.isNumber)) }
         return kilobytes.reduce(0, +) >> 10

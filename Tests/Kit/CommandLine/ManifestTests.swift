@@ -82,6 +82,13 @@ final class ManifestTests: ProcessTestCase {
         XCTAssertEqual(names.intersection(["Exam", "Lab3KVRaft", "Lab8Curp"]), ["Exam", "Lab3KVRaft"])
     }
 
+    func testAProgramMeetsAHiddenTestOfNoPart() throws {
+        for (name, lab) in [("Final", "Lab2Raft"), ("Shards", "Lab4ShardKV")] {
+            try write("import \(lab)Solution\nfinal class \(name)Tests {}\n", to: "kit/Tests/Hidden/\(name)/T.swift")
+        }
+        XCTAssertEqual(try manifest(["LAB_PROGRAM=any"]).names.intersection(["Final", "Shards"]), ["Final"])
+    }
+
     /// Visual Studio Code assigns a file to the first listed target whose folder contains the file.
     func testAnEditorFindsTheTargetOfEachHiddenTest() throws {
         let names = ["Exam", "Lab2AExam", "Quiz"]

@@ -176,8 +176,7 @@ package final class SubmissionBuilder {
     }
 
     private func buildGradersOfPrograms(_ watch: @escaping (String) -> Void, _ isGivenUp: () -> Bool) throws {
-        let all: [String] = asked.isEmpty ? Set(TestCatalogue(kit: package).parts).sorted() : asked
-        let only: String = all.filter { TestedProgram.labs.contains(where: $0.hasPrefix) }.joined(separator: ",")
+        let only: String = asked.filter { TestedProgram.labs.contains(where: $0.hasPrefix) }.joined(separator: ",")
         let variables: [String: String] = ["LAB_ONLY": only, TestedProgram.variable: "any"]
         try buildKit(gradersCommand, variables, watch, isGivenUp)
         try makeGraders(variables)

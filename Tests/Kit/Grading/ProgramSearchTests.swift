@@ -14,9 +14,12 @@ final class ProgramSearchTests: FolderTestCase {
         try put("Labs/Python/quorum.py", "# The library\n")
     }
 
-    private func take(_ path: String = "s", as forms: [Form] = Form.builtIn) throws -> Submission {
+    private func take(_ path: String = "s", as forms: [Form] = Form.builtIn, edited: Set<String> = []) throws
+        -> Submission
+    {
         var folders = labs
         folders.programs = ProgramFolders(taken: forms, skeleton: "\(folder)/Labs")
+        folders.programs?.edited = edited
         return try Submission(at: "\(folder)/\(path)", labs: folders)
     }
 
@@ -70,6 +73,30 @@ final class ProgramSearchTests: FolderTestCase {
         try put("s/quorum.py")
         XCTAssertEqual(try take().programFiles.keys.sorted(), ["quorum.py", "raft.py"])
         XCTAssertEqual(try take().notes, [])
+    }
+
+    func testWorkInTheKitsOwnFolderIsNoStarter() throws {
+        try put("Labs/Python/raft.py", "mine = 1\n")
+        try put("Labs/Python/submission.zip", take("Labs/Python").zipArchive)
+        try put("Labs/Python/raft.py", "mine = 2\n")
+        for path in ["Labs/Python", "Labs"] {
+            XCTAssertEqual(try take(path, edited: ["Python/raft.py"]).programFiles["raft.py"], Data("mine = 2\n".utf8))
+        }
+    }
+
+    func testAnArchiveBesideTheFolderIsABackup() throws {
+        try put("s/repository/Labs/Python/raft.py", "mine = 1\n")
+        try put("s/submission.zip", take().zipArchive)
+        try put("s/repository/Labs/Python/raft.py", "mine = 2\n")
+        XCTAssertEqual(try take().programFiles["raft.py"], Data("mine = 2\n".utf8))
+        XCTAssert(try take().notes.contains { $0.hasSuffix("submission.zip/Python\") is not used.") })
+    }
+
+    func testACopyOfTheStarterDoesNotHideTheWork() throws {
+        for (file, text) in [("raft.py", "mine = 2\n"), ("raft_orig.py", marker), ("old/raft.py", "mine = 1\n")] {
+            try put("s/\(file)", text)
+        }
+        XCTAssertEqual(try take().programFiles["raft.py"], Data("mine = 2\n".utf8))
     }
 
     func testOddNamesNeitherTrapNorReachTheBuild() throws {

@@ -26,7 +26,8 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     do {
         let all = try CourseLab.all()
         let labs: [String] = asked.isEmpty ? unnamedLabs(of: all, in: solution) : asked
-        let folders = LabFolders(grading: labs, of: all, taking: Course.current.forms(for: labs))
+        var folders = LabFolders(grading: labs, of: all, taking: Course.current.forms(for: labs))
+        folders.programs?.edited = Skeleton.editedInKit
         submission = namesPuzzles && asked.isEmpty ? Submission() : try Submission(at: solution, labs: folders)
     } catch let refusal as Refusal {
         for sentence in refusal.sentences { note("warning: \(sentence.capped)") }

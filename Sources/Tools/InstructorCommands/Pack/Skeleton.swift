@@ -5,15 +5,27 @@ enum Skeleton {
     /// The lists of blob IDs and paths that a release and a clone have.
     private static let lists: [String] = [".release", "Tests/Project/published.txt"]
 
+    /// The source files in the kit's own `Labs` that have changed. Empty if git cannot tell.
+    static var editedInKit: Set<String> {
+        let files: [String] = (FileManager.default.subpaths(atPath: Kit.path("Labs")) ?? []).filter { file in
+            [".swift", ".py", ".go"].contains(where: file.hasSuffix)
+        }
+        return Set(edited(among: files, in: Kit.path("Labs")) ?? [])
+    }
+
     /// Whether each Swift file of a lab's folder is the skeleton's. False if git cannot tell.
     static func isUntouched(_ lab: String, in solution: String) -> Bool {
         let files: [String] = (FileManager.default.subpaths(atPath: "\(solution)/\(lab)") ?? [])
             .filter { $0.hasSuffix(".swift") }.map { "\(lab)/\($0)" }
+        return edited(among: files, in: solution) == []
+    }
+
+    private static func edited(among files: [String], in folder: String) -> [String]? {
         guard !files.isEmpty,
             let list = lists.lazy.compactMap({ try? String(contentsOfFile: Kit.path($0), encoding: .utf8) }).first,
-            let hashed = try? Shell.run(["git", "hash-object", "--no-filters", "--"] + files, in: solution),
+            let hashed = try? Shell.run(["git", "hash-object", "--no-filters", "--"] + files, in: folder),
             hashed.status == 0
-        else { return false }
-        return zip(hashed.output.split(separator: "\n"), files).allSatisfy { list.contains("\($0) Labs/\($1)\n") }
+        else { return nil }
+        return zip(hashed.output.split(separator: "\n"), files).filter { !list.contains("\($0) Labs/\($1)\n") }.map(\.1)
     }
 }

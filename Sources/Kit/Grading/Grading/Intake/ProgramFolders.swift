@@ -10,6 +10,8 @@ package struct ProgramFolders: Sendable {
     let taken: [Form]
     /// The kit's `Labs`.
     let skeleton: String
+    /// The files there that are no longer as they were handed out, because the kit is the student's own.
+    package var edited: Set<String> = []
 
     package init(taken: [Form], skeleton: String) {
         self.taken = taken
@@ -27,6 +29,11 @@ package struct ProgramFolders: Sendable {
     }
 
     func isSource(_ name: String) -> Bool { known.contains { Self.file(name, belongsTo: $0) } }
+
+    /// A file of the skeleton, by its path below `Labs`.
+    func handedOut(_ path: String) -> Data? {
+        edited.contains(path) ? nil : FileManager.default.contents(atPath: "\(skeleton)/\(path)")
+    }
 
     /// The files of a form's starter, by their names.
     func starter(of form: Form) -> [String: Data] {

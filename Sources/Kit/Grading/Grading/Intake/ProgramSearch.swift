@@ -43,17 +43,18 @@ struct ProgramSearch {
         }
         var submission: Submission = try best.intake.get()
         for other in all where (other.form, other.path) != (best.form, best.path) && other.work != .untouched {
-            // A copy in a subfolder is taken to be a backup.
+            // A copy in a subfolder or in an archive is taken to be a backup.
             let isCopy: Bool =
                 other.form == best.form
-                && (other.path.starts(with: best.path) || (try? other.intake.get())?.files == submission.files)
+                && (other.path.starts(with: best.path) || Self.archives(in: other.path) > Self.archives(in: best.path)
+                    || (try? other.intake.get())?.files == submission.files)
             guard isCopy || rank(other) != rank(best) else {
                 throw Refusal(
                     nil, "the submission holds two solutions, in \(best.shown) and in \(other.shown): keep only one.")
             }
             if other.form == .swift {
                 submission.note("the code in Swift is not used. Hand in a lab in Swift on its own.")
-            } else if other.work == .begun {
+            } else if other.work == .begun || other.form == best.form {
                 submission.note("the code in \(other.shown) is not used.")
             }
         }
@@ -80,13 +81,16 @@ struct ProgramSearch {
             guard hasSwift || isAlone && (hasArchive || programs.taken == [.swift]) else { return nil }
             return Attempt(form: hasSwift ? .swift : programs.taken[0], path: [], intake: intake, work: .begun)
         }
-        let work: Work = Self.work(in: files) { FileManager.default.contents(atPath: "\(programs.skeleton)/\($0)") }
+        let work: Work = work(in: files, markedIn: Array(files.values))
         return Attempt(form: .swift, path: [], intake: intake, work: work)
     }
 
-    private static func work(in files: [String: Data], skeleton: (String) -> Data?) -> Work {
-        if files.allSatisfy({ skeleton($0.key) == $0.value }) { return .untouched }
-        let hasMark: Bool = files.values.contains { data in
+    /// - Parameters:
+    ///   - files: by their paths below `Labs`.
+    ///   - marked: the files in which a starter says where to begin.
+    private func work(in files: [String: Data], markedIn marked: [Data]) -> Work {
+        if files.allSatisfy({ programs.handedOut($0.key) == $0.value }) { return .untouched }
+        let hasMark: Bool = marked.contains { data in
             String(decoding: data, as: UTF8.self).components(separatedBy: "\"begin here (Lab 2A)").dropLast().contains {
                 before in
                 let line: Substring = before.split(separator: "\n", omittingEmptySubsequences: false).last ?? ""
@@ -103,8 +107,10 @@ struct ProgramSearch {
         let known: [Form] = programs.known
         var found: [Attempt] = []
         let marks: [Listing.File] = listing.files.filter { file in known.contains { $0.files[0] == file.name } }
-        for file in marks.sorted(by: { ($0.path.count, $0.shown) < ($1.path.count, $1.shown) })
-        where !Self.isOfKit(file) && found.count < 10 {
+        func order(_ file: Listing.File) -> (Int, Int, String) {
+            (Self.archives(in: file.path), file.path.count, file.shown)
+        }
+        for file in marks.sorted(by: { order($0) < order($1) }) where !Self.isOfKit(file) && found.count < 10 {
             try listing.checkTime()
             guard var form = known.first(where: { $0.files[0] == file.name }) else { continue }
             if form == .go, !isMainPackage(file) { form = .mitGo }
@@ -118,6 +124,8 @@ struct ProgramSearch {
         }
         return found
     }
+
+    private static func archives(in path: [String]) -> Int { path.count { Archive.stem(of: $0) != nil } }
 
     /// `labs pack` leaves its archive in the program's own folder.
     private static func isArchived(_ path: [String], below folder: [String]) -> Bool {
@@ -160,7 +168,8 @@ struct ProgramSearch {
             for name in added.keys.sorted() {
                 submission.note("the submission lacks \(name), so the starter's is used instead.")
             }
-            let work: Work = Self.work(in: files) { starter[$0] }
+            let placed = Dictionary(uniqueKeysWithValues: files.map { ("\(form.folder)/\($0)", $1) })
+            let work: Work = work(in: placed, markedIn: [files[form.files[0]]].compactMap(\.self))
             return Attempt(form: form, path: path, intake: .success(submission), work: work)
         } catch let refusal as Refusal {
             return Attempt(form: form, path: path, intake: .failure(refusal), work: .begun)

@@ -62,7 +62,8 @@ struct StudentPages {
     /// this comes after them.
     func removeSwiftIfUnused() throws {
         guard !course.forms.contains(.swift) else { return }
-        let starters: [String] = course.forms.compactMap(\.starter).map { "Labs/\($0)/" }
+        // Students may have worked in any folder that was released before.
+        let starters: [String] = course.forms.compactMap(\.starter).map { "Labs/\($0)/" } + release.releasedLabs
         let names: [String] = ["LICENSE", ".gitignore", Course.fileName, AllowList.releaseMarker, AllowList.pageOfLabs]
         let removed: [String] = release.files.filter { file in
             let isPage: Bool = !file.hasPrefix("Labs/") && [".md", ".svg", ".png"].contains(where: file.hasSuffix)
@@ -71,6 +72,20 @@ struct StudentPages {
         }
         for file in removed { try release.remove(file) }
         try unlink(removed)
+        try replace(in: "HANDOUT.md", from: "In these labs", to: "## Reading a failure", with: ProgramsSection.handout)
+        try replace(in: "HANDOUT.md", from: "## Handing in", to: nil, with: ProgramsSection.handingIn)
+        try replace(in: AllowList.pageOfLabs, from: "Your code goes", to: "| Page |", with: ProgramsSection.pageOfLabs)
+    }
+
+    /// A page that the instructor has rewritten stays as it is.
+    /// - Parameter end: nil for the end of the page.
+    private func replace(in file: String, from start: String, to end: String?, with new: String) throws {
+        var text: String = try String(contentsOfFile: "\(release.path)/\(file)", encoding: .utf8)
+        guard let first = text.firstRange(of: start)?.lowerBound,
+            let last = end.map({ text[first...].firstRange(of: $0)?.lowerBound }) ?? text.endIndex
+        else { return }
+        text.replaceSubrange(first..<last, with: new + (end == nil ? "\n" : "\n\n"))
+        try release.write(text, to: file)
     }
 
     /// A link to something that only the instructor has becomes plain text. Other dead links are mistakes, and stay.
@@ -101,7 +116,7 @@ struct StudentPages {
         try release.write(
             "\(manifest)\n// This line makes SwiftPM notice a new release: \(fingerprint)\n",
             to: "Package.swift")
-        let skeleton: [String] = release.files.filter { $0.hasPrefix("Labs/") && $0.hasSuffix(".swift") }.sorted()
+        let skeleton: [String] = release.files.filter { AllowList.isSkeleton($0) && !$0.hasSuffix(".md") }.sorted()
         let blobs: [Substring] = try release.git.run(["hash-object", "--no-filters", "--"] + skeleton).split(
             separator: "\n")
         try release.write(

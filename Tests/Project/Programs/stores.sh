@@ -82,7 +82,7 @@ remember='self.last_writes[request.client] = request.sequence'
 submit='index = self.raft.start(to_bytes(request))'
 catches no-duplicate-table wrongValue "$is_new" True
 says 'took effect twice'
-says 'Is `state.last_writes` consulted when an entry is executed?'
+says 'state.last_writes = ['
 catches numbers-below-the-last-are-new wrongValue 'request.sequence > self' 'request.sequence != self'
 catches puts-are-not-remembered notLinearizable "$is_new" "operation.kind == 'put' or $is_new"
 catches append-replaces wrongValue 'before + operation.value' operation.value

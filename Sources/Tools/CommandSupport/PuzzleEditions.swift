@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 

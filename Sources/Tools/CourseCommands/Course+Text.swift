@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 extension Course {
@@ -23,7 +24,7 @@ extension Course {
             ]
             return values.flatMap { line($0, $1) }
         }
-        let deadlines = latePolicies.filter { $0.key != Self.puzzlePart }.sorted { $0.key < $1.key }
+        let deadlines = latePolicies.filter { $0.key != TestName.puzzlePart }.sorted { $0.key < $1.key }
             .flatMap { ["", "[\($0)]"] + lines(of: $1) }
         let customForms: [String] = forms.flatMap { form -> [String] in
             guard case .custom(let own) = form else { return [] }
@@ -52,7 +53,7 @@ extension Course {
         ]
         let puzzleLines =
             puzzles.sorted { $0.key < $1.key }.map { "\($0) = \($1)" }
-            + lines(of: latePolicies[Self.puzzlePart] ?? LatePolicy())
+            + lines(of: latePolicies[TestName.puzzlePart] ?? LatePolicy())
         var all: [[String]] = [[heading]] + settings + [puzzles.isEmpty ? [] : ["", "[puzzles]"] + puzzleLines]
         all += [["", "[points]"], points.sorted()] + (reader == .instructor ? examples : [])
         return all.joined().map { $0 + "\n" }.joined()
@@ -74,7 +75,7 @@ extension Course {
         course.extraFiles = []
         course.absentTests = []
         course.latePolicies = latePolicies.filter { name, _ in
-            parts.contains { LabName.part($0, isIn: name) } || name == Self.puzzlePart && !numbers.isEmpty
+            parts.contains { LabName.part($0, isIn: name) } || name == TestName.puzzlePart && !numbers.isEmpty
         }
         course.puzzles = puzzles.filter { numbers.contains($0.key) }
         return course

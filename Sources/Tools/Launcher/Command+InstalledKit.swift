@@ -1,4 +1,5 @@
 import CommandCore
+import CourseFile
 import Foundation
 import GradePolicy
 

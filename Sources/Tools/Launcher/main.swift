@@ -2,6 +2,7 @@
 // import the simulator, so building it takes seconds.
 
 import CommandCore
+import CourseFile
 import Foundation
 import GradePolicy
 

@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 @_exported import Puzzling
@@ -75,7 +76,7 @@ private func list(_ puzzles: [Puzzle], _ progress: PuzzleProgress) -> String {
     let lines: [String] = TextLayout.table(rows)
     let open = puzzles.filter { progress.entries[$0.number]?.solution == nil }
     let advice = open.first.map { " Open the next with: labs puzzles \($0.number)" } ?? ""
-    let deadline: Timestamp? = Course.current.latePolicies[Course.puzzlePart]?.deadline
+    let deadline: Timestamp? = Course.current.latePolicies[TestName.puzzlePart]?.deadline
     let zone: String = Course.current.timeZone.map { " The course's time zone is \($0.identifier)." } ?? ""
     let due: [String] = deadline.map { ["Hand them in with labs pack by \($0).\(zone)"] } ?? []
     return (lines + ["", "\(puzzles.count - open.count) of \(puzzles.count) solved.\(advice)"] + due)

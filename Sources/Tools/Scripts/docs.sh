@@ -29,4 +29,4 @@ catalogue() {
 catalogue LabKit Wire
 [ ! -d Sources/Kit/Interface/MITKit ] || catalogue MITKit ""
 # A student release has no catalogue for hidden tests.
-[ ! -d Sources/Kit/Testing/Harness/Harness.docc ] || catalogue Harness GradePolicy,LabRPC,SimulatedWorld,Simulation
+[ ! -d Sources/Kit/Testing/Harness/Harness.docc ] || catalogue Harness GradePolicy,HarnessCore,LabRPC,SimulatedWorld,Simulation

@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 import Puzzling
@@ -37,7 +38,7 @@ final class PuzzleTests: XCTestCase {
         let text = course.released(parts: ["Lab2A"], tests: [], puzzles: [1]).text(for: .student)
         let released = try CourseReader.read(Data(text.utf8), named: "", against: TestCatalogue(kit: repository))
         XCTAssertEqual(released.puzzles, [1: 2])
-        XCTAssertNotNil(released.latePolicies[Course.puzzlePart]?.deadline)
+        XCTAssertNotNil(released.latePolicies[TestName.puzzlePart]?.deadline)
         XCTAssertFalse(course.released(parts: ["Lab2A"], tests: []).text(for: .student).contains("uzzles"))
         for (line, mistake) in ["99 = 1": "'99' is not a puzzle", "1 = many": "'many' is not valid for puzzle 1"] {
             XCTAssertThrowsError(try self.course(line)) { XCTAssert("\($0)".contains(mistake), "\($0)") }

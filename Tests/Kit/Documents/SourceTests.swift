@@ -36,20 +36,10 @@ final class SourceTests: XCTestCase {
 
     func testHarnessSourceMentionsNoLab() {
         let harness = Document.all.filter {
-            $0.isIn("Sources/Kit/Testing/Harness/", "Sources/Kit/Simulator/SimulatedWorld/")
+            $0.isIn("Sources/Kit/Testing/Harness", "Sources/Kit/Simulator/SimulatedWorld/")
         }
         XCTAssertFalse(harness.isEmpty)
         assertNone(occurrences(of: labName, in: harness))
-    }
-
-    func testRunAndJudgeNameNoTypeOfALaterStage() {
-        func files(_ stages: String...) -> [Document] {
-            stages.flatMap { stage in Document.all.filter { $0.isIn("Sources/Kit/Testing/Harness/\(stage)/") } }
-        }
-        let declaration = Pattern(#"^(?:\w+ )*(?:struct|enum|class|protocol|typealias|func) (\w+)"#)
-        let names = files("Explain", "Render").flatMap { declaration.matches(in: $0.text) }.map { $0[1] }
-        XCTAssert(names.contains("Explainer") && names.contains("Summary") && !files("Run", "Judge").isEmpty)
-        assertNone(occurrences(of: #"^(?! *//).*\b(?:\#(names.joined(separator: "|")))\b"#, in: files("Run", "Judge")))
     }
 
     /// A launch that skips the lock of `Subprocess` can make another thread wait forever.

@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 import XCTest
@@ -89,7 +90,7 @@ final class ProgramSearchTests: FolderTestCase {
         try put("s/submission.zip", take().zipArchive)
         try put("s/repository/Labs/Python/raft.py", "mine = 2\n")
         XCTAssertEqual(try take().programFiles["raft.py"], Data("mine = 2\n".utf8))
-        XCTAssert(try take().notes.contains { $0.hasSuffix("submission.zip/Python\") is not used.") })
+        XCTAssert(try take().notes.contains { $0.hasSuffix("submission.zip/Labs/Python\") is not used.") })
     }
 
     func testACopyOfTheStarterDoesNotHideTheWork() throws {

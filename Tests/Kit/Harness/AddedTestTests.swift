@@ -2,6 +2,7 @@ import XCTest
 
 @testable import GradePolicy
 @testable import Harness
+@testable import HarnessCore
 
 /// Whether a failure in a test that an instructor has added is attributed to the test or to the solution.
 final class AddedTestTests: XCTestCase {

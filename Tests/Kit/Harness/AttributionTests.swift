@@ -1,6 +1,7 @@
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import RunRecord
 
 /// Messages and timers of one instant keep their own effects, however a solution passes them between its tasks.

@@ -3,6 +3,7 @@ import BuildLayout
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 /// What the summary says after a step whose tests need later work to pass, or to earn points.
 final class EarlyStepTests: XCTestCase {

@@ -1,9 +1,11 @@
+import CourseFile
 import Experiments
 import Foundation
 import Simulation
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// LAB_SEED, LAB_SEEDS, LAB_REPLAY, LAB_RESULTS, LAB_WATCHDOG and LAB_EVENTS.

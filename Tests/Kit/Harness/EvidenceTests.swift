@@ -4,6 +4,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 /// Tests the evidence and the solution's variables in the report of a failed run.
 final class EvidenceTests: XCTestCase {

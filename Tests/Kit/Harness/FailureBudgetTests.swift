@@ -2,6 +2,7 @@ import Foundation
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 final class FailureBudgetTests: XCTestCase {
     /// Returns how many of these runs execute before the failure budget is spent.

@@ -2,6 +2,7 @@ import LabRPC
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// How a run's faults are chosen, described and ended.

@@ -4,6 +4,7 @@ import XCTest
 
 @testable import Grading
 @testable import Harness
+@testable import HarnessCore
 
 /// What `labs grade` concludes from a process of the graders: its proofs, and its assertions inside and outside a
 /// scenario. Each test starts itself in such a process.

@@ -2,6 +2,7 @@ import Experiments
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// How each profile classifies the findings of a run.

@@ -2,6 +2,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 /// What the last screen says at an early step of Lab 2's page.
 final class LastScreenTests: XCTestCase {

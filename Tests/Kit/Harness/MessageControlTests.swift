@@ -2,6 +2,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// Messages that a test picks by sender, receiver, type and contents.

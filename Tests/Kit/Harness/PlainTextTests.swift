@@ -2,6 +2,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 final class PlainTextTests: XCTestCase {
     func testLettersStayAndControlCharactersAreEscaped() {

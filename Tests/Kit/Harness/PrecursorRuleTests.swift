@@ -3,6 +3,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// When a run that shows only a precursor of harm keeps its points, and whether the test then goes on to other seeds.

@@ -2,6 +2,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// Lab code must not be able to reach the rest of the simulation by reflecting on its handles.

@@ -4,6 +4,7 @@ import Foundation
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 final class ReportTests: XCTestCase {
@@ -56,7 +57,7 @@ final class ReportTests: XCTestCase {
             \(SuggestedCommand(labs: "play", test, seed: 0x2a, in: .ofTests).line)
 
               Replay it with:
-            \(SuggestedCommand.replay(test, seed: 0x2a).line)
+            \(SuggestedCommand.replay(test, seed: 0x2a, file: nil).line)
             """
         XCTAssertEqual(FailureReport(of: first, among: results.map(\.verdict), test: test).text, lines)
     }
@@ -94,7 +95,7 @@ final class ReportTests: XCTestCase {
             \(SuggestedCommand(labs: "replay", "T.C/m", seed: 0x2a, in: .ofTests).line)
 
               Replay it with:
-            \(SuggestedCommand.replay("T.C/m", seed: 0x2a).line)
+            \(SuggestedCommand.replay("T.C/m", seed: 0x2a, file: nil).line)
             """
         XCTAssertEqual(FailureReport(of: first, test: "T.C/m").text, lines)
     }

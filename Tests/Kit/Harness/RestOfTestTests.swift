@@ -2,6 +2,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 /// Tests each profile's penalty for a precursor: a mistake, such as a double vote, that can lead to a safety violation.
 final class RestOfTestTests: XCTestCase {

@@ -1,6 +1,7 @@
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 final class RunResultTests: XCTestCase {

@@ -1,6 +1,7 @@
 import Foundation
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// A sample result for the tests of reports and results files.

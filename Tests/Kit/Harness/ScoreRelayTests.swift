@@ -2,6 +2,7 @@ import Foundation
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 /// Tests how the results of several test executables are combined into one score.
 final class ScoreRelayTests: XCTestCase {

@@ -1,9 +1,11 @@
+import CourseFile
 import Foundation
 import RunRecord
 import XCTest
 
 @testable import Grading
 @testable import Harness
+@testable import HarnessCore
 
 /// Properties of the score, on generated results.
 final class ScoreTests: XCTestCase {

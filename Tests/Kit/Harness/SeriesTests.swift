@@ -2,6 +2,7 @@ import Experiments
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 final class SeriesTests: XCTestCase {
     private let runs = Counter()

@@ -2,6 +2,7 @@ import Foundation
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 final class StepOrderTests: XCTestCase {
     private let text = """

@@ -1,9 +1,11 @@
+import CourseFile
 import RunRecord
 import BuildLayout
 import Foundation
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 /// The steps of a lab's page: which tests they run, and what the summary says about them.
 final class StepProgressTests: XCTestCase {
@@ -43,7 +45,7 @@ final class StepProgressTests: XCTestCase {
             FirstFailure.lines(about: result, of: tests[test], on: Self.page).joined(separator: "\n")
         }
         XCTAssert(notice(0).contains("belongs to step 2, vote.\n"), notice(0))
-        XCTAssert(notice(0).hasSuffix(SuggestedCommand.replay(tests[0], seed: 0x2a).line), notice(0))
+        XCTAssert(notice(0).hasSuffix(SuggestedCommand.replay(tests[0], seed: 0x2a, file: nil).line), notice(0))
         XCTAssert(notice(1).contains("at an earlier step"), notice(1))
         for kind in [LabFailure.Kind.crashed, .votedTwice] {
             result = sampleVerdict(failure: LabFailure(kind, message: "oops"))

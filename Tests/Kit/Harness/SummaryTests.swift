@@ -3,6 +3,7 @@ import BuildLayout
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// The final score summary, and the suppression of repeated explanations.
@@ -127,7 +128,7 @@ final class SummaryTests: XCTestCase {
               Lab9A loses 1 point in 1 test: 9A.10 (votedTwice).
               Lab9A loses 1 point in 1 test: 9A.2 (tooSoon).
             Next, fix it and replay testNew:
-            \(SuggestedCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
+            \(SuggestedCommand.replay("Lab9ATests.B/testNew", seed: 2, file: nil).line)
             """)
     }
 
@@ -140,7 +141,7 @@ final class SummaryTests: XCTestCase {
         record("Lab9ATests.B/testNew", points: 1, failed: [2], kind: .votedTwice)
         let text = try XCTUnwrap(summary().text)
         XCTAssert(text.contains("(votedTwice): testNew (1 of 10)" + section), text)
-        XCTAssertEqual(next(seeds: 10), SuggestedCommand.replay("Lab9ATests.B/testNew", seed: 2).line)
+        XCTAssertEqual(next(seeds: 10), SuggestedCommand.replay("Lab9ATests.B/testNew", seed: 2, file: nil).line)
     }
 
     func testWarningsAreExplainedOnceAllTestsPass() throws {
@@ -149,7 +150,7 @@ final class SummaryTests: XCTestCase {
             Warnings, which cost these tests no points
               convention, 9A.2 (tooSoon): Nobody is early.
                   in 2 runs of 1 test. For a report, run:
-            \(SuggestedCommand.replay("Lab9ATests.B/testSpeed", seed: 4).line)
+            \(SuggestedCommand.replay("Lab9ATests.B/testSpeed", seed: 4, file: nil).line)
             """
         XCTAssertEqual(summary().text?.contains(section), true)
     }

@@ -2,6 +2,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// An `await` that stays on one actor and has nothing to wait for must not yield to the actor's other tasks.

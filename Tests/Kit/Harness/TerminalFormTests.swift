@@ -4,6 +4,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import SimulatedWorld
 
 /// The terminal's form. Tests/Project/Students/terminal.sh tries it on a real terminal.

@@ -1,6 +1,7 @@
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 final class TestProcessTests: XCTestCase {
     private let xctest = "/Applications/Xcode.app/Contents/Developer/usr/bin/xctest"

@@ -4,6 +4,7 @@ import KitSupport
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 /// A shell plays a SwiftPM that breaks the assumptions in Harness/SwiftTest/README.md.
 final class UnfamiliarSwiftPMTests: XCTestCase {

@@ -1,6 +1,7 @@
 import ProtocolTesting
 
 @testable import Harness
+@testable import HarnessCore
 
 struct Store: RPC {
     struct Reply: Codable { let value: Int? }

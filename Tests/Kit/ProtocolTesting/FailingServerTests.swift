@@ -2,6 +2,7 @@ import ProtocolTesting
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 /// A server whose `run()` is a closure.
 private actor Script: LabActor {

@@ -4,6 +4,7 @@ import ProtocolTesting
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 private actor Holder: LabActor {
     nonisolated let node: Node

@@ -2,6 +2,7 @@ import ProtocolTesting
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 final class NodeFilesTests: XCTestCase {
     private actor Writer: LabActor {

@@ -2,6 +2,7 @@ import ProtocolTesting
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 final class OwnProtocolTests: XCTestCase {
     private final class Bystander: NetworkObserver, MessageInterceptor {

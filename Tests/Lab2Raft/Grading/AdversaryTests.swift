@@ -4,6 +4,7 @@ import Sampling
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab2RaftGrading
 
 final class AdversaryTests: XCTestCase {

@@ -3,6 +3,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 
 final class AgreementCheckTests: XCTestCase {
     func testAGoodClusterAgrees() {

@@ -4,6 +4,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab2RaftGrading
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
@@ -40,7 +41,7 @@ final class ChildProcessTests: XCTestCase {
         let child = try Child("testPasses,GradingRaftTests.ChildFixtures/testFails", ["LAB_SEEDS": "2"])
         XCTAssertEqual(child.status, 1)
         let owner = ProcessInfo.processInfo.environment["LAB_SOLUTION"] == nil ? "" : ", of the reference"
-        let replay = SuggestedCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1).line
+        let replay = SuggestedCommand.replay("GradingRaftTests.ChildFixtures/testFails", seed: 1, file: nil).line
         let score = """
 
             Score, with 2 seeds for each test (profile standard)\(owner)
@@ -218,7 +219,7 @@ struct Child {
     func assertEndsWithReplay(of method: String, seed: UInt64, line: UInt = #line) throws {
         let lines = output.split(separator: "\n", omittingEmptySubsequences: false)
         let label = try XCTUnwrap(lines.lastIndex(of: "  Replay it with:"), output, line: line)
-        let command = SuggestedCommand.replay("GradingRaftTests.ChildFixtures/\(method)", seed: seed).line
+        let command = SuggestedCommand.replay("GradingRaftTests.ChildFixtures/\(method)", seed: seed, file: nil).line
         XCTAssertEqual(String(lines[label + 1]), command, line: line)
         // The command is the report's last line.
         let next = lines[label + 2]

@@ -4,6 +4,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab2RaftGrading
 
 /// What `labs compare` leaves out when it is given a part.

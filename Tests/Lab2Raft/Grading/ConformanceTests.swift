@@ -5,6 +5,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab2RaftGrading
 @testable import SimulatedWorld
 
@@ -45,7 +46,9 @@ final class ConformanceTests: XCTestCase {
     }
 
     private func validated(_ scenario: any Runnable, seed: UInt64 = 1) -> RunResult {
-        Inspector.validatingSteps { scenario.run(seed: seed, isRecorded: true, choices: nil) }
+        var scenario = scenario
+        scenario.context.validatesSteps = true
+        return scenario.run(seed: seed, isRecorded: true, choices: nil)
     }
 
     private func report(of mistake: SwitchedRaft.Mistake) -> FailureReport {

@@ -3,6 +3,7 @@ import Synchronization
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab2RaftGrading
 @testable import Lab2RaftRules
 @testable import SimulatedWorld

@@ -7,6 +7,7 @@ import Simulation
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab2RaftGrading
 @testable import Lab2RaftRules
 @testable import SimulatedWorld

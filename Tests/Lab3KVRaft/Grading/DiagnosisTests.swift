@@ -6,6 +6,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab3KVRaftGrading
 
 /// The report of a service names the variable or the entry at fault. `Tests/Project/Reports` has those of Lab 4.

@@ -3,6 +3,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab3KVRaftGrading
 @testable import SimulatedWorld
 

@@ -2,6 +2,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab4ShardKVGrading
 @testable import Lab4ShardMasterGrading
 @testable import SimulatedWorld

@@ -6,6 +6,7 @@ import LabKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab4ShardKVGrading
 @testable import Lab4ShardMaster
 @testable import Lab4ShardMasterGrading

@@ -4,6 +4,7 @@ import RunRecord
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab5PaxosKVGrading
 @testable import SimulatedWorld
 

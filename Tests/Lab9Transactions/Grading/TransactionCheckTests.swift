@@ -2,6 +2,7 @@ import Lab9Transactions
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab9TransactionsGrading
 
 /// Each check of Lab 9 detects its fault, and accepts what the lab's page allows.

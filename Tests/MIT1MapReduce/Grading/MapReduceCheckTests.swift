@@ -2,6 +2,7 @@ import MITKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import MIT1MapReduceGrading
 @testable import SimulatedWorld
 

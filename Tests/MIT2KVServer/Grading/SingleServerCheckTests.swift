@@ -2,6 +2,7 @@ import MIT2KVServer
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import MIT2KVServerGrading
 
 /// Each check of MIT2 detects the bug that it targets.

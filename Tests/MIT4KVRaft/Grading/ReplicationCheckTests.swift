@@ -4,6 +4,7 @@ import MITKit
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import MIT4KVRaftGrading
 @testable import SimulatedWorld
 

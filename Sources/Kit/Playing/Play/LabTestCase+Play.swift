@@ -51,7 +51,8 @@ extension LabTestCase {
         var saved = free
         saved.fixedSeed = game.start.seedNumber
         var savedSeedFails: Bool?
-        return Series(retries: false) { seed in
+        return Series(retries: false) { seed, context in
+            (saved.context, free.context) = (context, context)
             savedSeedFails = savedSeedFails ?? (saved.run(seed: seed, isRecorded: false, choices: nil).failure != nil)
             if savedSeedFails == true { return saved }
             let trial = free.run(seed: seed, isRecorded: false, choices: nil)

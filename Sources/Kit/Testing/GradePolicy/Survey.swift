@@ -23,11 +23,6 @@ package struct SurveyLine: Codable, Sendable {
         self.rubric = rubric
         self.file = file
     }
-
-    /// The test's points in a course; nil if the course or the profile excludes the test.
-    package func points(in course: Course, profile: Profile) -> Int? {
-        course.points(of: TestName(test), usually: points[profile.rawValue])
-    }
 }
 
 /// A bound that a run enforced. The graders append these to the file that `LAB_AUDIT` names.

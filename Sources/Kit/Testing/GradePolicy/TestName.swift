@@ -7,6 +7,9 @@ package struct TestName: Sendable {
     /// The target and the class.
     private let owners: [Substring]
 
+    /// The name of the part under which puzzles are scored.
+    package static let puzzlePart: String = "Puzzles"
+
     /// - Parameter name: `Target.Class/method`.
     package init(_ name: String) {
         let target = name.prefix { $0 != "." }
@@ -24,7 +27,7 @@ package struct TestName: Sendable {
     }
 
     /// False if the name alone shows that students do not have the test.
-    package var canBePublic: Bool { part != nil || owners == [Course.puzzlePart[...]] }
+    package var canBePublic: Bool { part != nil || owners == [Self.puzzlePart[...]] }
 
     /// The name that identifies the test in a course file, such as `Lab2A/testName`.
     package var key: String { "\(coursePart)/\(method)" }
@@ -36,7 +39,7 @@ package struct TestName: Sendable {
     }
 
     /// The part in the test class's name, if the target's name specifies a different part and so overrides it.
-    var overriddenPart: String? {
+    package var overriddenPart: String? {
         owners.compactMap(LabName.init(startOf:)).filter(\.isPart).map(\.description).first { $0 != coursePart }
     }
 

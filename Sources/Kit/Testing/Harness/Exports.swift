@@ -1,7 +1,1 @@
-// Graders see only the members of modules that they import (see `strictly` in Package.swift), so export all that a
-// scenario needs.
-@_exported import GradePolicy
-@_exported import LabKit
-@_exported import LabRPC
-@_exported import SimulatedWorld
-@_exported import Simulation
+@_exported import HarnessCore

@@ -7,6 +7,7 @@ extension GradedTest {
 
     private static let preparation: Void = {
         let environment = LabEnvironment.current
+        if quorum_is_portable(), CrashNote.inherited == nil { TestProcess.noteOnce(remarkOnStaticVariables) }
         LabEnvironment.demand {
             try checkStaticVariables()
             try ResultsFile.prepare(environment.results)
@@ -19,6 +20,11 @@ extension GradedTest {
         ScoreObserver.install()
         FatalEnding.install()
     }()
+
+    private static let remarkOnStaticVariables: String = """
+        on this platform the servers share their static variables. If your code changes one, a seed may not replay, \
+        and the score may differ from that on Linux. Keep all state in the server's own properties.
+        """
 
     /// Refuses to run tests if servers would share static variables, which lets them bypass the network and the disk.
     private static func checkStaticVariables() throws {

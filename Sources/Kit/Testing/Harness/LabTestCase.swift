@@ -1,3 +1,4 @@
+import Experiments
 import Foundation
 import LabKit
 import Simulation
@@ -127,23 +128,34 @@ open class LabTestCase: XCTestCase {
     ///   - cluster: what `labs compare` measures instead of running the test.
     package func grade(
         rubric: Rubric, points: Int, measuring cluster: any Cluster.Type, file: StaticString, line: UInt,
-        series makeSeries: (Judge) -> Series
+        series makeSeries: @escaping (Judge) -> Series
     ) {
         assertions.isGrading = true
         defer { assertions.isGrading = false }
         let source: SourceLine = SourceLine(file: LabEnvironment.location(of: "\(file)"), line: Int(line))
-        let test: GradedTest = GradedTest(
+        let test = DeclaredTest(
             name: testName, source: source, rubric: (type(of: self) as? any HasRubric.Type)?.rubric ?? rubric,
-            declaredPoints: points, namedRequirements: namedRequirements, isShared: scenarios == 0,
-            assertions: assertions, pins: pins, mistakeInPins: mistakeInPins)
+            declaredPoints: points, namedRequirements: namedRequirements, isFirst: scenarios == 0,
+            assertions: assertions, pins: pins, mistakeInPins: mistakeInPins, cluster: cluster, makeSeries: makeSeries)
         scenarios += 1
         (pins, mistakeInPins) = ([], nil)
-        switch test.perform(measuring: cluster, series: makeSeries) {
+        switch LabEnvironment.current.mode {
+        case .grading: record(GradedTest(test: test).perform(), of: test, file: file, line: line)
+        case .worker: WorkerProcess.work(on: test)
+        case .survey(let path): Survey.describe(test, to: path)
+        case .experiments: ExperimentBench.serve(test)
+        case .capture(let request): RunCapture.send(request, of: test)
+        case .play(let host): host.serve(rubric: test.rubric, series: makeSeries)
+        }
+    }
+
+    private func record(_ ending: GradedTest.Ending, of test: DeclaredTest, file: StaticString, line: UInt) {
+        switch ending {
         case .done: break
-        case .failed(let text, let assertion): fail(text, at: assertion ?? source)
+        case .failed(let text, let assertion): fail(text, at: assertion ?? test.source)
         case .leftOut(let reason):
             omission = XCTSkip(reason, file: file, line: line)
-            Reporter.testIsLeftOut(testName, reason: reason)
+            Reporter.testIsLeftOut(test.name, reason: reason)
         }
     }
 

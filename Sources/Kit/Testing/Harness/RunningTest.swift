@@ -10,6 +10,8 @@ struct RunningTest {
     var scorekeeper: Scorekeeper
     let source: SourceLine
     var seed: UInt64 = 0
+    /// See `RunVerdict.runFile`.
+    var runFile: String?
     /// Whether the test's result is final, and its runs are only repeated for the report.
     var isScored: Bool = false
 
@@ -29,6 +31,7 @@ struct RunningTest {
     /// - Parameter world: the run, if it is safe to inspect.
     mutating func end(with failure: LabFailure, in world: World?, _ backtrace: Backtrace?) {
         var run: RunResult = RunResult(seed: seed, endedBy: failure, in: world, judge: scorekeeper.judge)
+        run.verdict.runFile = runFile
         var explanation: Explanation = Explanation(backtrace: backtrace)
         explanation.backtrace?.save(as: RecordFiles.name(of: run, name))
         if isScored {

@@ -1,9 +1,10 @@
+import CourseFile
 import GradePolicy
 
 extension Course {
     /// The section of the students' README on deadlines and late work; empty if the course has no deadline.
     var deadlinesSection: String {
-        let order: [String] = (labs ?? []) + [Self.puzzlePart]
+        let order: [String] = (labs ?? []) + [TestName.puzzlePart]
         func position(_ name: String) -> Int { order.firstIndex { LabName.part($0, isIn: name) } ?? order.count }
         let names: [String] = latePolicies.keys.sorted { (position($0), $0) < (position($1), $1) }
         let rows: [String] = names.compactMap { name in

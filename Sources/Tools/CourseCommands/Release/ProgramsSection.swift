@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// The section of a release's README for students who do not write Swift.

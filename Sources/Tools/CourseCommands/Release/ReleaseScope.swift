@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// The lab parts in a release, and the labs that they depend on.

@@ -1,4 +1,5 @@
 import BuildLayout
+import CourseFile
 import Foundation
 import GradePolicy
 
@@ -111,7 +112,7 @@ struct StudentPages {
                 fingerprint.add(try Data(contentsOf: URL(fileURLWithPath: "\(source.folder)/\(file)")))
             }
         }
-        if !TestCatalogue(kit: release.path).puzzleFiles.isEmpty { fingerprint.add(Data(Course.puzzlePart.utf8)) }
+        if !TestCatalogue(kit: release.path).puzzleFiles.isEmpty { fingerprint.add(Data(TestName.puzzlePart.utf8)) }
         let manifest = try String(contentsOfFile: "\(source.folder)/Package.swift", encoding: .utf8)
         try release.write(
             "\(manifest)\n// This line makes SwiftPM notice a new release: \(fingerprint)\n",

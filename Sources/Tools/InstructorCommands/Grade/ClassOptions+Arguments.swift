@@ -1,10 +1,11 @@
 import Bookkeeping
+import CourseFile
 import GradePolicy
 
 extension ClassOptions {
     /// Takes the options that `labs grade --class` and `labs merge` share.
     init(_ arguments: inout Arguments) throws {
-        let puzzles = Course.current.puzzles.isEmpty ? [] : [Course.puzzlePart]
+        let puzzles = Course.current.puzzles.isEmpty ? [] : [TestName.puzzlePart]
         self.init(course: .current, names: TestCatalogue(kit: Kit.root).names + puzzles)
         column = try arguments.option("--roster-column")
         matching = try arguments.option("--matching")
@@ -21,7 +22,7 @@ extension Assignment {
     /// - Parameter labs: the labs and parts to grade; empty for all that earn points.
     init(grading labs: [String]) throws {
         let names = labs.isEmpty ? try CourseLab.all().filter(Course.current.grades).map(\.number) : labs
-        let parts = TestCatalogue(kit: Kit.root).parts.filter(Course.current.includes) + [Course.puzzlePart]
+        let parts = TestCatalogue(kit: Kit.root).parts.filter(Course.current.includes) + [TestName.puzzlePart]
         self.init(parts: parts.filter { part in names.contains(where: part.hasPrefix) }, named: labs)
     }
 }

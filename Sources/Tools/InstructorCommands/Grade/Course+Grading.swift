@@ -1,9 +1,10 @@
+import CourseFile
 import GradePolicy
 
 extension Course {
     /// Normalises the names on a command line, so that `puzzles` is accepted in any letter case.
     static func parts(named words: [String]) -> [String] {
-        words.map { $0.lowercased() == puzzlePart.lowercased() ? puzzlePart : $0 }
+        words.map { $0.lowercased() == TestName.puzzlePart.lowercased() ? TestName.puzzlePart : $0 }
     }
 
     /// The labs and parts whose graders must be built; empty for all.
@@ -12,7 +13,7 @@ extension Course {
     ///   - hasOtherHiddenTests: whether there are hidden tests outside the kit.
     /// - Throws: `CommandError` if a named lab or part is not in the course.
     func labsToGrade(named: [String], hasOtherHiddenTests: Bool) throws -> [String] {
-        if named.contains(Self.puzzlePart) {
+        if named.contains(TestName.puzzlePart) {
             guard named.count == 1, !puzzles.isEmpty else {
                 throw CommandError(
                     puzzles.isEmpty

@@ -1,4 +1,5 @@
 import Bookkeeping
+import CourseFile
 import Foundation
 import GradePolicy
 import Grading
@@ -42,7 +43,7 @@ struct GradeOptions: BuildOptions {
     var seeds: [UInt64] { seedChoice.seeds }
     var sandbox: SandboxDemand { request.sandbox }
     var allowsUntestedCompiler: Bool { request.allowsUntestedCompiler }
-    var isOfPuzzles: Bool { labs == [Course.puzzlePart] }
+    var isOfPuzzles: Bool { labs == [TestName.puzzlePart] }
 
     init(_ request: GradeRequest, in grades: GradesFolder) throws {
         self.request = request
@@ -93,7 +94,7 @@ struct GradeOptions: BuildOptions {
         let wish = SeedChoice.Wish(
             count: try words.number("--seeds", in: 1...10_000), file: try words.option("--seeds-file"),
             usual: scoring == .byRate ? 200 : Course.current.seeds, earlier: grades.latestSheet(of: assignment)?.seeds)
-        seedChoice = labs == [Course.puzzlePart] ? SeedChoice() : try SeedChoice(wish, for: request, in: grades)
+        seedChoice = labs == [TestName.puzzlePart] ? SeedChoice() : try SeedChoice(wish, for: request, in: grades)
         notes = [kept, chosen.note, seedChoice.note].compactMap(\.self)
     }
 

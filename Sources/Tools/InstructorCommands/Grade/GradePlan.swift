@@ -1,4 +1,5 @@
 import Bookkeeping
+import CourseFile
 import Foundation
 import GradePolicy
 import Grading
@@ -66,7 +67,8 @@ struct GradePlan {
         let course: Course = .current
         var texts: [String] = options.notes + [course.upgradeNote].compactMap(\.self)
         if options.request.named.isEmpty, !course.puzzles.isEmpty {
-            texts.append("the puzzles are an assignment of their own. Grade them with labs grade \(Course.puzzlePart).")
+            texts.append(
+                "the puzzles are an assignment of their own. Grade them with labs grade \(TestName.puzzlePart).")
         }
         texts += course.absentTests.map {
             "\(Course.fileName) names the hidden test \($0.name), which is not here. Is a --hidden missing?"

@@ -1,4 +1,5 @@
 import Bookkeeping
+import CourseFile
 import Foundation
 import GradePolicy
 import Grading
@@ -52,7 +53,7 @@ struct GradeRequest {
         sandbox = try SandboxDemand(&arguments)
         allowsUntestedCompiler = arguments.flag("--allow-untested-compiler")
         named = try Course.parts(named: arguments.rest())
-        for lab in named where lab != Course.puzzlePart {
+        for lab in named where lab != TestName.puzzlePart {
             try Kit.check(lab: lab, hidden: testOptions.values["--hidden"] ?? [])
         }
         try checkSubject()

@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 import Grading
@@ -10,12 +11,12 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     let out = try arguments.option("--to") ?? "submission.zip"
     let solution = try arguments.option("--solution") ?? Kit.path("Labs")
     let named = try Course.parts(named: arguments.rest())
-    let asked = named.filter { $0 != Course.puzzlePart }
+    let asked = named.filter { $0 != TestName.puzzlePart }
     for lab in asked { try Kit.check(lab: lab) }
     guard out.lowercased().hasSuffix(".zip") else {
         throw CommandError("--to \(out): the archive is a zip file, so its name must end in .zip.", status: 2)
     }
-    let namesPuzzles = named.contains(Course.puzzlePart)
+    let namesPuzzles = named.contains(TestName.puzzlePart)
     let path = "\(solution)/\(PuzzleProgress.fileName)"
     let puzzles = named.isEmpty || namesPuzzles ? try PuzzleProgress(at: path).solutions : nil
     let solved = puzzles?.entries.keys.sorted() ?? []

@@ -1,3 +1,4 @@
+import CourseFile
 import Experiments
 import Foundation
 import GradePolicy

@@ -1,4 +1,5 @@
 import BuildLayout
+import CourseFile
 import Foundation
 import GradePolicy
 

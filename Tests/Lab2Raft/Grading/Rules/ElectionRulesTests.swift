@@ -1,6 +1,7 @@
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab2RaftGrading
 @testable import Lab2RaftRules
 @testable import SimulatedWorld

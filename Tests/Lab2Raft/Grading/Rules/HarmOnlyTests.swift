@@ -3,6 +3,7 @@ import Simulation
 import XCTest
 
 @testable import Harness
+@testable import HarnessCore
 @testable import Lab2RaftRules
 @testable import SimulatedWorld
 

@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 import KitSupport
@@ -190,7 +191,7 @@ struct Adjustments {
             name, rows in
             let start: String = "\(path):\(rows.map { "\($0.line)" }.joined(separator: ",")): it is for \(name)"
             let isAhead: Bool =
-                (LabName(name) != nil || name == Course.puzzlePart) && !graded.contains { $0.overlaps(name) }
+                (LabName(name) != nil || name == TestName.puzzlePart) && !graded.contains { $0.overlaps(name) }
             return isAhead
                 ? Notice(.note, "\(start), which is not graded yet")
                 : Notice(.unused, "\(start), but \(titles) graded with this file")

@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// Reads a date such as 10/7/2026 in the order of day and month that the other dates of its file show.

@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// Records the submission and the maximum score for which each adjustment was written, to notice when they change.

@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 import Grading
@@ -232,7 +233,7 @@ package struct ClassGrades {
     private func readAdjustments(_ path: String, of assignments: [Assignment]) throws -> Adjustments {
         let names = options.names.filter { name in
             options.course.labs?.contains { LabName.part($0, isIn: name) || LabName.part(name, isIn: $0) } ?? true
-                || name == Course.puzzlePart || assignments.contains { $0.overlaps(name) }
+                || name == TestName.puzzlePart || assignments.contains { $0.overlaps(name) }
         }
         let keys: [String] = (assignments + folder.retiredAssignments).map(\.key)
         return try Adjustments(path, data: folder.contents(of: path), names: names + keys, others: options.names)

@@ -30,7 +30,7 @@ extension GradesFolder {
 
     /// - Parameter isPending: whether the tests have yet to run.
     func seedWarnings(about grades: AssignmentGrades, isPending: Bool) -> [Notice] {
-        guard let revealed = state.revealed, grades.assignment.parts != [Course.puzzlePart] else { return [] }
+        guard let revealed = state.revealed, grades.assignment.parts != [TestName.puzzlePart] else { return [] }
         let records: [GradeRecord] = isPending ? [] : grades.records
         let file: String = (try? grades.facts.paths["--seeds-file"]?.first?.resolved(from: path)) ?? "\(path)/seeds"
         let listed: [UInt64] = (try? SeedList.read(file, data: contents(of: file))) ?? []

@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// Keeps an assignment's grades in the column that they went into, and warns of a column that may not take them well.

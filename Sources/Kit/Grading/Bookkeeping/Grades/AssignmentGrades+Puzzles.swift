@@ -5,7 +5,7 @@ extension AssignmentGrades {
     /// A line for each submission whose saved solutions of puzzles earned nothing. `labs puzzles` saves only moves that
     /// work, so either the student played with another kit, or the file was edited.
     var unrepeatedMoves: [Notice] {
-        guard assignment.parts == [Course.puzzlePart] else { return [] }
+        guard assignment.parts == [TestName.puzzlePart] else { return [] }
         return records.compactMap { record in
             let lost: [Substring] = record.sheet.lines.filter { $0.verdict?.failure?.kind == TestResult.unrepeatedKind }
                 .map { TestName($0.test.name).method }

@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// A command's options for a class. Omitted options keep the values stored in the grades folder.

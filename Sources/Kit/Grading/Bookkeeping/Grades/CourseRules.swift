@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 import Grading
@@ -43,7 +44,7 @@ struct CourseRules: Codable, Equatable {
             }
         }
         // A puzzle that was assigned after grading appears in no record, and must be reported as missing.
-        for (number, worth) in course.puzzles where parts.contains(Course.puzzlePart) {
+        for (number, worth) in course.puzzles where parts.contains(TestName.puzzlePart) {
             points[Course.test(ofPuzzle: number)] = worth
         }
         scales = course.partPoints.filter { parts.contains($0.key) }

@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// Finds grades that follow the late policy, but that the instructor may not intend.

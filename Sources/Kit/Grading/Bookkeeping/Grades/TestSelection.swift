@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 import Grading
 
@@ -24,7 +25,7 @@ struct TestSelection: Codable, Equatable {
         let records: [GradeRecord] = grades.records
         let assignment: Assignment = grades.assignment
         guard let now = TestSelection(options), let sheet = records.first?.sheet,
-            assignment.parts != [Course.puzzlePart]
+            assignment.parts != [TestName.puzzlePart]
         else { return [] }
         // An option may have overridden a setting, so only a change since the grading counts, if that is known.
         let then: TestSelection? = grades.facts.selection

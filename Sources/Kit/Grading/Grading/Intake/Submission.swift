@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 import GradePolicy
 
@@ -76,7 +77,7 @@ package struct Submission: Sendable {
     }
 
     /// Adds the solutions of puzzles.
-    package mutating func add(moves: Data, named name: String) { files["\(Course.puzzlePart)/\(name)"] = moves }
+    package mutating func add(moves: Data, named name: String) { files["\(TestName.puzzlePart)/\(name)"] = moves }
 
     private init(_ folders: [String: LabSearch.Candidate], limits: IntakeLimits) throws {
         var refusals: [Refusal] = []

@@ -17,7 +17,7 @@ extension ScreenPolicy {
 
     /// The modules whose symbols are refused, except for `allowedMembers`.
     private static let refusedModules: [(name: String, reason: String)] =
-        ["Harness", "LabHarness", "Simulation", "LabRPC", "SimulatedWorld"].map { ($0, graders) }
+        ["Harness", "HarnessCore", "LabHarness", "Simulation", "LabRPC", "SimulatedWorld"].map { ($0, graders) }
         + ["Linearizability", "LinearizabilityCore", "LinearizabilitySearch"].map { ($0, graders) }
         + testLibraries.sorted().map { ($0, "can reach the running tests: keep tests out of the lab's folder") }
         + [

@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// A sign that a hidden test costs students points through no fault of theirs.

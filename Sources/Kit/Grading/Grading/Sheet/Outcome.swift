@@ -1,3 +1,4 @@
+import CourseFile
 import GradePolicy
 
 /// What one student gets for a submission: the earned score, changed by the late policy and the adjustments.

@@ -33,7 +33,7 @@ extension ScoreSheet {
     /// The points, and how they were counted.
     var headline: String {
         let earned = "\(points) of \(maximum) points"
-        let isOfPuzzles = lines.first?.test.part == Course.puzzlePart
+        let isOfPuzzles = lines.first?.test.part == TestName.puzzlePart
         return (adjustedResult.map { "\($0) after adjustments (earned: \(earned))" } ?? earned)
             + (isOfPuzzles ? "" : ", with \(counted(seeds, "seed")) for each test (profile \(profileLabel))")
     }

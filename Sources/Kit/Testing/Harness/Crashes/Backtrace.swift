@@ -19,6 +19,11 @@ struct Backtrace: Sendable {
         own = Self.ownFrames(among: frames)
     }
 
+    init(of task: StuckTask) {
+        self.init(Symbolizer.frames(of: [task.addresses]).first ?? [])
+        heading = task.heading
+    }
+
     /// Finds a loop from several samples of the thread's stack. It keeps the calls that they have in common, and the
     /// lines between which they alternate. The functions that the loop calls come and go, and so are left out.
     init(samples: [[Frame]]) {

@@ -35,8 +35,7 @@ enum FatalEnding {
         atexit { FatalEnding.handleExit() }
     }
 
-    static func testWillBegin(_ scorekeeper: Scorekeeper, source: SourceLine) {
-        let test: RunningTest = RunningTest(scorekeeper: scorekeeper, source: source)
+    static func testWillBegin(_ test: RunningTest) {
         successor?.prepare(toFollow: test.name)
         limitMemory()
         isArmed.store(false, ordering: .sequentiallyConsistent)
@@ -50,10 +49,11 @@ enum FatalEnding {
         quorum_limit_memory(max(4 << 30, ProcessInfo.processInfo.physicalMemory / 2))
     }
 
-    static func runWillBegin(_ seed: UInt64, _ scorekeeper: Scorekeeper) {
+    static func runWillBegin(_ seed: UInt64, from runFile: String?, _ scorekeeper: Scorekeeper) {
         RunningTest.current.withLock {
             $0?.scorekeeper = scorekeeper
             $0?.seed = seed
+            $0?.runFile = runFile
         }
         isArmed.store(false, ordering: .sequentiallyConsistent)
         lastResort.name(seed)

@@ -49,7 +49,7 @@ extension LabFailure {
         else {
             return nil
         }
-        let replay: SuggestedCommand = SuggestedCommand.replay(test.name, seed: test.seed)
+        let replay: SuggestedCommand = SuggestedCommand.replay(test.name, seed: test.seed, file: test.runFile)
         return "To see the file and the line, run: SWIFT_BACKTRACE=enable=yes \(replay.line)"
     }
 

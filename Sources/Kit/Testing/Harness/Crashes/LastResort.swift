@@ -13,8 +13,9 @@ struct LastResort {
 
     mutating func prepare(for test: RunningTest) {
         var entry: Gradebook.Entry = test.scorekeeper.entry
-        let run: RunResult = RunResult(
+        var run: RunResult = RunResult(
             seed: SeedText.placeholder, endedBy: .crash(by: nil), in: nil, judge: test.scorekeeper.judge)
+        run.verdict.runFile = test.runFile
         let path: String? = LabEnvironment.current.results
         let line: Data? =
             path == nil ? nil : try? ResultsFile.line(for: run.verdict, test: test.name, points: entry.points)

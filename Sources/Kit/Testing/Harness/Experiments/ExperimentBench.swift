@@ -7,18 +7,17 @@ import KitSupport
 ///
 /// If lab code crashes this process, `labs` starts another.
 enum ExperimentBench {
-    /// The environment variable that selects this mode.
-    static let variable = "LAB_EXPERIMENTS"
-
     /// Runs experiments until standard input is closed.
-    static func serve(_ run: (Experiment) -> Outcome) {
+    static func serve(_ test: DeclaredTest) {
+        let series: Series = test.runner().series
         // A solution's `exit` must look like a crash, and not like a test that does not exist.
         atexit { if CurrentRun.world != nil { abort() } }
         let orders = LineReader(.standardInput)
         var spent = clock()
         while let order = orders.next() {
             guard let experiment = try? JSONDecoder().decode(Experiment.self, from: order) else { return }
-            var result = run(experiment)
+            var result: Outcome =
+                experiment.isMeasured ? Meter.run(experiment, against: test.cluster) : series.run(experiment)
             let now = clock()
             result.processorTime = Double(now - spent) / Double(CLOCKS_PER_SEC)
             spent = now

@@ -10,15 +10,17 @@ extension RunCapture {
     /// Makes a run, and writes its capture to `LAB_RESULTS`.
     /// - Parameter request: with `isSeries`, the failing run of that seed is shrunk, and nothing is written if there is
     ///   none. Otherwise it is repeated, and its properties are followed until `end`.
-    static func send(_ request: Experiment, of series: Series, test: String) {
-        guard var experiment = request.isSeries ? shrunk(request, of: series) : request else { return }
+    static func send(_ request: Experiment, of test: DeclaredTest) {
+        guard test.isFirst else { return }
+        guard var experiment = request.isSeries ? shrunk(request, of: test.runner().series) : request else { return }
         let seed: UInt64 = experiment.seed
         let file: RunFile = RunFile(
-            test: test, rule: "", seed: seed, choices: experiment.plan.script, profile: LabEnvironment.current.profile,
+            test: test.name, rule: "", seed: seed, choices: experiment.plan.script,
+            profile: LabEnvironment.current.profile,
             kit: nil)
-        LabEnvironment.pin = Pin(file, at: "")
+        let series: Series = test.runner(for: Pin(file, at: "")).series
         let result: RunResult = Explainer(series: series).record(seed: seed)
-        let lines: [String] = (result.fullRecord(of: test) ?? []).split(separator: UInt8(ascii: "\n"))
+        let lines: [String] = (result.fullRecord(of: test.name) ?? []).split(separator: UInt8(ascii: "\n"))
             .prefix(mostLines).map { String(decoding: $0, as: UTF8.self) }
         let end: UInt64 = request.end ?? result.nanoseconds(result.virtualSeconds)
         experiment.end = end
@@ -50,7 +52,7 @@ extension RunCapture {
             quorum_limit_processor_time(60_000)
             var changes: [Change] = []
             var known: [Int: [String: String]] = [:]
-            _ = scenario.run(seed: seed, choices: .replayed(seed)) { world in
+            _ = scenario.run(seed: seed, choices: scenario.context.choices(seed: seed)) { world in
                 world.simulator.schedule(EarlyEnd(of: world.simulator), at: VirtualTime(nanoseconds: end + 1))
                 let didStep: ((Machine) -> Void)? = world.simulator.didStep
                 world.simulator.didStep = { [unowned world] machine in

@@ -29,7 +29,7 @@ extension Explainer {
     private func observe(_ result: RunResult, narrowing earlier: RunHistory?) -> (RunHistory, any Cluster)? {
         let seed: UInt64 = result.evidence.seed
         var history: RunHistory?
-        let (cluster, digest) = series.scenario(seed).run(seed: seed, choices: .replayed(seed)) {
+        let (cluster, digest) = series.scenario(seed).run(seed: seed, choices: series.context.choices(seed: seed)) {
             history = RunHistory(
                 observing: $0, endingIn: result.failure, after: result.virtualSeconds, narrowing: earlier)
         }
@@ -43,7 +43,9 @@ extension Explainer {
 extension Explainer {
     private static let checksHints: Bool = ProcessInfo.processInfo.environment["QUORUM_CHECK_HINTS"] == "1"
 
-    init(of scenario: any Runnable) { self.init(series: Series(retries: false) { _ in scenario }) }
+    init(of scenario: any Runnable) {
+        self.init(series: Series(retries: false) { _ in scenario }.with { $0 = scenario.context })
+    }
 
     /// For the project's own check of correct solutions: stops the tests unless the diagnosis of a passing run is
     /// silent. That would be a fault of the kit, so the run gets no verdict.

@@ -53,7 +53,7 @@ struct Explainer {
             }
             return explanation
         }
-        explanation.backtrace = replay.recording?.backtrace
+        explanation.backtrace = replay.recording?.stuckTask.map(Backtrace.init(of:))
         explanation.conformance = replay.recording?.conformance
         if replay.recording?.hasService == true, series.scenario(seed).willStart == nil {
             explanation.diagnosis = diagnosis(of: replay)
@@ -81,13 +81,13 @@ struct Explainer {
         return output.flatMap { $0.isEmpty ? nil : String(decoding: $0, as: UTF8.self) }
     }
 
+    private var validating: Series { series.with { $0.validatesSteps = true } }
+
     private func validatedReplay(seed: UInt64) -> RunResult { RunOutput.discarding { validatedRun(seed: seed) } }
 
     private func validatedRun(seed: UInt64) -> RunResult {
-        let scenario: any Runnable = series.scenario(seed)
-        var run: RunResult = Inspector.validatingSteps {
-            scenario.run(seed: seed, isRecorded: true, choices: .replayed(seed))
-        }
+        let scenario: any Runnable = validating.scenario(seed)
+        var run: RunResult = scenario.run(seed: seed, isRecorded: true, choices: series.context.choices(seed: seed))
         if let step = CurrentStep(of: scenario.judge.name) {
             run.recording?.conformance?.postpone(where: step.postpones)
         }
@@ -96,9 +96,7 @@ struct Explainer {
 
     /// - Returns: the run as if the warning were its failure; nil if the warning does not repeat.
     func explain(warning citation: Citation, seed: UInt64) -> (RunResult, Explanation)? {
-        var replay: RunResult = RunOutput.discarding {
-            Inspector.validatingSteps { series.run(seed: seed, isRecorded: true) }
-        }
+        var replay: RunResult = RunOutput.discarding { validating.run(seed: seed, isRecorded: true) }
         guard let warning = replay.warnings.first(where: { $0.citation == citation }) else { return nil }
         replay.verdict.finding = warning
         replay.verdict.warnings = []
@@ -111,9 +109,7 @@ struct Explainer {
 
     /// Runs a seed with all that a record file or a timeline shows.
     func record(seed: UInt64) -> RunResult {
-        var result: RunResult = Inspector.validatingSteps(Self.validatesPasses) {
-            series.run(seed: seed, isRecorded: true)
-        }
+        var result: RunResult = (Self.validatesPasses ? validating : series).run(seed: seed, isRecorded: true)
         if result.failure != nil, !Self.validatesPasses {
             let replay: RunResult = validatedReplay(seed: result.evidence.seed)
             if replay.digest == result.digest { result.recording?.conformance = replay.recording?.conformance }
@@ -172,7 +168,7 @@ struct Explainer {
         let atEnd: ServerVariables? = recorded.recording?.variables
         // A stall lasts until the end.
         guard let failure = recorded.failure, atEnd == nil || failure.lastEvent != nil && failure.severity != .liveness,
-            scenario.willStart == nil, LabEnvironment.current.replay == nil
+            scenario.willStart == nil, series.context.replay == nil
         else { return atEnd }
         let time: VirtualTime =
             failure.lastEvent ?? VirtualTime(nanoseconds: recorded.nanoseconds(recorded.virtualSeconds))

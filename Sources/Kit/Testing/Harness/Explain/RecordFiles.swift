@@ -60,7 +60,7 @@ extension RunResult {
             line.append("options", .text(evidence.options))
             line.append("profile", .text(LabEnvironment.current.profile.rawValue))
             line.append("kit", .text(RecordFiles.kit.description))
-            line.append("replay", .text(SuggestedCommand.replay(test, seed: verdict.seed).storedLine))
+            line.append("replay", .text(SuggestedCommand.replay(test, verdict).storedLine))
         }
         lines.append(recording.record)
         lines.line(.verdict, at: nanoseconds(self.virtualSeconds), on: nil) { line in
@@ -102,7 +102,7 @@ extension RunResult {
             isAtStep: failure.since == nil && failure.kind.rawValue != "undecided"
                 && (failure.isOfRule || failure.severity == .safety || failure.isMisbehaviour),
             limit: LabEnvironment.current.events, isExplained: recording?.conformance?.stall?.exchange != nil,
-            detail: evidence.isCourseTest ? .usual : LabEnvironment.current.replay == nil ? .crashes : .notes)
+            detail: evidence.isCourseTest ? .usual : verdict.runFile == nil ? .crashes : .notes)
     }
 
     /// When a problem began. A server can be stuck long before the test waits for it.

@@ -1,4 +1,5 @@
 import BuildLayout
+import CourseFile
 import Diagnosis
 import KitSupport
 import RunRecord
@@ -25,7 +26,7 @@ extension FailureReport {
         if run.beginning != nil { explanation.conformance = nil }
         let isStory: Bool = explanation.isStory
         self.isWarning = isWarning
-        if LabEnvironment.current.replay != nil { replay = SuggestedCommand.replay(test, seed: seed).line }
+        if run.runFile != nil { replay = SuggestedCommand.replay(test, run.verdict).line }
         title = "\(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
         add(.test, description)
         let place: String? = source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" }
@@ -59,7 +60,7 @@ extension FailureReport {
         add(.problem, verdict.failure?.message)
         add(.check, verdict.failure?.question)
         addSeeds(of: verdicts, skipped: 0)
-        commands = ["", "  Replay it with:", SuggestedCommand.replay(test, seed: seed).line]
+        commands = ["", "  Replay it with:", SuggestedCommand.replay(test, verdict).line]
     }
 
     // MARK: - Facts
@@ -203,6 +204,9 @@ extension FailureReport {
 
     // MARK: - Commands
 
+    /// The command that repeats the report's run.
+    var replayLine: String { replay ?? SuggestedCommand.replay(test, seed: seed, file: nil).line }
+
     /// The commands that show, shrink and replay a failed run.
     private static func commands(for run: RunResult, test: String, isWarning: Bool, isBrief: Bool)
         -> [String]
@@ -212,7 +216,7 @@ extension FailureReport {
         if run.beginning == nil, run.evidence.isCourseTest {
             lines += ["", "  Show the whole run:", showing(run, test: test)]
             if let failure = run.failure, !failure.isMisbehaviour, !isWarning,
-                LabEnvironment.current.replay == nil
+                run.runFile == nil
             {
                 lines += shrinking(run, test: test)
                 if !isBrief, TestedProgram.command == nil,
@@ -230,11 +234,11 @@ extension FailureReport {
         #if !DEBUG
             lines += ["", "  This was an optimised build. The replay uses the ordinary one, which decides."]
         #endif
-        return lines + ["", "  Replay it with:", SuggestedCommand.replay(test, seed: run.seed).line]
+        return lines + ["", "  Replay it with:", SuggestedCommand.replay(test, run.verdict).line]
     }
 
     static func showing(_ run: RunResult, test: String) -> String {
-        LabEnvironment.current.replay.map { SuggestedCommand(labs: ["replay", $0.file], in: .ofTests).line }
+        run.runFile.map { SuggestedCommand(labs: ["replay", $0], in: .ofTests).line }
             ?? SuggestedCommand(labs: "replay", test, seed: run.seed, in: .ofTests).line
     }
 
@@ -243,18 +247,18 @@ extension FailureReport {
         guard !run.evidence.isCourseTest else {
             return ["", "  Draw the run as a timeline:", showing(run, test: test) + " --html run.html"]
         }
-        var command: SuggestedCommand = .replay(test, seed: run.seed)
+        var command: SuggestedCommand = .replay(test, run.verdict)
         command.variables.insert("LAB_PICTURES=.labs", at: 0)
         return LabEnvironment.current.pictures == nil ? ["", "  Draw the run as a timeline:", command.line] : []
     }
 
     /// Only an invariant's violation can do without parts of its test, and a short run has little to cut.
     static func shrinking(_ run: RunResult, test: String) -> [String] {
-        guard let failure = run.failure, LabEnvironment.current.replay == nil,
+        guard let failure = run.failure, run.runFile == nil,
             failure.severity == .safety && failure.isOfRule && run.rpcs >= 50
                 || failure.isOfRun && !run.evidence.isCourseTest
         else { return [] }
-        var command: SuggestedCommand = .replay(test, seed: run.seed)
+        var command: SuggestedCommand = .replay(test, run.verdict)
         command.variables.insert("LAB_SHRINK=1", at: 0)
         if run.evidence.isCourseTest { command = SuggestedCommand(labs: "shrink", test, seed: run.seed, in: .ofTests) }
         return ["", "  Cut the run down to what the failure needs:", command.line]

@@ -42,7 +42,7 @@ enum FirstFailure {
             + facts.flatMap { $0.lines(width: LineWidth.ofText) }
             + [
                 "  A report follows the last test. To get it sooner, press Ctrl-C and repeat only this run:",
-                SuggestedCommand.replay(test, seed: verdict.seed).line,
+                SuggestedCommand.replay(test, verdict).line,
             ]
     }
 

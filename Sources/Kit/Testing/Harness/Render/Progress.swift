@@ -39,8 +39,7 @@ enum Progress {
 
     static func testDidEnd() { state.withLock { $0 = nil } }
 
-    static func willRunSeed(at index: Int) {
-        let seeds: [UInt64] = LabEnvironment.current.seeds
+    static func willRunSeed(at index: Int, among seeds: [UInt64]) {
         begin("running seed \(LabEnvironment.name(ofSeed: seeds[index])) (\(index + 1) of \(seeds.count))")
     }
 
@@ -77,12 +76,10 @@ enum Progress {
 
     // MARK: - Within a run
 
-    /// Passes sentences about the runs of `body` to a listener, if the user is at a terminal.
-    static func describing(to listener: @escaping (String) -> Void, _ body: () -> RunResult) -> RunResult {
-        guard Terminal.exists, !LabEnvironment.current.isGradingSubmission else { return body() }
-        RunHooks.willStart = { observe($0, in: $1, for: listener) }
-        defer { RunHooks.willStart = nil }
-        return body()
+    /// Passes sentences about a run to a listener. Nil unless the user is at a terminal.
+    static func observer(for listener: @escaping @Sendable (String) -> Void) -> RunContext.Observer? {
+        guard Terminal.exists, !LabEnvironment.current.isGradingSubmission else { return nil }
+        return { observe($0, in: $1, for: listener) }
     }
 
     private static func observe(_ cluster: any Cluster, in world: World, for listener: @escaping (String) -> Void) {

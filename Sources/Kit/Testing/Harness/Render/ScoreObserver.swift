@@ -35,8 +35,9 @@ final class ScoreObserver: NSObject, XCTestObservation {
             isOver && !environment.isGradingSubmission && first.map { SelectedTests.isPicked($0.test) } == true
         let solution: String = ProcessInfo.processInfo.environment["LAB_SOLUTION", default: ""]
         let isOwn: Bool = solution.isEmpty || solution.split(separator: "/").filter { $0 != "." } == ["Labs"]
+        let isShrunk: Bool = Gradebook.current.withLock { $0.shrunkRun != nil }
         var summary = Summary(
-            entries: entries, seeds: environment.seeds.count, profile: environment.profile,
+            entries: entries, seeds: isShrunk ? 1 : environment.seeds.count, profile: environment.profile,
             safetyCap: environment.safetyCap, course: course, isPicked: isPicked, isOver: isOver,
             isHandedIn: isOwn && TestedProgram.command == nil, otherSolution: isOwn ? nil : solution,
             stopsEarly: environment.failures != nil && !environment.isGradingSubmission)

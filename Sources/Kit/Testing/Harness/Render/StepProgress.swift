@@ -1,3 +1,4 @@
+import CourseFile
 import RunRecord
 import BuildLayout
 
@@ -245,7 +246,7 @@ struct StepProgress {
         ) {
             var command: SuggestedCommand? = own.command(for: step, including: focus?.test)
             if let focus, step.position(of: focus.test) != nil, let seed = focus.report?.seed ?? focus.worst?.seed {
-                command?.include(seed, of: focus.test)
+                command?.include(seed, file: focus.worst?.runFile, of: focus.test)
             }
             return (sentence, ["  " + (page ?? own).link(to: first)] + [command?.line].compactMap(\.self))
         }

@@ -1,4 +1,5 @@
 import BuildLayout
+import CourseFile
 import Foundation
 import KitSupport
 
@@ -24,24 +25,29 @@ extension CommandSetup {
 extension SuggestedCommand {
     init(variables: [String] = [], filter: String) { self.init(variables: variables, filter: filter, in: .ofTests) }
 
-    /// The command that runs exactly one seed of one test, or the run of the file that is being replayed.
-    static func replay(_ test: String, seed: UInt64) -> SuggestedCommand {
-        let file: String? = LabEnvironment.current.replay.map { "LAB_REPLAY=\($0.file.shellQuoted)" }
-        return SuggestedCommand(variables: [file ?? "LAB_SEED=\(LabEnvironment.name(ofSeed: seed))"], filter: test)
+    /// The command that runs exactly one seed of one test, or else the saved run in a file.
+    static func replay(_ test: String, seed: UInt64, file: String?) -> SuggestedCommand {
+        let variable: String =
+            file.map { "LAB_REPLAY=\($0.shellQuoted)" } ?? "LAB_SEED=\(LabEnvironment.name(ofSeed: seed))"
+        return SuggestedCommand(variables: [variable], filter: test)
+    }
+
+    static func replay(_ test: String, _ run: RunVerdict) -> SuggestedCommand {
+        replay(test, seed: run.seed, file: run.runFile)
     }
 
     /// Makes the command repeat a failure whose seed is not among the usual ones.
-    mutating func include(_ seed: UInt64, of test: String) {
+    mutating func include(_ seed: UInt64, file: String?, of test: String) {
         let current: LabEnvironment = .current
         let usual: UInt64 = current.course.seeds.map { UInt64($0) } ?? LabEnvironment.defaultSeedCount
         // The user's shell may have exported a lower number.
         let certain: UInt64 = min(
             usual, ProcessInfo.processInfo.environment["LAB_SEEDS"].flatMap { UInt64($0) } ?? usual)
-        guard current.replay != nil || seed == 0 || seed > certain else { return }
-        if current.seeds.count > usual {
+        guard file != nil || seed == 0 || seed > certain else { return }
+        if file == nil, current.seeds.count > usual {
             variables.append("LAB_SEEDS=\(current.seeds.count)")
         } else {
-            self = .replay(test, seed: seed)
+            self = .replay(test, seed: seed, file: file)
         }
     }
 }

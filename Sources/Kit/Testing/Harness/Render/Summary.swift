@@ -1,4 +1,5 @@
 import BuildLayout
+import CourseFile
 import Foundation
 import KitSupport
 import RunRecord
@@ -91,9 +92,9 @@ struct Summary {
             isOver && ownEntries.contains(where: \.isOutsideKit)
             ? ["", "\(passed) of \(total) passed, with \(counted(seeds, "seed")) for each.\(pinned)"] : []
         guard let report else { return count.isEmpty ? nil : TestSummary(lines: marks + count) }
-        let replay: String = report.replay ?? SuggestedCommand.replay(report.test, seed: report.seed).line
         var summary: TestSummary = LastScreen(
-            report: report, scoreHeading: "", score: [], next: count + ["Next, fix it and run:", replay], style: style
+            report: report, scoreHeading: "", score: [], next: count + ["Next, fix it and run:", report.replayLine],
+            style: style
         ).summary
         summary.lines = marks + summary.lines
         return summary
@@ -180,10 +181,11 @@ struct Summary {
     }
 
     private func details(ofWarning warning: Group) -> [String] {
+        let first: Gradebook.Occurrences = warning.tests[0].runs
         let runs: String = counted(warning.tests.reduce(0) { $0 + $1.runs.runs }, "run")
         return Report.wrapped(warning.citation.line, indent: 2) + [
             "      in \(runs) of \(counted(warning.tests.count, "test")). For a report, run:",
-            SuggestedCommand.replay(warning.tests[0].entry.test, seed: warning.tests[0].runs.seed).line,
+            SuggestedCommand.replay(warning.tests[0].entry.test, seed: first.seed, file: first.runFile).line,
         ]
     }
 
@@ -302,7 +304,7 @@ struct Summary {
             return focus.beginning == nil
                 ? (
                     "fix it and replay \(TestName(focus.test).method)",
-                    .replay(focus.test, seed: focus.report?.seed ?? runs.seed)
+                    .replay(focus.test, seed: focus.report?.seed ?? runs.seed, file: runs.runFile)
                 )
                 : ("follow the steps on the lab's page, and then run", SuggestedCommand(filter: focus.test))
         }

@@ -1,3 +1,4 @@
+import CourseFile
 import RunRecord
 import BuildLayout
 import Foundation

@@ -10,7 +10,7 @@ enum StepSelection {
     private static let text: String? = {
         let variables: [String: String] = ProcessInfo.processInfo.environment
         guard let text = variables[variable], !text.isEmpty, variables["LAB_ORDER"] == nil,
-            variables[WorkerProcess.variable] == nil, SelectedTests.filter.first?.hasPrefix("-") != true,
+            variables[ProcessMode.workerVariable] == nil, SelectedTests.filter.first?.hasPrefix("-") != true,
             !SelectedTests.isAlone || variables[doneVariable] != nil || ParallelRun.current != nil
         else { return nil }
         return text

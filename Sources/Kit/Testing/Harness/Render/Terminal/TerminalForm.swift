@@ -74,7 +74,7 @@ final class TerminalForm: OutputForm {
         let progress: StepProgress = StepProgress(entries: Gradebook.current.withLock { $0.entries })
         guard let report = progress.focus?.report, report.test == test, !progress.failsAsExpected else { return }
         let next: [String] = [
-            "For the whole report, run:", report.replay ?? SuggestedCommand.replay(test, seed: report.seed).line,
+            "For the whole report, run:", report.replayLine,
         ]
         // A wider screen could exceed the length that the status line accepts.
         let screen: LastScreen = LastScreen(
@@ -98,7 +98,7 @@ final class TerminalForm: OutputForm {
         write(TestRow(test, failedBy: verdict))
         writeProblem(of: verdict, in: TestName(test).part == nil ? .max : 2)
         StatusLine.advise([
-            "For a report of the first failure, run:", SuggestedCommand.replay(test, seed: verdict.seed).line,
+            "For a report of the first failure, run:", SuggestedCommand.replay(test, verdict).line,
         ])
     }
 
@@ -113,7 +113,7 @@ final class TerminalForm: OutputForm {
     }
 
     func lastWords(about test: FinishedTest) -> String {
-        let replay: String = SuggestedCommand.replay(test.entry.test, seed: test.shown.seed).line
+        let replay: String = SuggestedCommand.replay(test.entry.test, test.shown).line
         let lines: [String] = [TestRow(test).line(in: style, nameWidth: nameWidth)] + problem(of: test.shown, in: .max)
         return (lines + [replay, ""]).joined(separator: "\n")
     }

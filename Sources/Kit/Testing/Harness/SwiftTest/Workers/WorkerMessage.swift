@@ -10,7 +10,7 @@ struct WorkerMessage: Codable {
     /// Nil unless the run has failed.
     var evidence: RunEvidence?
 
-    var result: RunResult? { verdict.map { RunResult(verdict: $0, evidence: evidence ?? RunEvidence(seed: $0.seed)) } }
+    var result: RunResult? { verdict.map { RunResult($0, evidence) } }
 
     /// It starts a new line, because lab code may have written an unterminated one.
     func encoded() throws -> Data { try Data("\n".utf8) + JSONEncoder().encode(self) + Data("\n".utf8) }

@@ -5,9 +5,6 @@ import Simulation
 /// What a worker process does instead of grading. It takes runs from the `RunQueue` on its standard input, and reports
 /// them on standard error.
 enum WorkerProcess {
-    /// The variable that makes a process a worker. Its value is the number of workers.
-    static let variable: String = "LAB_SHARE"
-
     private static let queue: RunQueue = RunQueue(file: .standardInput)
     /// Whether this worker's latest run failed. Only the thread that runs the tests uses it.
     nonisolated(unsafe) private static var expectsFailure: Bool = false
@@ -15,26 +12,24 @@ enum WorkerProcess {
     /// The parent repeats a run that a worker gives up, with its own, higher limits.
     private static let preparation: Void = {
         Watchdog.patience = Patience.isFlexible ? Patience.reduced : LabEnvironment.current.patience
-        let count: UInt64 = ProcessInfo.processInfo.environment[variable].flatMap { UInt64($0) } ?? 1
+        let count: UInt64 = ProcessInfo.processInfo.environment[ProcessMode.workerVariable].flatMap { UInt64($0) } ?? 1
         quorum_limit_memory(Workers.memory / max(1, count))
     }()
 
     /// Makes runs of a test until it needs no more of them from this worker.
-    /// - Parameters:
-    ///   - firstSeed: the parent runs the seeds before this index.
-    ///   - run: runs the seed at an index.
-    static func work(on test: String, from firstSeed: Int, run: (_ index: Int) -> RunResult) {
-        let environment: LabEnvironment = .current
+    static func work(on test: DeclaredTest) {
+        guard test.points != nil, test.isFirst else { return }
+        let runner: SeedRunner = test.runner()
         preparation
-        guard let position = SelectedTests.filter.firstIndex(of: test) else { return }
+        guard let position = SelectedTests.filter.firstIndex(of: test.name) else { return }
         let isLast: Bool = position == SelectedTests.filter.count - 1
-        let seeds: Range<Int> = firstSeed..<environment.seeds.count
+        let seeds: Range<Int> = runner.firstShared..<runner.seeds.count
         // Another worker's failing run may spend the budget, so the next test is a better use of this core.
         while let index = queue.update(position, { $0.take(from: seeds, onlyAlone: expectsFailure && !isLast) }) {
             let number: RunNumber = RunNumber(test: position, seed: index)
             send(WorkerMessage(run: number))
-            let result: RunResult = Progress.describing(
-                to: { send(WorkerMessage(run: number, situation: $0)) }, { run(index) })
+            let result: RunResult = runner.run(
+                at: index, observer: Progress.observer { send(WorkerMessage(run: number, situation: $0)) })
             send(
                 WorkerMessage(
                     run: number, verdict: result.verdict, evidence: result.failure == nil ? nil : result.evidence))

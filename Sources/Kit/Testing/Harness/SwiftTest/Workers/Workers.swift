@@ -62,7 +62,7 @@ struct Workers {
             // The file is positioned at its end, so lab code reads no input.
             let states: [RunQueue.Progress] = [progress] + following.map { _ in RunQueue.Progress() }
             let queue: FileHandle = try TemporaryFolder.unnamedFile(holding: states.withUnsafeBytes { Data($0) })
-            let variables: [String: String] = [WorkerProcess.variable: "\(count)", "SWIFT_BACKTRACE": "enable=no"]
+            let variables: [String: String] = [ProcessMode.workerVariable: "\(count)", "SWIFT_BACKTRACE": "enable=no"]
             for _ in 0..<count {
                 children.append(Child(process: try TestProcess.current.start(tests, adding: variables, input: queue)))
             }

@@ -3,6 +3,7 @@ import Harness
 import IsolationGuest
 import LabKit
 import LabRPC
+import ProcessHosting
 import Simulation
 import Spawning
 
@@ -38,7 +39,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
     /// How many of the guest's jobs are in the simulator's queue.
     private var readyJobs = 0
     private var calls: [Int: CallElsewhere] = [:]
-    private var timers: [Int: IsolatedTimer] = [:]
+    private var timers: [Int: HostedTimer] = [:]
     private var requests: [Int: Request] = [:]
     private var requestCount = 0
     private var sleepers: [Int: Sleeper] = [:]
@@ -205,7 +206,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
             let number = try values.integer()
             let isCancelled = try values.flag()
             guard let sleeper = sleepers.removeValue(forKey: number) else { throw ByteReader.Malformed() }
-            advance(errand: number) { wake(sleeper, isCancelled: isCancelled) }
+            advance(errand: number) { machine.resumeErrand(sleeper.continuation, isCancelled: isCancelled) }
         case .done: break
         }
     }
@@ -216,7 +217,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
     }
 
     private func sleep(_ number: Int, until deadline: VirtualTime) {
-        let timer = IsolatedTimer(on: machine, until: deadline) { [unowned self] in
+        let timer = HostedTimer(on: machine, until: deadline) { [unowned self] in
             timers[number] = nil
             perform(.wake) { $0.put(number) }
         }
@@ -238,7 +239,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
 
     private func call(_ values: inout ByteReader) throws {
         let number = try values.integer()
-        let method = IsolatedMethods.method(try values.text(), named: try values.text())
+        let method = HostedMethods.method(try values.text(), named: try values.text())
         let server = try values.integer()
         let timeout = try values.optional { try $0.number() }
         calls[number] = world.network.callFromElsewhere(
@@ -261,7 +262,7 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         requests[requestCount] = Request(willBegin: willBegin, didAnswer: didAnswer)
         perform(.request) {
             $0.put(requestCount)
-            $0.put((method as? any Numbered.Type).map { IsolatedMethods.types[$0.number] } ?? "")
+            $0.put(HostedMethods.type(of: method) ?? "")
             $0.put(method.name)
             $0.put(arguments)
         }
@@ -288,13 +289,6 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
         }
     }
 
-    private func wake(_ sleeper: Sleeper, isCancelled: Bool) {
-        machine.perform {
-            sleeper.continuation.resume(with: isCancelled ? .failure(CancellationError()) : .success(()))
-        }
-        machine.simulator?.runErrands()
-    }
-
     // MARK: - Running and crashing
 
     package func run(job number: Int) {
@@ -318,7 +312,9 @@ package final class IsolatedServer: BoundToMachine, ServerProcess, @unchecked Se
     }
 
     package func runDidEnd() {
-        for number in sleepers.keys.sorted() { wake(sleepers.removeValue(forKey: number)!, isCancelled: true) }
+        for number in sleepers.keys.sorted() {
+            machine.resumeErrand(sleepers.removeValue(forKey: number)!.continuation, isCancelled: true)
+        }
         platform.process = nil
         process = nil
     }

@@ -1,6 +1,6 @@
 import Harness
-import IsolationHost
 import LabRPC
+import ProcessHosting
 import Simulation
 
 /// Carries a server's one-way messages over the network's calls. A message that names a request travels as that call's
@@ -84,7 +84,7 @@ final class Mailbox {
             let type: String? = message["type"].map(\.text) ?? request.map { _ in "reply" }
             return type.flatMap { type in type.isEmpty ? nil : message.fields.map { (type, $0) } }
         }
-        guard IsolatedMethods.types.count < Self.mostTypes || IsolatedMethods.types.contains(type) else {
+        guard HostedMethods.types.count < Self.mostTypes || HostedMethods.types.contains(type) else {
             throw effect.fault("has a type of message beyond the limit of \(Self.mostTypes)")
         }
         if let request {
@@ -95,7 +95,7 @@ final class Mailbox {
                 throw effect.fault("sends a reply to another server than the sender of its request")
             }
         }
-        let method: any LabRPC.Method.Type = IsolatedMethods.method(type, named: type)
+        let method: any LabRPC.Method.Type = HostedMethods.method(type, named: type)
         let call: Int? = effect.has("call") ? try effect.integer("call") : nil
         outgoing.append(Outgoing(receiver: receiver, method: method, fields: fields, request: request, call: call))
     }

@@ -1,7 +1,7 @@
 import Harness
-import IsolationHost
 import LabKit
 import LabRPC
+import ProcessHosting
 import Simulation
 
 /// The part of the protocol that a lab defines.
@@ -29,7 +29,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
     private let program: Program
     private let handle: Int
     private let mailbox: Mailbox
-    private var timers: [String: IsolatedTimer] = [:]
+    private var timers: [String: HostedTimer] = [:]
     private var jobs: [Int: () -> Void] = [:]
     private var jobCount: Int = 0
     private var isInJob: Bool = false
@@ -174,8 +174,8 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
 
     /// Runs `job` as a step at a time on the machine's clock, unless the timer is ended before it expires.
     @discardableResult
-    package func enqueue(at deadline: VirtualTime, _ job: @escaping () -> Void) -> IsolatedTimer {
-        let timer: IsolatedTimer = IsolatedTimer(on: machine, until: deadline) { [weak self] in self?.enqueue(job) }
+    package func enqueue(at deadline: VirtualTime, _ job: @escaping () -> Void) -> HostedTimer {
+        let timer: HostedTimer = HostedTimer(on: machine, until: deadline) { [weak self] in self?.enqueue(job) }
         if !platform.isTrial { timer.begin() }
         return timer
     }
@@ -187,7 +187,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
         // The lower bound lets time pass in any loop of timers, and the upper one prevents an overflow.
         let delay: Duration = .milliseconds(min(max(1, try effect.integer("after")), 1 << 40))
         // An earlier step of the same instant can still replace a timer that has expired.
-        weak var timer: IsolatedTimer?
+        weak var timer: HostedTimer?
         timers[name] = enqueue(at: machine.localTime + delay) { [unowned self] in
             guard timer != nil, timers[name] === timer else { return }
             timers[name] = nil
@@ -200,14 +200,12 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
         guard machine.isRunning else { throw CancellationError() }
         try await withUnsafeThrowingContinuation { continuation in
             sleeper = continuation
-            enqueue(at: deadline) { [unowned self] in wakeService(with: .success(())) }
+            enqueue(at: deadline) { [unowned self] in wakeService(isCancelled: false) }
         }
     }
 
-    private func wakeService(with result: Result<Void, any Error>) {
-        guard let sleeper = sleeper.take() else { return }
-        machine.perform { sleeper.resume(with: result) }
-        machine.simulator?.runErrands()
+    private func wakeService(isCancelled: Bool) {
+        if let sleeper = sleeper.take() { machine.resumeErrand(sleeper, isCancelled: isCancelled) }
     }
 
     // MARK: - Messages
@@ -227,7 +225,7 @@ package final class ProgramServer: BoundToMachine, ServerProcess, OneWayReceiver
         jobs = [:]
         timers = [:]
         mailbox.discardAll()
-        wakeService(with: .failure(CancellationError()))
+        wakeService(isCancelled: true)
         handler?.machineDidCrash()
     }
 

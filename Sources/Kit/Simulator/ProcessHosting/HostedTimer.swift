@@ -1,8 +1,8 @@
 import Simulation
 
-/// The host's event for a task that sleeps in a guest. It mirrors the timer of `Machine.sleep`, so that time passes in
-/// the same steps with and without isolation.
-package final class IsolatedTimer: BoundToMachine, Event {
+/// A timer of a server in another process. It mirrors the timer of `Machine.sleep`, so that time passes in the same
+/// steps as for a server in this process.
+package final class HostedTimer: BoundToMachine, Event {
     private let sleeping: Machine
     private let deadline: VirtualTime
     private let wake: () -> Void

@@ -1,16 +1,16 @@
 import Foundation
-import Harness
 import LabRPC
+import SimulatedWorld
 import Wire
 
-/// A stand-in for one of the submission's request types. The network identifies methods by their Swift types, but the
-/// real ones exist only in the guests. So the first type that a guest names becomes `IsolatedMethod<First>`, the second
-/// `IsolatedMethod<IsolatedMethod<First>>`, and so on.
-enum IsolatedMethod<Before: Numbered>: Numbered, LabelledMethod {
+/// A stand-in for a request type of another process. The network identifies methods by their Swift types, which this
+/// process lacks. So the first type that is named becomes `HostedMethod<First>`, the second
+/// `HostedMethod<HostedMethod<First>>`, and so on.
+enum HostedMethod<Before: Numbered>: Numbered, LabelledMethod {
     static var number: Int { Before.number + 1 }
-    static var next: any (Numbered & LabelledMethod).Type { IsolatedMethod<Self>.self }
+    static var next: any (Numbered & LabelledMethod).Type { HostedMethod<Self>.self }
 
-    static var name: String { IsolatedMethods.names[number] }
+    static var name: String { HostedMethods.names[number] }
 
     // The encoding includes the names of the fields, so a message can be described without its type.
 
@@ -32,7 +32,7 @@ enum IsolatedMethod<Before: Numbered>: Numbered, LabelledMethod {
 /// The base case of the nested types.
 enum First: Numbered {
     static var number: Int { -1 }
-    static var next: any (Numbered & LabelledMethod).Type { IsolatedMethod<First>.self }
+    static var next: any (Numbered & LabelledMethod).Type { HostedMethod<First>.self }
 }
 
 /// A type that encodes a number by its depth of nesting.
@@ -41,14 +41,19 @@ protocol Numbered {
     static var next: any (Numbered & LabelledMethod).Type { get }
 }
 
-/// The request types that guests have named so far, indexed by their stand-ins' numbers.
-package enum IsolatedMethods {
+/// The request types that other processes have named so far, indexed by their stand-ins' numbers.
+package enum HostedMethods {
     // Used on the run's thread only.
     nonisolated(unsafe) private(set) static var names: [String] = []
     /// The mangled names.
     nonisolated(unsafe) package private(set) static var types: [String] = []
     nonisolated(unsafe) private static var methods: [String: any (Numbered & LabelledMethod).Type] = [:]
     nonisolated(unsafe) private static var last: any Numbered.Type = First.self
+
+    /// The type for which a method stands; nil if the method is no stand-in.
+    package static func type(of method: any LabRPC.Method.Type) -> String? {
+        (method as? any Numbered.Type).map { types[$0.number] }
+    }
 
     /// The stand-in for a type, which is created on first use.
     /// - Parameters:

@@ -19,22 +19,28 @@ package struct MarkdownPage {
 
     /// Links to missing files or sections. Links to other hosts are not followed.
     package var deadLinks: [String] {
-        links.compactMap { line, target in
-            guard let file = file(of: target) else { return nil }
-            guard FileManager.default.fileExists(atPath: file) else {
-                return "\(name):\(line) links to \(target), which does not exist"
-            }
-            let parts = target.split(separator: "#", maxSplits: 1, omittingEmptySubsequences: false)
-            guard parts.count == 2, !Self.anchors(of: file).contains(String(parts[1])) else { return nil }
-            return "\(name):\(line) links to \(target), but there is no such section"
-        }
+        links.compactMap { line, target in flaw(of: target).map { "\(name):\(line) links to \(target), \($0)" } }
+    }
+
+    private func flaw(of target: String) -> String? {
+        guard let file = file(of: target) else { return nil }
+        guard FileManager.default.fileExists(atPath: file) else { return "which does not exist" }
+        let parts = target.split(separator: "#", maxSplits: 1, omittingEmptySubsequences: false)
+        guard parts.count == 2, !Self.anchors(of: file).contains(String(parts[1])) else { return nil }
+        return "but there is no such section"
     }
 
     /// The page's text, in which the links to some files have become plain text.
     /// - Parameter isGone: decides by a file's absolute path.
     package func text(unlinking isGone: (String) -> Bool) throws -> String {
+        try text(withoutLinks: { file(of: $0).map(isGone) == true })
+    }
+
+    package func textWithoutDeadLinks() throws -> String { try text(withoutLinks: { flaw(of: $0) != nil }) }
+
+    private func text(withoutLinks isRemoved: (_ target: String) -> Bool) throws -> String {
         var text = try String(contentsOfFile: path, encoding: .utf8)
-        for (_, target) in links where file(of: target).map(isGone) == true {
+        for (_, target) in links where isRemoved(target) {
             text.replace(/!?\[([^\[\]]*)\]\(([^)\s]+)\)/) { $0.output.2 == target ? $0.output.1 : $0.output.0 }
         }
         return text

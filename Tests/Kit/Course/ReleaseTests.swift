@@ -79,6 +79,33 @@ final class ReleaseTests: XCTestCase {
             "```sh\nmake grade LAB=Lab2\n```\nRun `labs x`. Then `make docs`, to make sure.")
     }
 
+    func testAReleaseWithoutSwiftKeepsItsDeadlinesAndLinks() throws {
+        var course = try CourseReader.read(
+            Data("format = 3\nlabs = Lab2\nforms = python\n[Lab2A]\ndeadline = 2027-03-13".utf8), named: "course.ini",
+            against: TestCatalogue(kit: repository))
+        let scope = try ReleaseScope(
+            course: course, through: "Lab2A", catalogue: TestCatalogue(kit: repository),
+            labs: CourseLab.all(in: repository))
+        for (extraFiles, page) in [([], "README.md"), (["README.md"], "HANDOUT.md")] {
+            course.extraFiles = extraFiles
+            let source = try ReleaseSource(
+                kit: repository, scope: scope, course: course, earlier: [], unpackingInto: folder(with: [:]))
+            let release = try ReleaseFolder(folder(with: [:]))
+            _ = try release.write(source, keepsSkeleton: false)
+            let pages = StudentPages(source: source, release: release, course: course)
+            try pages.write(teaching: scope.parts)
+            try pages.removeSwiftIfUnused()
+            func text(_ file: String) throws -> String {
+                try String(contentsOfFile: "\(release.path)/\(file)", encoding: .utf8)
+            }
+            XCTAssert(try text(page).contains("| Lab2A | 2027-03-13 23:59 |"), page)
+            XCTAssert(try text("HANDOUT.md").contains("(\(page)#without-swift)"), page)
+            let dead = release.files.filter { $0.hasSuffix(".md") }
+                .flatMap { MarkdownPage("\(release.path)/\($0)", name: $0).deadLinks }
+            XCTAssertEqual(dead, [])
+        }
+    }
+
     func testReleasedPagesShowDeadlinesAndNoMaintainersTargets() throws {
         var course = try CourseReader.read(
             Data("[Lab2A]\ndeadline = 2027-03-13".utf8), named: "course.ini", against: TestCatalogue(kit: repository))

@@ -7,17 +7,24 @@ struct ProgramsSection {
     let scope: ReleaseScope
 
     /// Replaces the hand-out's sections on Swift, if the course does not take Swift.
-    static let handout: String = """
-        This course does not use Swift, so [the README](README.md#without-swift) says how to set up.
-        Where a page says `swift test --filter Lab2A`, run `labs test Lab2A` with the option from the README. Where it
+    /// - Parameter page: the page that holds this section.
+    static func handout(_ page: String) -> String {
+        """
+        This course does not use Swift. ["Without Swift"](\(page)#without-swift) says how to set up.
+        Where a page says `swift test --filter Lab2A`, run `labs test Lab2A` with the option from that section. Where it
         says `swift run labs`, run `labs`. [The page on programs](Sources/Docs/programs.md) translates the other names.
         """
+    }
+
     static let handingIn: String =
         "## Handing in\n\nFollow [the page on programs](Sources/Docs/programs.md#handing-it-in)."
-    static let pageOfLabs: String = """
-        [The README](../README.md#without-swift) says where your code goes, and how to test it. Each lab has a page with
-        its reading, steps and tests. A lab without a link is not in your course, or is not released yet.
+
+    static func pageOfLabs(_ page: String) -> String {
         """
+        ["Without Swift"](../\(page)#without-swift) says where your code goes, and how to test it. Each lab has a page
+        with its reading, steps and tests. A lab without a link is not in your course, or is not released yet.
+        """
+    }
 
     /// Empty if no released part can be solved by a program.
     var text: String {

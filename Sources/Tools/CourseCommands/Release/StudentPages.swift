@@ -12,6 +12,9 @@ struct StudentPages {
 
     private var scope: ReleaseScope { source.scope }
 
+    /// The instructor's own README stays as it is, and the hand-out gets the generated sections instead.
+    private var hasOwnReadme: Bool { source.files.contains(AllowList.readme) }
+
     /// A folder of `Labs` that stays as it was released may lack its README, or have one that the source lacks.
     private var pages: [String] {
         release.files.filter { $0.hasSuffix(".md") && (source.files.contains($0) || AllowList.isReadmeOfLab($0)) }
@@ -24,12 +27,12 @@ struct StudentPages {
     func write(teaching parts: [String], puzzles: [Int] = []) throws {
         let released = course.released(parts: parts, tests: scope.catalogue.tests(), puzzles: puzzles)
         let deadlines: String = released.deadlinesSection
-        if !source.files.contains(AllowList.readme) {
+        let additions: String = ProgramsSection(forms: source.forms, scope: scope).text + deadlines
+        if !hasOwnReadme {
             try release.write(readme + deadlines + Self.section(on: puzzles), to: AllowList.readme)
-        } else if !deadlines.isEmpty, source.files.contains("HANDOUT.md") {
-            // The instructor's own README stays as it is.
+        } else if !additions.isEmpty, source.files.contains("HANDOUT.md") {
             let handout: String = try String(contentsOfFile: "\(source.folder)/HANDOUT.md", encoding: .utf8)
-            try release.write(handout + deadlines, to: "HANDOUT.md")
+            try release.write(handout + additions, to: "HANDOUT.md")
         }
         if course != Course() { try release.write(released.text(for: .student), to: Course.fileName) }
         try unlink(source.leftOut)
@@ -72,20 +75,25 @@ struct StudentPages {
                 && !source.allowList.isExtra(file)
         }
         for file in removed { try release.remove(file) }
-        try unlink(removed)
-        try replace(in: "HANDOUT.md", from: "In these labs", to: "## Reading a failure", with: ProgramsSection.handout)
+        let setUp: String = hasOwnReadme ? "HANDOUT.md" : AllowList.readme
+        try replace(in: "HANDOUT.md", from: "In these labs", to: "\n## Reading a", with: ProgramsSection.handout(setUp))
         try replace(in: "HANDOUT.md", from: "## Handing in", to: nil, with: ProgramsSection.handingIn)
-        try replace(in: AllowList.pageOfLabs, from: "Your code goes", to: "| Page |", with: ProgramsSection.pageOfLabs)
+        try replace(
+            in: AllowList.pageOfLabs, from: "Your code goes", to: "\n| Page |", with: ProgramsSection.pageOfLabs(setUp))
+        // The links were checked before, so any dead one led to Swift.
+        for file in pages {
+            try release.write(MarkdownPage("\(release.path)/\(file)", name: file).textWithoutDeadLinks(), to: file)
+        }
     }
 
     /// A page that the instructor has rewritten stays as it is.
-    /// - Parameter end: nil for the end of the page.
+    /// - Parameter end: nil for the end of the section.
     private func replace(in file: String, from start: String, to end: String?, with new: String) throws {
         var text: String = try String(contentsOfFile: "\(release.path)/\(file)", encoding: .utf8)
-        guard let first = text.firstRange(of: start)?.lowerBound,
-            let last = end.map({ text[first...].firstRange(of: $0)?.lowerBound }) ?? text.endIndex
-        else { return }
-        text.replaceSubrange(first..<last, with: new + (end == nil ? "\n" : "\n\n"))
+        guard let first = text.firstRange(of: start)?.lowerBound else { return }
+        let last: String.Index? = text[first...].firstRange(of: end ?? "\n## ")?.lowerBound
+        guard last != nil || end == nil else { return }
+        text.replaceSubrange(first..<(last ?? text.endIndex), with: new + "\n")
         try release.write(text, to: file)
     }
 

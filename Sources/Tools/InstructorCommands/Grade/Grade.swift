@@ -82,5 +82,6 @@ private func prepare(_ options: GradeOptions) throws -> any SheetMaker {
                     ? ": choose another with --profile." : " in this course. Check \(Course.fileName)."),
             status: 2)
     }
+    try grading.checkHiddenTestsOfNoPart()
     return grading
 }

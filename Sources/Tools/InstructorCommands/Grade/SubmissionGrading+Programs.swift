@@ -27,6 +27,18 @@ extension SubmissionGrading {
         sheet.intakeNotes = notes + (sheet.intakeNotes ?? [])
     }
 
+    /// Such a test may be about Raft, and be missing only because it shares a folder with a test of another lab.
+    func checkHiddenTestsOfNoPart() throws {
+        guard options.forms != [.swift] else { return }
+        let missing: Exam.Test? = exam.tests.first {
+            $0.points > 0 && LabName.lab(of: $0.part) == nil && !builder.testsOfPrograms.contains($0.name)
+        }
+        guard let missing else { return }
+        throw CommandError(
+            "the hidden test \(missing.name) belongs to no part, and is not built for programs, which would lose its "
+                + "points. Begin the name of its class with its part, such as Lab2A or Lab4B.", status: 2)
+    }
+
     /// The results of the tests that no program can run. They earn nothing, like a lab that a submission lacks.
     func unsolvable(in form: Form) -> [String: TestResult] {
         guard form != .swift else { return [:] }

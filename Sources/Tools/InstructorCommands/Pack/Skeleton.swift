@@ -7,17 +7,21 @@ enum Skeleton {
 
     /// The source files in the kit's own `Labs` that have changed. Empty if git cannot tell.
     static var editedInKit: Set<String> {
-        let files: [String] = (FileManager.default.subpaths(atPath: Kit.path("Labs")) ?? []).filter { file in
-            [".swift", ".py", ".go"].contains(where: file.hasSuffix)
-        }
-        return Set(edited(among: files, in: Kit.path("Labs")) ?? [])
+        Set(edited(among: files(in: Kit.path("Labs"), endingIn: ".swift", ".py", ".go"), in: Kit.path("Labs")) ?? [])
     }
 
     /// Whether each Swift file of a lab's folder is the skeleton's. False if git cannot tell.
     static func isUntouched(_ lab: String, in solution: String) -> Bool {
-        let files: [String] = (FileManager.default.subpaths(atPath: "\(solution)/\(lab)") ?? [])
-            .filter { $0.hasSuffix(".swift") }.map { "\(lab)/\($0)" }
-        return edited(among: files, in: solution) == []
+        edited(among: files(in: "\(solution)/\(lab)", endingIn: ".swift").map { "\(lab)/\($0)" }, in: solution) == []
+    }
+
+    /// Only regular files, because git gives up at an editor's lock, which is a dangling link.
+    private static func files(in folder: String, endingIn suffixes: String...) -> [String] {
+        (FileManager.default.subpaths(atPath: folder) ?? []).filter { file in
+            let url: URL = URL(fileURLWithPath: "\(folder)/\(file)").resolvingSymlinksInPath()
+            return suffixes.contains(where: file.hasSuffix)
+                && (try? url.resourceValues(forKeys: [.isRegularFileKey]))?.isRegularFile == true
+        }
     }
 
     private static func edited(among files: [String], in folder: String) -> [String]? {

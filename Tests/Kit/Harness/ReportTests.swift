@@ -164,4 +164,10 @@ final class ReportTests: XCTestCase {
         let text = FailureReport(of: results[0], among: results.map(\.verdict), skipped: 7, test: "T.C/m").text
         XCTAssert(text.contains("  Skipped:     7 more seeds were not run, because enough seeds had failed\n"), text)
     }
+
+    func testAMistakeInASavedRunIsReplayedFromItsFile() {
+        let verdict = RunVerdict(seed: 1, runFile: "run.json")
+        let line = FailureReport(ofMistakeIn: "T.C/m", verdict, among: [verdict]).replayLine
+        XCTAssert(line.hasPrefix("LAB_REPLAY=run.json "), line)
+    }
 }

@@ -56,6 +56,7 @@ extension FailureReport {
     /// The report of a test that is itself at fault. The run's events would only distract from that.
     init(ofMistakeIn test: String, _ verdict: RunVerdict, among verdicts: [RunVerdict]) {
         self.init(test: test, seed: verdict.seed, width: LineWidth.ofText)
+        if verdict.runFile != nil { replay = SuggestedCommand.replay(test, verdict).line }
         title = "testError (a mistake in the test)"
         add(.problem, verdict.failure?.message)
         add(.check, verdict.failure?.question)

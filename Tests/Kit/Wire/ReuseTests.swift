@@ -70,6 +70,54 @@ final class ReuseTests: XCTestCase {
         }
     }
 
+    func testASharedEncodingOutlastsLaterSaves() throws {
+        struct State: Codable, Sendable {
+            var term = 0
+            var log: [Entry] = []
+            var other: [Entry] = []
+            var pages: [[Entry]] = []
+        }
+        var generator = SplitMix64(state: 3)
+        var state = State()
+        var saves: [(shared: SharedEncoding, expected: [UInt8])] = []
+        for step in 0..<600 {
+            switch Int.random(in: 0..<40, using: &generator) {
+            case 0: state.log.removeLast(state.log.count / 3)
+            case 1: state.log.removeFirst(state.log.count / 3)
+            case 2: state.other = state.log.reversed()
+            case 3, 4, 5: state.other = []
+            case 6: state.pages = Array(repeating: state.log.suffix(20), count: step % 2 == 0 ? 2 : 17)
+            case 7, 8: state.pages = []
+            case 9: state.term = step * step
+            default: state.log.append(Entry(term: step / 100, command: Array("command \(step)".utf8)))
+            }
+            saves.append((try XCTUnwrap(WireEncoder().share(saved: state, of: 1)), try encode(state)))
+        }
+        XCTAssertEqual(saves.firstIndex { $0.shared.bytes != $0.expected }, nil)
+    }
+
+    func testALongArrayWhoseBytesMoveIsNotShared() throws {
+        struct Nested: Encodable, Sendable {
+            let log: [Entry]
+
+            func encode(to encoder: any Encoder) throws {
+                var container = encoder.unkeyedContainer()
+                var first = container.nestedUnkeyedContainer()
+                try container.encode(log)
+                try first.encode(1)
+            }
+        }
+        let log = (0..<20).map { Entry(term: $0, command: [1]) }
+        func check(_ value: some Encodable & Sendable, line: UInt = #line) throws {
+            guard let shared = try WireEncoder().share(saved: value, of: 1) else { return }
+            XCTAssertEqual(shared.bytes, try WireEncoder().encode(value), line: line)
+        }
+        try check(Dictionary(uniqueKeysWithValues: (0..<9).map { ($0, Array(log.dropFirst($0 % 3))) }))
+        try check(Nested(log: log))
+        try check([Nested(log: log)])
+        XCTAssertNil(try WireEncoder().share(saved: ["a": log, "b": log], of: 1))
+    }
+
     func testASavedArrayEncodesOnlyItsNewElements() throws {
         struct Counted: Encodable, Sendable {
             static let calls = Atomic(0)

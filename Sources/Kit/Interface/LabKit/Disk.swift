@@ -36,7 +36,7 @@ public struct Disk: Sendable {
     ///
     /// If the value cannot be encoded, the test fails when the disk is read.
     public func save(_ state: some Encodable & Sendable) {
-        change { $0.raftState = Block(encoding: state, of: platform.life) }
+        change { $0.raftState = platform.block(saving: state) }
     }
 
     /// Saves a value as Raft's state, together with a snapshot. After a crash, the disk holds both or neither.
@@ -44,7 +44,7 @@ public struct Disk: Sendable {
     /// If the value cannot be encoded, the test fails when the disk is read.
     public func save(_ state: some Encodable & Sendable, snapshot: [UInt8]) {
         change {
-            $0.raftState = Block(encoding: state, of: platform.life)
+            $0.raftState = platform.block(saving: state)
             $0.snapshot = Block(bytes: snapshot)
         }
     }

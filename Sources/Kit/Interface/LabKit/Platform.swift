@@ -21,6 +21,8 @@ package protocol Platform: AnyObject, Sendable {
 
     /// The contents of the node's disk.
     var storage: Storage { get }
+    /// The block that holds a value on this disk.
+    func block(saving value: some Encodable & Sendable) -> Block
     /// Atomically replaces the contents of the disk.
     func store(_ storage: Storage)
     /// Ends the run, and returns nil, if the node may not use files.
@@ -48,6 +50,8 @@ package protocol Platform: AnyObject, Sendable {
 }
 
 extension Platform {
+    package func block(saving value: some Encodable & Sendable) -> Block { Block(encoding: value, of: life) }
+
     /// Only a test in the simulator can allow files.
     package func fileSystem() -> (any NodeFileSystem)? {
         refuse("\(name) used node.files, which is not available here. Save its state with node.disk.")

@@ -32,7 +32,7 @@ final class SavedArray<Element> {
     private var elements: [Element] = []
     /// Where the bytes of each element end.
     private var ends: [Int] = []
-    private(set) var bytes: [UInt8] = []
+    private(set) var buffer = GrowingBytes()
 
     /// Forgets everything from the first element that differs.
     /// - Returns: how many elements are left.
@@ -47,16 +47,17 @@ final class SavedArray<Element> {
                 return (0..<limit).first { memcmp(old + $0 * stride, new + $0 * stride, size) != 0 } ?? limit
             }
         }
+        guard count < elements.count else { return count }
         elements.removeLast(elements.count - count)
         ends.removeLast(ends.count - count)
-        bytes.removeLast(bytes.count - (ends.last ?? 0))
+        buffer = GrowingBytes(buffer.bytes.prefix(ends.last ?? 0))
         return count
     }
 
     func append(_ element: Element, bytes: Slice<UnsafeBufferPointer<UInt8>>) {
         elements.append(element)
-        self.bytes += UnsafeBufferPointer(rebasing: bytes)
-        ends.append(self.bytes.count)
+        buffer.append(UnsafeBufferPointer(rebasing: bytes))
+        ends.append(buffer.bytes.count)
     }
 }
 

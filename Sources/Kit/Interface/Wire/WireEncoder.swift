@@ -40,6 +40,16 @@ public struct WireEncoder: Sendable {
         try encode(value, owner: owner, isSaved: true)
     }
 
+    /// Like `encode(saved:of:)`, but without copying the bytes of long arrays. Use the result on this thread only.
+    /// - Returns: nil if the value holds such an array in a place whose bytes are rearranged, such as a dictionary.
+    package func share<T: Encodable & Sendable>(saved value: T, of owner: Int) throws -> SharedEncoding? {
+        let output = WireOutput.take(owner: owner, isSaved: true)
+        defer { output.giveBack() }
+        output.gaps = []
+        try output.encode(value)
+        return output.gaps.map { SharedEncoding(outline: Array(output.bytes), gaps: $0) }
+    }
+
     private func encode<T: Encodable>(_ value: T, owner: Int?, isSaved: Bool = false) throws -> [UInt8] {
         let output = WireOutput.take(owner: owner, isSaved: isSaved)
         defer { output.giveBack() }

@@ -37,6 +37,8 @@ final class WireOutput: @unchecked Sendable {
     /// Whether the value is persistent state, which its owner saves repeatedly.
     @exclusivity(unchecked) private var isSaved = false
     @exclusivity(unchecked) private var savedArrays = SavedArrays()
+    /// The long arrays whose elements were left out. Nil if there may be none, or if their bytes have since been moved.
+    @exclusivity(unchecked) var gaps: [SharedEncoding.Gap]?
 
     private init() {
         capacity = 256
@@ -66,6 +68,7 @@ final class WireOutput: @unchecked Sendable {
         parent = nil
         offsetInParent = 0
         failure = nil
+        gaps = nil
         if capacity > Self.idleCapacity { resize(to: Self.idleCapacity) }
         WireOutput.idle.withLock { $0.append(self) }
     }
@@ -141,13 +144,20 @@ extension WireOutput {
         let saved: SavedArray<Element> = savedArrays.take(for: owner)
         let known = saved.keepPrefix(sharedWith: array)
         append(Tag.elements)
-        saved.bytes.withUnsafeBytes(append(raw:))
+        // An element's own arrays are part of its cached bytes, so they leave no gaps.
+        let outerGaps: [SharedEncoding.Gap]? = gaps.take()
+        if outerGaps == nil { saved.buffer.bytes.withUnsafeBytes(append(raw:)) }
         depth += 1
         defer { depth -= 1 }
         for element in array[known...] {
             let elementStart = count
             try encode(element: element)
             saved.append(element, bytes: bytes[elementStart...])
+        }
+        if let outerGaps {
+            count = start + 1
+            gaps =
+                outerGaps + [SharedEncoding.Gap(offset: count, buffer: saved.buffer, count: saved.buffer.bytes.count)]
         }
         append(Tag.end)
         closed = start
@@ -161,7 +171,9 @@ extension WireOutput {
         let type = ObjectIdentifier(T.self)
         if let bytes = elements.bytes(of: bits, as: type, owner) { return bytes.withUnsafeBytes(append(raw:)) }
         let start = count
+        let outerGaps: [SharedEncoding.Gap]? = gaps.take()
         try encode(element)
+        gaps = outerGaps
         elements.add(element, bits, as: type, owner, bytes: bytes[start...])
     }
 
@@ -218,6 +230,9 @@ extension WireOutput {
         if storage[start] == Tag.null { insert(Tag.present, at: start) }
     }
 
+    /// Call it before the bytes from `start` on are moved or compared.
+    private func willRearrange(from start: Int) { if gaps?.last?.offset ?? -1 >= start { gaps = nil } }
+
     /// Opens a container for the value at `start`, or continues the one that is already open there.
     func open(_ tag: UInt8, at start: Int) {
         // An encoder that has outlived its `encode(to:)` can refer to an offset that no longer exists.
@@ -261,6 +276,7 @@ extension WireOutput {
 
     private func insertOutputs(from first: Int) throws {
         let start = inserts[first].offset
+        willRearrange(from: start)
         let tail = Array(bytes[start...])
         var copied = 0
         count = start
@@ -281,6 +297,7 @@ extension WireOutput {
 extension WireOutput {
     /// Sorts the complete container at `start` by the bytes of its elements, of `stride` values each.
     private func sortElements(at start: Int, by stride: Int) {
+        willRearrange(from: start)
         let bytes = bytes
         let scanner = scanner
         var elements: [(prefix: UInt128, range: Range<Int>)] = []
@@ -382,6 +399,7 @@ extension WireOutput {
     }
 
     private func insert(_ byte: UInt8, at offset: Int) {
+        willRearrange(from: offset)
         append(byte)
         (storage + offset + 1).update(from: storage + offset, count: count - offset - 1)
         storage[offset] = byte

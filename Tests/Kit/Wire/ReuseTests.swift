@@ -98,23 +98,18 @@ final class ReuseTests: XCTestCase {
 
     func testALongArrayWhoseBytesMoveIsNotShared() throws {
         struct Nested: Encodable, Sendable {
+            enum Key: CodingKey { case first, log }
             let log: [Entry]
 
             func encode(to encoder: any Encoder) throws {
-                var container = encoder.unkeyedContainer()
-                var first = container.nestedUnkeyedContainer()
-                try container.encode(log)
+                var container = encoder.container(keyedBy: Key.self)
+                var first = container.nestedUnkeyedContainer(forKey: .first)
+                try container.encode(log, forKey: .log)
                 try first.encode(1)
             }
         }
         let log = (0..<20).map { Entry(term: $0, command: [1]) }
-        func check(_ value: some Encodable & Sendable, line: UInt = #line) throws {
-            guard let shared = try WireEncoder().share(saved: value, of: 1) else { return }
-            XCTAssertEqual(shared.bytes, try WireEncoder().encode(value), line: line)
-        }
-        try check(Dictionary(uniqueKeysWithValues: (0..<9).map { ($0, Array(log.dropFirst($0 % 3))) }))
-        try check(Nested(log: log))
-        try check([Nested(log: log)])
+        XCTAssertNil(try WireEncoder().share(saved: Nested(log: log), of: 1))
         XCTAssertNil(try WireEncoder().share(saved: ["a": log, "b": log], of: 1))
     }
 

@@ -7,12 +7,17 @@ package struct SharedEncoding {
         let offset: Int
         let buffer: GrowingBytes
         let count: Int
+        /// False if the array is more than an extension of the one that was saved last.
+        let isReused: Bool
     }
 
     /// The encoding without those elements.
     let outline: [UInt8]
     /// In the order of their offsets.
     let gaps: [Gap]
+
+    /// How many bytes had to be encoded or copied, apart from those of appended elements.
+    package var cost: Int { gaps.reduce(outline.count) { $0 + ($1.isReused ? 0 : $1.count) } }
 
     package var bytes: [UInt8] {
         var bytes: [UInt8] = []

@@ -142,6 +142,7 @@ extension WireOutput {
         guard let owner, depth < WireLimit.depth else { return false }
         let start: Int = count
         let saved: SavedArray<Element> = savedArrays.take(for: owner)
+        let earlier: GrowingBytes = saved.buffer
         let known = saved.keepPrefix(sharedWith: array)
         append(Tag.elements)
         // An element's own arrays are part of its cached bytes, so they leave no gaps.
@@ -156,8 +157,10 @@ extension WireOutput {
         }
         if let outerGaps {
             count = start + 1
-            gaps =
-                outerGaps + [SharedEncoding.Gap(offset: count, buffer: saved.buffer, count: saved.buffer.bytes.count)]
+            let gap = SharedEncoding.Gap(
+                offset: count, buffer: saved.buffer, count: saved.buffer.bytes.count, isReused: saved.buffer === earlier
+            )
+            gaps = outerGaps + [gap]
         }
         append(Tag.end)
         closed = start
@@ -399,7 +402,6 @@ extension WireOutput {
     }
 
     private func insert(_ byte: UInt8, at offset: Int) {
-        willRearrange(from: offset)
         append(byte)
         (storage + offset + 1).update(from: storage + offset, count: count - offset - 1)
         storage[offset] = byte

@@ -1,6 +1,5 @@
 import LabKit
 import LiveSupport
-import Wire
 
 /// The real `Platform`. A process has one for its server and one for its clerks, which share the event loop's thread.
 final class LivePlatform: Platform, @unchecked Sendable {
@@ -13,8 +12,7 @@ final class LivePlatform: Platform, @unchecked Sendable {
     /// Nil for clerks, whose saved state is kept only in memory.
     private let disk: GroupCommit?
     private var memory: Storage = Storage()
-    /// False once the saved state has turned out not to allow it.
-    private var sharesEncodings: Bool = true
+    private var encoder = SaveEncoder()
     private let isVerbose: Bool
     private let isGateway: Bool
     /// The end of an injected outage, during which all calls fail. Only the gateway of `labs serve --check` has these.
@@ -42,14 +40,7 @@ final class LivePlatform: Platform, @unchecked Sendable {
 
     var storage: Storage { disk?.storage ?? memory }
 
-    /// A lazy block keeps the value alive, so that the next append copies the whole log. A real log is too long for that.
-    func block(saving value: some Encodable & Sendable) -> Block {
-        if sharesEncodings, let encoding = try? WireEncoder().share(saved: value, of: life) {
-            return Block(making: { encoding.bytes })
-        }
-        sharesEncodings = false
-        return Block(encoding: value, of: life)
-    }
+    func block(saving value: some Encodable & Sendable) -> Block { encoder.block(saving: value, of: life) }
 
     func store(_ storage: Storage) {
         if let disk { disk.storage = storage } else { memory = storage }

@@ -41,11 +41,22 @@ extension RaftCluster {
     /// Whether a slow election or a long log repair explains why a command is not applied yet. If so, this makes the
     /// network reliable, because both need many round trips to finish.
     func excusesSlowAgreement(sinceTerm term: Int) throws -> Bool {
-        guard try excusesSlowElection(among: connectedServers, sinceTerm: term) || excusesSlowRepair() else {
-            return false
-        }
+        guard
+            try excusesSlowElection(among: connectedServers, sinceTerm: term) || excusesSlowRepair()
+                || excusesLostVotes(sinceTerm: term)
+        else { return false }
         conditions.setUnreliable(false)
         conditions.setLongReordering(false)
+        return true
+    }
+
+    /// Whether elections keep being held on a network that loses their messages. With PreVote and a bare majority, a
+    /// third of them fail, so a correct server with long timeouts can be unlucky for ten seconds.
+    private func excusesLostVotes(sinceTerm term: Int) -> Bool {
+        guard conditions.requestLoss > 0, lastSeenTerm &- term >= 3,
+            !connectedServers.contains(where: { rules.lastSeen($0).role == .leader })
+        else { return false }
+        world.note("votes may have been lost, so the test stops losing messages", by: MachineNames.tester)
         return true
     }
 

@@ -81,8 +81,9 @@ struct CourseRules: Codable, Equatable {
             .filter { parts.contains($0.coursePart) }.map { String($0.method) }.sorted()
     }
 
-    /// The tests that count, but that a sheet lacks.
+    /// The tests that count, but that a sheet lacks although its form does not leave them out.
     func testsMissing(from sheet: ScoreSheet) -> Set<String> {
-        Set(points.filter { $0.value != nil }.keys).subtracting(sheet.lines.map(\.test.name))
+        let known: [Exam.Test] = sheet.lines.map(\.test) + (sheet.leftOut ?? [])
+        return Set(points.filter { $0.value != nil }.keys).subtracting(known.map(\.name))
     }
 }

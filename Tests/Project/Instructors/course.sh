@@ -54,7 +54,7 @@ cp Tests/Project/HiddenExample/*.swift Tests/Hidden/Exam
 echo 'testLeaderSurvivesOthersComingAndGoing = 5' >>course.ini
 cp -R Labs/Lab2Raft Submissions/bob
 echo private | tee exam.seeds Grades/scores.csv Sources/Docs/answers.md Tests/Lab1WarmupTests/answers.swift >/dev/null
-echo Labs/Go >>.releaseignore
+sed -i '/^forms = /d; /^seeds = /a forms = swift, python' course.ini
 git add --force Tests/Hidden/Exam
 commit "Set up the course"
 
@@ -108,7 +108,7 @@ sed -i '1i // Corrected.' Labs/Lab1Warmup/*.swift
 shown 0 "Labs/Lab1Warmup/ stays as it was released" "$labs" release --through Lab2 --to ../students
 git clone --quiet ../students ../public
 holds "a release is fit for a public image" env -C ../public sh Sources/Kit/Grading/Examples/is-public.sh
-holds "the course has left out a starter" test ! -e ../public/Labs/Go -a -e ../public/Labs/Python
+holds "the release holds only the course's starter" test ! -e ../public/Labs/Go -a -e ../public/Labs/Python
 expect 2 "already holds Lab2A" "$labs" release --through Lab1 --to ../students
 cd "$work/alice"
 shown 0 "Merge made" git pull --no-rebase --no-edit --no-stat

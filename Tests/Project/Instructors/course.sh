@@ -11,7 +11,7 @@ export GIT_{AUTHOR,COMMITTER}_NAME=test GIT_{AUTHOR,COMMITTER}_EMAIL=test@localh
 unset LAB_COURSE
 
 # Builds are kept, so that a second run is quick.
-rm -rf "$work"/{course,alice,aside,transcript,Submissions,Grades,leaky}
+rm -rf "$work"/{public,course,alice,aside,transcript,Submissions,Grades,leaky}
 mkdir -p "$work"/{course,students,alice}
 find "$work/students" -mindepth 1 -maxdepth 1 ! -name .build -exec rm -rf {} +
 git archive "$(snapshot)" | tar --extract --directory "$work/course"

@@ -2,7 +2,6 @@ package host
 
 import (
 	"io"
-	"os"
 	"syscall"
 	"unsafe"
 )
@@ -13,9 +12,15 @@ type pipe uintptr
 
 func pipes() (io.Reader, io.Writer) { return pipe(0), pipe(1) }
 
-func (p pipe) transfer(call uintptr, bytes []byte) (int, error) {
+func (p pipe) transfer(call uintptr, bytes []byte, isRaw bool) (int, error) {
 	for {
-		count, _, errno := syscall.RawSyscall(call, uintptr(p), uintptr(unsafe.Pointer(&bytes[0])), uintptr(len(bytes)))
+		var count uintptr
+		var errno syscall.Errno
+		if isRaw {
+			count, _, errno = syscall.RawSyscall(call, uintptr(p), uintptr(unsafe.Pointer(&bytes[0])), uintptr(len(bytes)))
+		} else {
+			count, _, errno = syscall.Syscall(call, uintptr(p), uintptr(unsafe.Pointer(&bytes[0])), uintptr(len(bytes)))
+		}
 		switch {
 		case errno == syscall.EINTR:
 		case errno != 0:
@@ -31,10 +36,7 @@ func (p pipe) transfer(call uintptr, bytes []byte) (int, error) {
 // Read goes through the scheduler after a long wait. Otherwise Go's monitor would keep interrupting an idle process,
 // and grading has one for each of hundreds of clerks.
 func (p pipe) Read(bytes []byte) (int, error) {
-	if !p.becomesReadable() {
-		return os.Stdin.Read(bytes)
-	}
-	return p.transfer(syscall.SYS_READ, bytes)
+	return p.transfer(syscall.SYS_READ, bytes, p.becomesReadable())
 }
 
 // becomesReadable waits for a few milliseconds at most.
@@ -52,7 +54,7 @@ func (p pipe) becomesReadable() bool {
 
 func (p pipe) Write(bytes []byte) (done int, err error) {
 	for count := 0; done < len(bytes) && err == nil; done += count {
-		count, err = p.transfer(syscall.SYS_WRITE, bytes[done:])
+		count, err = p.transfer(syscall.SYS_WRITE, bytes[done:], true)
 	}
 	return done, err
 }

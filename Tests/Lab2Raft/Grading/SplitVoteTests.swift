@@ -29,6 +29,18 @@ final class SplitVoteTests: XCTestCase {
         XCTAssertFalse(message.contains("after 5 seconds"), message)
     }
 
+    func testOnlyElectionsThatALossyNetworkMayHaveSpoiledEarnMoreTime() throws {
+        for (isLossy, luckyTerm, seconds) in [(true, Int.max, 50), (false, .max, 10), (true, 4, 10)] {
+            (UnluckyRaft.luckyTerm, UnluckyRaft.flaw) = (luckyTerm, nil)
+            let failure = runOnce(UnluckyRaft.self, stage: .election) { cluster in
+                cluster.conditions.setUnreliable(isLossy)
+                try await cluster.agree(on: "a", servers: 3, retry: true)
+            }.failure
+            let message = try XCTUnwrap(failure).message
+            XCTAssert(message.contains("within \(seconds) s"), "\(isLossy), \(luckyTerm): \(message)")
+        }
+    }
+
     func testElectionsThatABugSpoilsAreNotSplitVotes() throws {
         for flaw in UnluckyRaft.Flaw.allCases {
             let message = try XCTUnwrap(failure(latency: 30, luckyTerm: 15, flaw: flaw)).message

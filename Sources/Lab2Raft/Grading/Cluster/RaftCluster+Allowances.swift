@@ -38,7 +38,7 @@ extension RaftCluster {
         return true
     }
 
-    /// Whether a slow election or a long log repair explains why a command is not applied yet. If so, this makes the
+    /// Whether slow elections or a long log repair explain why a command is not applied yet. If so, this makes the
     /// network reliable, because both need many round trips to finish.
     func excusesSlowAgreement(sinceTerm term: Int) throws -> Bool {
         guard
@@ -53,9 +53,11 @@ extension RaftCluster {
     /// Whether elections keep being held on a network that loses their messages. With PreVote and a bare majority, a
     /// third of them fail, so a correct server with long timeouts can be unlucky for ten seconds.
     private func excusesLostVotes(sinceTerm term: Int) -> Bool {
-        guard conditions.requestLoss > 0, lastSeenTerm &- term >= 3,
-            !connectedServers.contains(where: { rules.lastSeen($0).role == .leader })
+        guard LabEnvironment.current.profile == .standard, conditions.requestLoss > 0,
+            let cluster = rules.monitor?.cluster
         else { return false }
+        let terms: Set<Int> = Set(cluster.candidacies.filter { $0.term > term && isConnected($0.server) }.map(\.term))
+        guard terms.count >= 3, terms.allSatisfy({ cluster.leaders[$0] == nil }) else { return false }
         world.note("votes may have been lost, so the test stops losing messages", by: MachineNames.tester)
         return true
     }

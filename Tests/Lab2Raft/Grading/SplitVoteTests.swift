@@ -62,6 +62,11 @@ private actor UnluckyRaft: Stub {
         var term, candidate: Int
     }
 
+    struct Heartbeat: RPC {
+        typealias Reply = Bool
+        var term: Int
+    }
+
     nonisolated(unsafe) static var luckyTerm = 0
     nonisolated(unsafe) static var flaw: Flaw?
 
@@ -76,6 +81,7 @@ private actor UnluckyRaft: Stub {
 
     func run() async throws {
         node.serve(RequestVote.self) { await self.answer($0) }
+        node.serve(Heartbeat.self) { _ in true }
         if Self.flaw == .needsAllVotes, site.me == 2 { return }
         while term < Self.luckyTerm - (site.me == 0 ? 0 : 1) {
             try await node.clock.sleep(for: .milliseconds(500))
@@ -83,7 +89,9 @@ private actor UnluckyRaft: Stub {
             for peer in 0..<3 where peer != site.me && Self.flaw != .requestsNoVotes {
                 Task {
                     let isGranted = await site.peers[peer].call(RequestVote(term: term, candidate: site.me))
-                    if isGranted == true, Self.flaw == nil { role = .leader }
+                    guard isGranted == true, Self.flaw == nil else { return }
+                    role = .leader
+                    _ = await site.peers[peer].call(Heartbeat(term: term))
                 }
             }
         }

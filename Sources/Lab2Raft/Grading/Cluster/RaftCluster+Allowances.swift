@@ -57,7 +57,8 @@ extension RaftCluster {
             let cluster = rules.monitor?.cluster
         else { return false }
         let terms: Set<Int> = Set(cluster.candidacies.filter { $0.term > term && isConnected($0.server) }.map(\.term))
-        guard terms.count >= 3, terms.allSatisfy({ cluster.leaders[$0] == nil }) else { return false }
+        // `leaders` also holds a candidate whose votes were granted and then lost.
+        guard terms.count >= 3, terms.isDisjoint(with: cluster.announcedTerms) else { return false }
         world.note("votes may have been lost, so the test stops losing messages", by: MachineNames.tester)
         return true
     }

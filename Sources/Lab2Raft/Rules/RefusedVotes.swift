@@ -1,5 +1,6 @@
 import LabKit
 import LabRPC
+import SimulatedWorld
 import Wire
 
 /// Recognises a `votedFor` that names a candidate whose request the server has refused.
@@ -35,14 +36,13 @@ struct RefusedVotes {
         guard message.contents.count < 500 else { return nil }
         let text = JSONText()
         text.append(wire: message.contents)
-        let json: String = String(decoding: text.bytes, as: UTF8.self).lowercased()
-        let flags: [Substring] = json.split { ",{}".contains($0) }.filter {
-            $0.hasSuffix(":true") || $0.hasSuffix(":false")
-        }
+        let flags: [String] = text.bytes.split(whereSeparator: ",{}".utf8.contains)
+            .map { String(decoding: $0, as: UTF8.self).lowercased() }
+            .filter { $0.hasSuffix(":true") || $0.hasSuffix(":false") }
         // Replies to AppendEntries have fields such as `ok` too, so those count only in a type that is named for votes.
-        let isAboutVotes: Bool = message.isReply && message.method.name.lowercased().contains("vote")
-        let grants: [Substring] = flags.filter { flag in
-            flag.contains("grant") && !flag.contains("not")
+        let isAboutVotes: Bool = message.isReply && message.method.name.lowercased().includes("vote")
+        let grants: [String] = flags.filter { flag in
+            flag.includes("grant") && !flag.includes("not")
                 || isAboutVotes && (flag.hasPrefix(#""ok""#) || flag.hasPrefix(#""success""#))
         }
         guard !grants.isEmpty else { return isAboutVotes ? true : nil }

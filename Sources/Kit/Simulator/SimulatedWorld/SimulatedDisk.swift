@@ -17,6 +17,10 @@ package final class SimulatedDisk: @unchecked Sendable {
     package var didUseFile: (() -> Void)?
 
     private var hasNewSnapshot = false
+    private var savesAtLastSnapshot: Int = 0
+
+    /// Whether copying the log for each append probably costs more than encoding each save.
+    var mayHoldLongLog: Bool { saves - savesAtLastSnapshot > 100 }
 
     /// The snapshot on the disk, if it has been saved since the last call.
     package func takeNewSnapshot() -> [UInt8]? {
@@ -28,7 +32,7 @@ package final class SimulatedDisk: @unchecked Sendable {
         let old = self.storage
         self.storage = storage
         // A block that a save leaves unchanged keeps its identity.
-        if storage.snapshot !== old.snapshot { hasNewSnapshot = true }
+        if storage.snapshot !== old.snapshot { (hasNewSnapshot, savesAtLastSnapshot) = (true, saves) }
         if savedBytes != nil { countBytes(since: old) }
         isNew = false
         saves += 1

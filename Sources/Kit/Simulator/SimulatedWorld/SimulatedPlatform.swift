@@ -20,6 +20,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     package let machine: Machine
     package let world: World
     package let disk: SimulatedDisk
+    private var encoder = SaveEncoder()
     private var choices: ChoiceStream
     /// The random numbers that were drawn before the run or on another thread.
     private let strayDraws: Atomic<UInt64> = Atomic(0)
@@ -80,6 +81,11 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
     // MARK: - Disk
 
     package var storage: Storage { machine.isOnRunThread() ? disk.storage : Storage() }
+
+    package func block(saving value: some Encodable & Sendable) -> Block {
+        guard machine.isOnRunThread(), disk.mayHoldLongLog else { return Block(encoding: value, of: life) }
+        return encoder.block(saving: value, of: life)
+    }
 
     package func store(_ storage: Storage) {
         guard machine.isOnRunThread(), machine.isRunning else { return }
@@ -168,7 +174,7 @@ package final class SimulatedPlatform: Platform, RequestHandler, @unchecked Send
 
 /// Adapts a lab's request type to the network, which carries only bytes.
 enum RPCMethod<R: RPC>: LabelledMethod {
-    package static var name: String { String(describing: R.self) }
+    package static var name: String { "\(R.self)" }
 
     package static func describe(arguments: [UInt8]) -> String { describe(R.self, arguments) }
 
@@ -196,8 +202,8 @@ package protocol LabelledMethod: Method {
 extension LabelledMethod {
     /// Whether an argument of this name is the sender's term, and not that of an entry.
     package static func isTerm(_ label: String) -> Bool {
-        let words = label.lowercased()
-        return words.contains("term") && !["log", "prev", "last", "entr", "include"].contains { words.contains($0) }
+        let words: String = label.lowercased()
+        return words.includes("term") && !["log", "prev", "last", "entr", "include"].contains(where: words.includes)
     }
 }
 

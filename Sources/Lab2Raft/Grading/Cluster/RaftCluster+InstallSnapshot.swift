@@ -44,12 +44,13 @@ extension RaftCluster {
     /// appears only later, with the same symptoms as many other bugs, so this is evidence and not a failure.
     /// - Parameter didFind: receives a description of the first occurrence.
     package func watchForUnsavedSnapshots(didFind: @escaping (String) -> Void) {
-        var before = (0..<size).map { (state: rules.lastSeen($0), disk: group.disks[$0].storage) }
+        let (rules, world, disks): (RaftRules, World, [SimulatedDisk]) = (rules, world, group.disks)
+        var before = (0..<size).map { (state: rules.lastSeen($0), disk: disks[$0].storage) }
         var isFound = false
         group.observeSteps(
-            by: StepWatch { [unowned self] server in
+            by: StepWatch { [unowned rules, unowned world] server in
                 let state = rules.lastSeen(server)
-                let disk = group.disks[server].storage
+                let disk = disks[server].storage
                 let old = before[server]
                 before[server] = (state, disk)
                 guard !isFound, state.snapshotIndex > max(old.state.commitIndex, old.state.snapshotIndex),

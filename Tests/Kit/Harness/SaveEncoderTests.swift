@@ -1,8 +1,7 @@
+import LabKit
 import Synchronization
 import Wire
 import XCTest
-
-@testable import LiveServer
 
 final class SaveEncoderTests: XCTestCase {
     private struct Entry: Encodable, Sendable {

@@ -1,11 +1,10 @@
-import LabKit
 import Wire
 
-/// Turns a real server's saved states into blocks.
+/// Turns a server's saved states into blocks.
 ///
 /// A lazy block keeps the state alive, so the next append copies the whole log. Encoding at once avoids that, but is
-/// cheap only if most of the state is in arrays that grow. Any other state is encoded lazily, once for each sync.
-struct SaveEncoder {
+/// cheap only if most of the state is in arrays that grow. Any other state is encoded lazily.
+package struct SaveEncoder {
     private static let mostCheapBytes: Int = 4 << 10
     /// A log is not shared until it has 16 entries, so that many costly saves in a row prove nothing.
     private static let mostCostlySaves: Int = 20
@@ -14,7 +13,9 @@ struct SaveEncoder {
     private var costlySaves: Int = 0
     private var lazySavesLeft: Int = 0
 
-    mutating func block(saving value: some Encodable & Sendable, of life: Int) -> Block {
+    package init() {}
+
+    package mutating func block(saving value: some Encodable & Sendable, of life: Int) -> Block {
         guard lazySavesLeft == 0 else {
             lazySavesLeft -= 1
             return Block(encoding: value, of: life)

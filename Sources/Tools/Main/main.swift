@@ -24,6 +24,10 @@ var bodies: [[String: Command.Body]] = []
     import CourseCommands
     bodies.append(courseCommands)
 #endif
+#if PackCommands
+    import PackCommands
+    bodies.append(packCommands)
+#endif
 #if InstructorCommands
     import InstructorCommands
     bodies.append(instructorCommands)

@@ -83,9 +83,12 @@ package final class ChildProcess {
         // WIFEXITED, WEXITSTATUS and WTERMSIG are macros, which Swift does not import.
         ending = status & 0x7f == 0 ? .status((status >> 8) & 0xff) : .signal(status & 0x7f)
         peakMegabytes = usage.ru_maxrss / 1024
-        processorSeconds = [usage.ru_utime, usage.ru_stime].reduce(0) {
-            $0 + Double($1.tv_sec) + Double($1.tv_usec) / 1_000_000
-        }
+        processorSeconds = Self.seconds(usage.ru_utime) + Self.seconds(usage.ru_stime)
         return true
+    }
+
+    private static func seconds(_ time: timeval) -> Double {
+        let (whole, microseconds): (Double, Double) = (Double(time.tv_sec), Double(time.tv_usec))
+        return whole + microseconds / 1e6
     }
 }

@@ -182,7 +182,7 @@ extension Command {
         statuses: "0 success, 1 --check found a fault, 2 wrong usage, 3 the puzzles do not build.")
 
     private static let pack: Command = Command(
-        name: "pack", tool: .instructor, summary: "Make the archive that you hand in",
+        name: "pack", tool: .pack, summary: "Make the archive that you hand in",
         forms: ["[LAB...]"],
         details: """
             Packs the Swift files of your labs into an archive. It then builds them, runs grading's static check, and \

@@ -39,7 +39,7 @@ package struct Command: Sendable {
 
     /// Whether the command applies the settings in the course file.
     package var followsCourse: Bool {
-        [.student, .play, .course, .instructor].contains(tool) && name != "cheats"
+        [.student, .pack, .play, .course, .instructor].contains(tool) && name != "cheats"
             || ["requirements", "vet"].contains(name)
     }
 
@@ -104,7 +104,7 @@ package struct Command: Sendable {
 
 /// A program that holds some of the commands. `Package.swift` builds it when `LAB_TOOL` names it.
 package enum Tool: String, Sendable {
-    case student, play, check, serve, course, instructor, maintainer, bench
+    case student, pack, play, check, serve, course, instructor, maintainer, bench
 }
 
 extension Command.Option {

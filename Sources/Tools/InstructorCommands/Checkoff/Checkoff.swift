@@ -2,6 +2,7 @@ import Bookkeeping
 import Foundation
 import GradePolicy
 import Grading
+import PackCommands
 
 /// `labs checkoff`: makes two exercises from each submission.
 /// - Returns: the exit status: 0 if every submission has an exercise, and otherwise 1.

@@ -3,6 +3,7 @@ import CourseFile
 import Foundation
 import GradePolicy
 import Grading
+import PackCommands
 
 /// `labs cheats`: grades hostile submissions, none of which may get more points than it deserves or leave anything
 /// behind, and honest ones, which must get what they deserve.

@@ -2,11 +2,6 @@ import CourseFile
 import GradePolicy
 
 extension Course {
-    /// Normalises the names on a command line, so that `puzzles` is accepted in any letter case.
-    static func parts(named words: [String]) -> [String] {
-        words.map { $0.lowercased() == TestName.puzzlePart.lowercased() ? TestName.puzzlePart : $0 }
-    }
-
     /// The labs and parts whose graders must be built; empty for all.
     /// - Parameters:
     ///   - named: the labs and parts on the command line.
@@ -49,18 +44,5 @@ extension Course {
     private static func hiddenTargetsOfNoLab(besides hidden: [String]) -> [String] {
         TestCatalogue(kit: Kit.root, hidden: hidden).tests().map(\.part).filter { LabName.lab(of: $0) == nil }
             .map(TestName.target)
-    }
-
-    /// The forms that an assignment takes.
-    /// - Parameter parts: its labs and parts; empty for all of the course.
-    func forms(for parts: [String]) -> [Form] {
-        let names: [String] = parts.isEmpty ? labs ?? TestedProgram.labs : parts
-        return names.contains { TestedProgram.labs.contains(where: $0.hasPrefix) } ? forms : [.swift]
-    }
-
-    /// Whether a lab earns points in this course.
-    func grades(_ lab: CourseLab) -> Bool {
-        (labs?.contains { $0.hasPrefix(lab.number) } ?? !LabName.isOnRequest(lab.name))
-            && (!lab.isWarmUp || testPoints.keys.contains { $0.hasPrefix(lab.number) })
     }
 }

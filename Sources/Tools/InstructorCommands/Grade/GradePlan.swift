@@ -3,6 +3,7 @@ import CourseFile
 import Foundation
 import GradePolicy
 import Grading
+import PackCommands
 
 /// What `labs grade` will do. Making a plan reads and checks every input, but builds and writes nothing, so a mistake
 /// shows before minutes go into a build.

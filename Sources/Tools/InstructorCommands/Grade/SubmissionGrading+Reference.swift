@@ -2,6 +2,7 @@ import Bookkeeping
 import Foundation
 import GradePolicy
 import Grading
+import PackCommands
 
 extension SubmissionGrading {
     func checkReference(after earlier: ReferenceCheck?) throws {

@@ -3,6 +3,7 @@ import CourseFile
 import Foundation
 import GradePolicy
 import Grading
+import PackCommands
 
 /// `labs jplag`: writes a class's sources and the skeleton for JPlag, which finds similar programs.
 func jplag(_ arguments: inout Arguments) throws {

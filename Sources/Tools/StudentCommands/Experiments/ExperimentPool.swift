@@ -1,6 +1,7 @@
 import Experiments
 import Foundation
 import GradePolicy
+import Spawning
 import Synchronization
 
 /// A pool of processes that run one test repeatedly with modified choices (see `ExperimentBench`). If lab code crashes
@@ -95,6 +96,8 @@ private final class Worker: @unchecked Sendable {
     private let test: String
     private let environment: [String: String]
     private var running: Subprocess?
+    /// The processor time of this process and its tested program, up to the latest outcome.
+    private var spent: Duration = .zero
 
     init(bundle: String, test: String, environment: [String: String]) {
         self.bundle = bundle
@@ -115,9 +118,19 @@ private final class Worker: @unchecked Sendable {
         try? running.input.write(contentsOf: JSONEncoder().encode(experiment) + Data("\n".utf8))
         while let line = running.output.next(timeoutInMilliseconds: Self.patience) {
             // Any other output comes from the solution.
-            if let outcome = try? JSONDecoder().decode(Outcome.self, from: line) { return outcome }
+            guard var outcome = try? JSONDecoder().decode(Outcome.self, from: line) else { continue }
+            if TestedProgram.command != nil { addTimeOfProgram(to: &outcome, under: running) }
+            return outcome
         }
         return try outcome(ofEnd: running)
+    }
+
+    /// The graders report only their own time. Without /proc, that figure stays.
+    private func addTimeOfProgram(to outcome: inout Outcome, under graders: Subprocess) {
+        let total: Duration = WorkClock.Sample(ofTree: graders.processIdentifier).processorTime
+        guard total > .zero else { return }
+        outcome.processorTime = max(0, (total - spent) / .seconds(1))
+        spent = max(spent, total)
     }
 
     private func start() throws -> Subprocess {
@@ -129,7 +142,7 @@ private final class Worker: @unchecked Sendable {
 
     /// The outcome for a process that exited or hung without answering.
     private func outcome(ofEnd running: Subprocess) throws -> Outcome {
-        self.running = nil
+        (self.running, spent) = (nil, .zero)
         // The pipe closes shortly before the process exits, so wait briefly.
         for _ in 0..<100 where running.isRunning { usleep(10_000) }
         let isStuck = running.isRunning

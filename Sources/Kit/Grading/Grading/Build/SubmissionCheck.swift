@@ -39,7 +39,7 @@ package struct SubmissionCheck {
         let built = try layout.repeatingCrashes {
             try Tool.run(
                 layout.command(building: kit),
-                environment: ["LAB_TOOL": "pack", "LAB_SOLUTION": "\(Self.home)/Submission"],
+                environment: ["LAB_TOOL": "solution", "LAB_SOLUTION": "\(Self.home)/Submission"],
                 timeout: .seconds(1800), isGivenUp: isGivenUp, watch: watch)
         }
         if isGivenUp() { throw Problem("interrupted.") }

@@ -71,9 +71,10 @@ struct ObjectScreen {
 
     /// The symbols that the linker sees.
     private func symbols(of object: String) throws -> [Symbol] {
-        try lines(["llvm-nm", "--extern-only", object], of: object).compactMap { line in
-            // Each line has an address or spaces, a letter for the kind, and a name, which may contain spaces.
-            guard let found = line.firstMatch(of: /^[0-9a-f ]{16} ([A-Za-z?-]) (.+)$/) else { return nil }
+        // Each line has an address or spaces, a letter for the kind, and a name, which may contain spaces.
+        let entry = /^[0-9a-f ]{16} ([A-Za-z?-]) (.+)$/
+        return try lines(["llvm-nm", "--extern-only", object], of: object).compactMap { line in
+            guard let found = line.firstMatch(of: entry) else { return nil }
             let kind = String(found.output.1)
             return Symbol(
                 name: String(found.output.2), isDefined: kind != "U" && kind != "w" && kind != "v",
@@ -99,12 +100,13 @@ struct ObjectScreen {
     // MARK: - Sections
 
     private func sections(of object: String) throws -> Set<Sighting> {
+        let header = /^\s*[0-9]+ (\S+)\s+[0-9a-f]{8}/
         let names = try lines(["llvm-objdump", "--section-headers", object], of: object).compactMap { line in
-            line.firstMatch(of: /^\s*[0-9]+ (\S+)\s+[0-9a-f]{8}/).map { String($0.output.1) }
+            line.firstMatch(of: header).map { String($0.output.1) }
         }
         return Set(
             names.compactMap { name in
-                let relocated = name.replacing(/^\.rela/, with: "")
+                let relocated = String(name.trimmingPrefix(".rela"))
                 if ScreenPolicy.startupSections.contains(where: relocated.hasPrefix) {
                     return Sighting(
                         word: relocated, reason: "is a section whose code runs before the graders: remove @section")

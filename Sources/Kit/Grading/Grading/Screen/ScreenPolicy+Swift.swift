@@ -78,16 +78,24 @@ extension ScreenPolicy {
         "NSRecursiveLock", "NSRegularExpression", "NSTextCheckingResult", "NSTimeZone", "NSUUID",
     ]
 
+    // These are compiled only once, because there are thousands of symbols. Matching does not change a `Regex`.
+    nonisolated(unsafe) private static let timeArithmetic = /^Dispatch\.[-+] infix\(Dispatch\.DispatchTime,/
+    nonisolated(unsafe) private static let identity =
+        /(?:type metadata(?: accessor)?|nominal type descriptor) for (\w+\.\w+)/
+    nonisolated(unsafe) private static let comparison =
+        /protocol (?:conformance descriptor|witness table) for (\w+\.\w+) : Swift\.(?:Equa|Compa)\w+ in \w+/
+    nonisolated(unsafe) private static let member = /(?:static )?(\w+\.\w+)\.(\w+|<|==)/
+    nonisolated(unsafe) private static let moduleOfGraders = /((?:Lab|MIT)[0-9][A-Za-z]*(?:Grading|Rules))\./
+    nonisolated(unsafe) private static let staticSetter = /static .*Foundation\.[A-Za-z]+\.([A-Za-z]+)\.setter/
+    nonisolated(unsafe) private static let oldType = /\bFoundation\.(NS[A-Za-z]+)\b(?!\()/
+
     /// Whether a symbol is one of `allowedMembers`, or merely identifies such a type.
     private static func isAllowedMember(_ demangled: String) -> Bool {
-        if demangled.contains(/^Dispatch\.[-+] infix\(Dispatch\.DispatchTime,/) { return true }
-        let identity = /(?:type metadata(?: accessor)?|nominal type descriptor) for (\w+\.\w+)/
-        let comparison =
-            /protocol (?:conformance descriptor|witness table) for (\w+\.\w+) : Swift\.(?:Equa|Compa)\w+ in \w+/
+        if demangled.contains(timeArithmetic) { return true }
         if let type = demangled.wholeMatch(of: identity)?.output.1 ?? demangled.wholeMatch(of: comparison)?.output.1 {
             return allowedMembers[String(type)] != nil
         }
-        guard let member = demangled.prefixMatch(of: /(?:static )?(\w+\.\w+)\.(\w+|<|==)/) else { return false }
+        guard let member = demangled.prefixMatch(of: member) else { return false }
         return allowedMembers[String(member.output.1)]?.contains(String(member.output.2)) == true
     }
 
@@ -101,18 +109,18 @@ extension ScreenPolicy {
         for (name, reason) in refusedModules where demangled.mentions(name + ".") || demangled.contains("in \(name))") {
             return (demangled.word(after: name + "."), reason)
         }
-        if let lab = demangled.firstMatch(of: /((?:Lab|MIT)[0-9][A-Za-z]*(?:Grading|Rules))\./) {
+        if let lab = demangled.firstMatch(of: moduleOfGraders) {
             return (String(lab.output.1), graders)
         }
         if let found = refusedDeclarations.first(where: { demangled.mentions($0.text) }) {
             return (found.word, found.reason)
         }
         // Static variables of Foundation, such as `static Foundation.NSTimeZone.default.setter`.
-        if let setter = demangled.firstMatch(of: /static .*Foundation\.[A-Za-z]+\.([A-Za-z]+)\.setter/) {
+        if let setter = demangled.firstMatch(of: staticSetter) {
             return (String(setter.output.1), shared)
         }
         // Match `NS` types, as in `Foundation.NSMutableData.resetBytes`, but not functions like `NSMaxRange(`.
-        let old = demangled.matches(of: /\bFoundation\.(NS[A-Za-z]+)\b(?!\()/).map { String($0.output.1) }
+        let old = demangled.matches(of: oldType).map { String($0.output.1) }
         return old.first { !allowedClasses.contains($0) }.map {
             ($0, "is not memory-safe, or starts threads: use String, URL, Array, Data, Set or Dictionary")
         }

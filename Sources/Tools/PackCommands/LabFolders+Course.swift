@@ -5,7 +5,7 @@ import Grading
 extension LabFolders {
     /// The folders of some labs, and of the labs that they build on.
     /// - Parameter parts: such as `Lab2` or `Lab2A`; empty for all labs that the course grades.
-    init(grading parts: [String], of labs: [CourseLab]) {
+    package init(grading parts: [String], of labs: [CourseLab]) {
         let graded = labs.filter(Course.current.grades)
         // The first release of a course may hold only the warm-up.
         let usual = graded.isEmpty ? labs : graded
@@ -17,7 +17,7 @@ extension LabFolders {
     }
 
     /// Like `init(grading:of:)`, but the submission may also be a program.
-    init(grading parts: [String], of labs: [CourseLab], taking forms: [Form]) {
+    package init(grading parts: [String], of labs: [CourseLab], taking forms: [Form]) {
         self.init(grading: parts, of: labs)
         programs = ProgramFolders(taken: forms, skeleton: Kit.path("Labs"))
     }

@@ -162,12 +162,13 @@ package struct PropertyDump {
             return "[\(parts.joined().compactMap(\.self).joined(separator: ", "))]"
         }
         if count <= StoredProperties.mostElements, text(read).count <= longestValue { return text(read) }
-        let unusual: [Int] = Dictionary(grouping: read.filter { items[$0]?.hasSuffix("…") == false }) {
-            shape(of: items[$0] ?? "")
-        }.values
-            .filter { 2 * $0.count <= read.count }.sorted { ($0.count, $1[0]) < ($1.count, $0[0]) }.flatMap {
-                $0.prefix(3)
-            }
+        let complete: [Int] = read.filter { items[$0]?.hasSuffix("…") == false }
+        let rare: [[Int]] = Dictionary(grouping: complete) { shape(of: items[$0] ?? "") }.values
+            .filter { 2 * $0.count <= read.count }
+        let rarestFirst: [[Int]] = rare.sorted { (one: [Int], other: [Int]) in
+            (one.count, other[0]) < (other.count, one[0])
+        }
+        let unusual: [Int] = rarestFirst.flatMap { $0.prefix(3) }
         var shown: [Int] = (wanted.isEmpty ? unusual.prefix(4) + ends : wanted).uniqued()
         while shown.count > 1, text(shown).count > longestValue { shown.removeLast() }
         return text(shown)

@@ -1,0 +1,81 @@
+#!/usr/bin/env bash
+# A solution is optimised unless LAB_DEBUG is set. Both builds make the same runs, and a mistake still names its line.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Runner/expect.sh
+work=$PWD/.build/optimised-check
+rm -rf "$work"
+mkdir -p "$work/solution"
+export LAB_SOLUTION=.build/optimised-check/solution LAB_ONLY=Lab2A LAB_SEED=1 LAB_WATCHDOG=2
+code=$LAB_SOLUTION/Lab2Raft
+program=.build/reference/debug/QuorumPackageTests.xctest
+
+cp -R Sources/Lab2Raft/Reference "$code"
+sed -i 's/^    func startElection() {$/&\n        if core.term == 1 { Mistakes(one: core.term).make() }\n        Task { await count() }/' \
+    "$code/Raft.swift"
+cat >"$code/Mistakes.swift" <<'END'
+import Foundation
+
+/// An actor that is not a NodeActor, so each hop to it and back ends a step.
+actor Counter {
+    var value = 0
+    func add() async { value += 1 }
+    func rest() {}
+}
+
+extension Raft {
+    func count() async {
+        let counter = Counter()
+        await counter.add()
+        await counter.add()
+        node.log("added")
+        await counter.rest()
+        node.log("rested")
+    }
+}
+
+struct Mistakes {
+    let one: Int
+    var list = [1]
+    var table: [Int: Int] = [:]
+
+    func element(at index: Int) -> Int { list[index] }  // inlined: Index out of range
+    func recurse(_ depth: Int) -> Int { depth < 0 ? 0 : recurse(depth + 1) }  // recursion: its stack overflowed
+
+    func make() {
+        switch ProcessInfo.processInfo.environment["MISTAKE"] {
+        case "first": print(list[one])  // first: Index out of range
+        case "second": print(list[one + 1])  // second: Index out of range
+        case "unused": _ = list[one + 2]  // unused: Index out of range
+        case "unwrap": print(table[one]!)  // unwrap: Unexpectedly found nil
+        case "overflow": print(one + .max)  // overflow: arithmetic overflow
+        case "range": for index in one..<0 { print(index) }  // range: Range requires lowerBound
+        case "assertion": assert(one == 0, "planted")  // assertion: Assertion failed: planted
+        case "spin": while one > 0 {}  // spin: has blocked the thread
+        case "inlined": print(element(at: one))
+        case "recursion": print(recurse(one))
+        default: break
+        }
+    }
+}
+END
+
+# The optimiser makes copies of generic functions, whose symbols end like this.
+specialised() { llvm-nm --defined-only .build/reference/debug/Lab2Raft.build/*.o | grep -E '8Lab2Raft.*Tg5$' || true; }
+# run FILE: runs seed 1 of the part.
+run() { LAB_RESULTS=$work/$1 expect 0 "Score" "$program" "$("$program" --list-tests | grep ^Lab2A | paste -s -d ,)"; }
+
+build_spare LAB_DEBUG=1
+holds "LAB_DEBUG=1 turns the optimiser off" test -z "$(specialised)"
+run plain.jsonl
+build_spare
+holds "it is on by default" test -n "$(specialised)"
+run optimised.jsonl
+holds "both builds make the same runs" diff <(digests "$work/plain.jsonl") <(digests "$work/optimised.jsonl")
+
+while read -r line name cause; do
+    MISTAKE=$name expect 1 "Problem:" "$program" Lab2ATests.ElectionTests/testReElection
+    problem=$(tr -s ' \n' ' ' <"$work/output" | grep -o 'Problem: .\{200\}' | head -n 1)
+    holds "$name is found in line $line" grep -qE " at Mistakes.swift:${line}[:,.]" <<<"$problem"
+    holds "its cause is: $cause" grep -qF "$cause" <<<"$problem"
+done < <(grep -n '  // ' "$code/Mistakes.swift" | sed -E 's|^([0-9]+):.*  // (\w+): |\1 \2 |')

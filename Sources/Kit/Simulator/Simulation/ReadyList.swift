@@ -37,7 +37,7 @@ struct ReadyList {
         if favoursNewest, choices.seeded(below: 4) > 0 {
             index = jobs.indices.max { jobs[$0].number < jobs[$1].number } ?? index
         }
-        if choices.hasBook { index = decide(index, using: choices) }
+        if choices.hasOpenBook { index = decide(index, using: choices) }
         jobs.swapAt(index, jobs.count - 1)
         return jobs.removeLast()
     }

@@ -397,6 +397,7 @@ public final class Simulator: @unchecked Sendable {
             machine.overdueSleeps = 0
         }
         machine.stepsAtInstant += 1
+        guard ending == nil else { return }
         if stepsAtInstant > limits.stepsAtOneInstant {
             fail(.livelock, machine: busiestMachine)
         } else if steps > limits.steps {

@@ -95,8 +95,8 @@ public struct ChoiceStream: RandomNumberGenerator, Sendable {
         book.decide(drawn, below: bound, for: purpose, about: topic)
     }
 
-    /// Whether a `ChoiceBook` records or overrides this stream's choices.
-    var hasBook: Bool { book != nil }
+    /// Whether a `ChoiceBook` records or overrides this stream's choices, which ends with the run.
+    var hasOpenBook: Bool { book.map { $0.lastStep == nil } ?? false }
 
     /// Draws a number that the book neither records nor overrides.
     mutating func seeded(below bound: UInt64) -> UInt64 {

@@ -46,6 +46,18 @@ final class ReuseTests: XCTestCase {
         }
     }
 
+    func testObjectsThatHaveChangedAreEncodedAgain() throws {
+        final class Object: Codable, @unchecked Sendable {
+            var term = 1
+        }
+        let log = (0..<50).map { _ in Object() }
+        for term in 2...3 {
+            log[5].term = term
+            XCTAssertEqual(try WireEncoder().encode(constant: log, of: 1), try encode(log))
+            XCTAssertEqual(try WireEncoder().encode(saved: log, of: 2), try encode(log))
+        }
+    }
+
     func testIncrementalArrayEncodingMatchesFullEncoding() throws {
         struct State: Codable, Sendable {
             var log: [Entry] = []

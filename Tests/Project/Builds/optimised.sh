@@ -79,3 +79,20 @@ while read -r line name cause; do
     holds "$name is found in line $line" grep -qE " at Mistakes.swift:${line}[:,.]" <<<"$problem"
     holds "its cause is: $cause" grep -qF "$cause" <<<"$problem"
 done < <(grep -n '  // ' "$code/Mistakes.swift" | sed -E 's|^([0-9]+):.*  // (\w+): |\1 \2 |')
+
+# has_own_statics DECLARATION VARIABLE: no other server and no later run sees this variable. Any second variable would
+# hide a mistake, so each gets its own build.
+has_own_statics() {
+    cat >"$code/Mistakes.swift" <<END
+extension Raft { func count() async { node.log("\(Counter.next())") } }
+struct Mistakes { let one: Int; func make() {} }
+final class Counter: @unchecked Sendable {
+    $1
+    static func next() -> Int { $2 += 1; return $2 }
+}
+END
+    build_spare
+    LAB_SEED='' LAB_SEEDS=1 expect 0 "1 of 1" "$program" Lab2ATests.ElectionTests/testInitialElection
+}
+has_own_statics 'nonisolated(unsafe) private static var count = 0' count
+has_own_statics 'static let shared = Counter(); var count = 0' shared.count

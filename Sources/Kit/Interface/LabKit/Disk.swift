@@ -5,7 +5,8 @@ import Wire
 /// Another protocol keeps its state where Raft does.
 ///
 /// A save is atomic, is durable when the call returns, and takes no virtual time. A call that saves two values changes
-/// both or neither. A save does nothing once the node has crashed.
+/// both or neither. A save does nothing once the node has crashed. Save structs and enums: a value can be encoded long
+/// after its save, so an object inside it must not change.
 ///
 /// ```swift
 /// node.disk.save(PersistentState(term: term, vote: vote, log: log))

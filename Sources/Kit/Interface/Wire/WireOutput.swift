@@ -137,9 +137,9 @@ extension WireOutput {
     }
 
     /// Appends an array as its own `encode(to:)` would, reusing the bytes of the prefix shared with the last save.
-    /// - Returns: false, with nothing appended, if there is no owner.
+    /// - Returns: false, with nothing appended, if there is no owner, or the elements are objects, which may change.
     func append<Element: Encodable>(saved array: [Element]) throws -> Bool {
-        guard let owner, depth < WireLimit.depth else { return false }
+        guard let owner, depth < WireLimit.depth, !(Element.self is AnyClass) else { return false }
         let start: Int = count
         let saved: SavedArray<Element> = savedArrays.take(for: owner)
         let earlier: GrowingBytes = saved.buffer
@@ -177,7 +177,7 @@ extension WireOutput {
         let outerGaps: [SharedEncoding.Gap]? = gaps.take()
         try encode(element)
         gaps = outerGaps
-        elements.add(element, bits, as: type, owner, bytes: bytes[start...])
+        if !(T.self is AnyClass) { elements.add(element, bits, as: type, owner, bytes: bytes[start...]) }
     }
 
     /// A fast path for arrays of scalars, such as a configuration of a thousand shards. It writes the same bytes as

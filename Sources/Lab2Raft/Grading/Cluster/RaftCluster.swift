@@ -228,8 +228,9 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
 
     /// A server may hide leaders' no-op entries from its service, as hashicorp/raft does. They count as empty commands.
     private func applyHiddenNoOps(before message: ApplyMessage, on server: Int) throws(LabFailure) {
+        guard case .command(let next, let later, _) = message else { return }
         let first: Int = applied.lastAvailableIndex(on: server) + 1
-        guard case .command(let next, let later, _) = message, first < next, let monitor = rules.monitor else { return }
+        guard first < next, let monitor = rules.monitor else { return }
         for index in first..<next {
             guard index <= max(rules.lastSeen(server).lastIndex, commitCount) + 1,
                 let term = monitor.termOfOwnEntry(at: index, on: server, before: later)

@@ -125,12 +125,11 @@ private final class Worker: @unchecked Sendable {
         return try outcome(ofEnd: running)
     }
 
-    /// The graders report only their own time. Without /proc, that figure stays.
+    /// The graders report only their own time. That figure stays without /proc, or if a killed program took its time along.
     private func addTimeOfProgram(to outcome: inout Outcome, under graders: Subprocess) {
         let total: Duration = WorkClock.Sample(ofTree: graders.processIdentifier).processorTime
-        guard total > .zero else { return }
-        outcome.processorTime = max(0, (total - spent) / .seconds(1))
-        spent = max(spent, total)
+        outcome.processorTime = max(outcome.processorTime ?? 0, (total - spent) / .seconds(1))
+        spent = total
     }
 
     private func start() throws -> Subprocess {

@@ -72,7 +72,7 @@ struct ObjectScreen {
     /// The symbols that the linker sees.
     private func symbols(of object: String) throws -> [Symbol] {
         // Each line has an address or spaces, a letter for the kind, and a name, which may contain spaces.
-        let entry = /^[0-9a-f ]{16} ([A-Za-z?-]) (.+)$/
+        let entry: Regex<(Substring, Substring, Substring)> = /^[0-9a-f ]{16} ([A-Za-z?-]) (.+)$/
         return try lines(["llvm-nm", "--extern-only", object], of: object).compactMap { line in
             guard let found = line.firstMatch(of: entry) else { return nil }
             let kind = String(found.output.1)
@@ -100,7 +100,7 @@ struct ObjectScreen {
     // MARK: - Sections
 
     private func sections(of object: String) throws -> Set<Sighting> {
-        let header = /^\s*[0-9]+ (\S+)\s+[0-9a-f]{8}/
+        let header: Regex<(Substring, Substring)> = /^\s*[0-9]+ (\S+)\s+[0-9a-f]{8}/
         let names = try lines(["llvm-objdump", "--section-headers", object], of: object).compactMap { line in
             line.firstMatch(of: header).map { String($0.output.1) }
         }

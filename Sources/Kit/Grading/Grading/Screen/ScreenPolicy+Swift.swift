@@ -79,15 +79,20 @@ extension ScreenPolicy {
     ]
 
     // These are compiled only once, because there are thousands of symbols. Matching does not change a `Regex`.
-    nonisolated(unsafe) private static let timeArithmetic = /^Dispatch\.[-+] infix\(Dispatch\.DispatchTime,/
-    nonisolated(unsafe) private static let identity =
+    nonisolated(unsafe) private static let timeArithmetic: Regex<Substring> =
+        /^Dispatch\.[-+] infix\(Dispatch\.DispatchTime,/
+    nonisolated(unsafe) private static let identity: Regex<(Substring, Substring)> =
         /(?:type metadata(?: accessor)?|nominal type descriptor) for (\w+\.\w+)/
-    nonisolated(unsafe) private static let comparison =
+    nonisolated(unsafe) private static let comparison: Regex<(Substring, Substring)> =
         /protocol (?:conformance descriptor|witness table) for (\w+\.\w+) : Swift\.(?:Equa|Compa)\w+ in \w+/
-    nonisolated(unsafe) private static let member = /(?:static )?(\w+\.\w+)\.(\w+|<|==)/
-    nonisolated(unsafe) private static let moduleOfGraders = /((?:Lab|MIT)[0-9][A-Za-z]*(?:Grading|Rules))\./
-    nonisolated(unsafe) private static let staticSetter = /static .*Foundation\.[A-Za-z]+\.([A-Za-z]+)\.setter/
-    nonisolated(unsafe) private static let oldType = /\bFoundation\.(NS[A-Za-z]+)\b(?!\()/
+    nonisolated(unsafe) private static let member: Regex<(Substring, Substring, Substring)> =
+        /(?:static )?(\w+\.\w+)\.(\w+|<|==)/
+    nonisolated(unsafe) private static let moduleOfGraders: Regex<(Substring, Substring)> =
+        /((?:Lab|MIT)[0-9][A-Za-z]*(?:Grading|Rules))\./
+    nonisolated(unsafe) private static let staticSetter: Regex<(Substring, Substring)> =
+        /static .*Foundation\.[A-Za-z]+\.([A-Za-z]+)\.setter/
+    nonisolated(unsafe) private static let oldType: Regex<(Substring, Substring)> =
+        /\bFoundation\.(NS[A-Za-z]+)\b(?!\()/
 
     /// Whether a symbol is one of `allowedMembers`, or merely identifies such a type.
     private static func isAllowedMember(_ demangled: String) -> Bool {

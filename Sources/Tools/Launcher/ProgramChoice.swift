@@ -32,8 +32,8 @@ enum ProgramChoice {
         }
         guard go != nil || !value(of: variable).isEmpty else { return false }
         guard value(of: "LAB_SOLUTION").isEmpty, !arguments.words.contains("--graders") else {
-            throw CommandError(
-                "a program is a solution of its own, so unset LAB_SOLUTION and leave out --graders.", status: 2)
+            let remedy: String = value(of: "LAB_SOLUTION").isEmpty ? "leave out --graders" : "unset LAB_SOLUTION"
+            throw CommandError("a program is a solution of its own, so \(remedy).", status: 2)
         }
         guard let go else { return true }
         let words: [String] = arguments.words

@@ -13,8 +13,10 @@ program=.build/reference/debug/QuorumPackageTests.xctest
 cp -R Sources/Lab2Raft/Reference "$code"
 sed -i 's/^    func startElection() {$/&\n        if core.term == 1 { Mistakes(one: core.term).make() }\n        Task { await count() }/' \
     "$code/Raft.swift"
+sed -i 's/^    let peers: \[Peer\]$/&\n    var busy: [Int: Int] = [:]/' "$code/Raft.swift"
 cat >"$code/Mistakes.swift" <<'END'
 import Foundation
+import LabKit
 
 /// An actor that is not a NodeActor, so each hop to it and back ends a step.
 actor Counter {
@@ -23,8 +25,33 @@ actor Counter {
     func rest() {}
 }
 
+let mistake = ProcessInfo.processInfo.environment["MISTAKE"]
+
+final class Handle {
+    let node: Node
+    init(_ node: Node) { self.node = node }
+    deinit { node.log("freed") }
+}
+
+struct Probe: RPC {
+    struct Reply: Codable {
+        init() {}
+        init(from decoder: any Decoder) throws { fatalError("planted") }  // decoding: planted
+    }
+}
+
 extension Raft {
     func count() async {
+        if mistake == "decoding" {
+            node.serve(Probe.self) { _ in Probe.Reply() }
+            for peer in peers { _ = await peer.call(Probe()) }
+        }
+        Task {
+            await Task.yield()
+            if mistake == "task" { busy[core.term]! += 1 }  // task: Unexpectedly found nil
+        }
+        let handles = peers.map { _ in Handle(node) }
+        node.log("holds \(handles.count)")
         let counter = Counter()
         await counter.add()
         await counter.add()
@@ -35,6 +62,7 @@ extension Raft {
 }
 
 struct Mistakes {
+    nonisolated(unsafe) static var total = 0
     let one: Int
     var list = [1]
     var table: [Int: Int] = [:]
@@ -42,8 +70,17 @@ struct Mistakes {
     func element(at index: Int) -> Int { list[index] }  // inlined: Index out of range
     func recurse(_ depth: Int) -> Int { depth < 0 ? 0 : recurse(depth + 1) }  // recursion: its stack overflowed
 
+    func update(_ value: inout Int, after body: () -> Void) { body(); value += 1 }  // overlap: Fatal access conflict
+
+    @inline(never)
+    func sum(_ numbers: [Int]) -> Int {
+        var sum = 0
+        for index in 0...numbers.count { sum &+= numbers[index] }  // beyond: Index out of range
+        return sum
+    }
+
     func make() {
-        switch ProcessInfo.processInfo.environment["MISTAKE"] {
+        switch mistake {
         case "first": print(list[one])  // first: Index out of range
         case "second": print(list[one + 1])  // second: Index out of range
         case "unused": _ = list[one + 2]  // unused: Index out of range
@@ -52,6 +89,8 @@ struct Mistakes {
         case "range": for index in one..<0 { print(index) }  // range: Range requires lowerBound
         case "assertion": assert(one == 0, "planted")  // assertion: Assertion failed: planted
         case "spin": while one > 0 {}  // spin: has blocked the thread
+        case "overlap": update(&Self.total) { Self.total += 1 }
+        case "beyond": print(sum(list))
         case "inlined": print(element(at: one))
         case "recursion": print(recurse(one))
         default: break

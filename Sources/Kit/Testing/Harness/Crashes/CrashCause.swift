@@ -35,6 +35,14 @@ enum CrashCause: Equatable {
         return symbol.flatMap { unsafeBitCast($0, to: Buffer.self)().pointee }.map { String(cString: $0) }
     }
 
+    /// Like `Backtrace.location`, if the runtime's message names a lab's file. Some traps in async code have no line in
+    /// the debug information.
+    static func location(in message: String?) -> String {
+        guard let found = message?.prefixMatch(of: /(\w+)\/([^\/:]+\.swift:\d+):/), LabName.lab(of: found.1) != nil
+        else { return "" }
+        return " at \(found.2)"
+    }
+
     /// The end of a sentence that begins with "S1 crashed the whole process".
     var words: String {
         switch self {

@@ -122,12 +122,12 @@ enum FatalEnding {
         for signal in ForkedCopy.crashSignals {
             let earlier = earlierActions + Int(signal)
             earlier.initialize(to: sigaction())
-            ForkedCopy.handle(signal, keeping: earlier, with: reportCrash)
+            ForkedCopy.handle(signal, keeping: earlier, with: crashHandler)
         }
     }
 
     /// The signal handler. It must neither allocate nor free memory.
-    private static let reportCrash: @convention(c) (Int32) -> Void = { FatalEnding.handleCrash(by: $0) }
+    private static let crashHandler: @convention(c) (Int32) -> Void = { FatalEnding.handleCrash(by: $0) }
 
     private static func handleCrash(by signal: Int32) {
         let isOutOfMemory: Bool = errno == ENOMEM
@@ -144,9 +144,13 @@ enum FatalEnding {
             }
             _ = ForkedCopy.status(of: child)
         }
-        if !ForkedCopy.run(by: safeFork, { reportCrashInFull(signal: signal, isOutOfMemory: isOutOfMemory) }) {
-            lastResort.write(note: successor?.note)
+        func isReported(withEvents: Bool) -> Bool {
+            ForkedCopy.run(by: safeFork) {
+                reportCrash(signal: signal, isOutOfMemory: isOutOfMemory, withEvents: withEvents)
+            }
         }
+        // Describing a message decodes it, so a crash in `init(from:)` happens again in the first report.
+        if !isReported(withEvents: true), !isReported(withEvents: false) { lastResort.write(note: successor?.note) }
         // If forking is impossible, a backtrace is printed only if this process dies from the signal.
         if safeFork != nil || successor?.hasTests == true { successor?.takeOver() }
         passOn(signal)
@@ -158,8 +162,8 @@ enum FatalEnding {
         raise(signal)
     }
 
-    private static func reportCrashInFull(signal: Int32, isOutOfMemory: Bool) {
-        RunOutput.printKept()
+    private static func reportCrash(signal: Int32, isOutOfMemory: Bool, withEvents: Bool) {
+        if withEvents { RunOutput.printKept() }
         fflush(nil)
         let world: World? = CurrentRun.world
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }
@@ -169,13 +173,15 @@ enum FatalEnding {
         let cause: CrashCause =
             hasCalledExit
             ? .exit : CrashCause(signal: signal, message: message, isOutOfMemory: isOutOfMemory, backtrace: backtrace)
+        let location: String = backtrace.location.isEmpty ? CrashCause.location(in: message) : backtrace.location
         var failure: LabFailure = .crash(
-            by: machine, in: world, cause: cause, at: backtrace.location, advice: LabFailure.adviceForRecord)
-        guard let first = world?.earlierFailure else { return report(failure, of: world, backtrace) }
+            by: machine, in: world, cause: cause, at: location, advice: LabFailure.adviceForRecord)
+        let shown: World? = withEvents ? world : nil
+        guard let first = world?.earlierFailure else { return report(failure, of: shown, backtrace) }
         // Blame the test if it passed an invalid argument: it probably crashed by force-unwrapping the result.
-        if first.kind == .testError, first.requirement == nil { return report(first, of: world) }
+        if first.kind == .testError, first.requirement == nil { return report(first, of: shown) }
         failure.message = "\(first.message) That ended the run (\(first.kind.rawValue)). Then \(failure.message)"
         failure.question = first.question
-        report(failure, of: world, backtrace)
+        report(failure, of: shown, backtrace)
     }
 }

@@ -13,7 +13,8 @@ program=.build/reference/debug/QuorumPackageTests.xctest
 cp -R Sources/Lab2Raft/Reference "$code"
 sed -i 's/^    func startElection() {$/&\n        if core.term == 1 { Mistakes(one: core.term).make() }\n        Task { await count() }/' \
     "$code/Raft.swift"
-sed -i 's/^    let peers: \[Peer\]$/&\n    var busy: [Int: Int] = [:]/' "$code/Raft.swift"
+sed -i 's/^    let peers: \[Peer\]$/&\n    var busy: [Int: Int] = [:]\n    nonisolated(unsafe) static var total = 0/' \
+    "$code/Raft.swift"
 cat >"$code/Mistakes.swift" <<'END'
 import Foundation
 import LabKit
@@ -62,7 +63,6 @@ extension Raft {
 }
 
 struct Mistakes {
-    nonisolated(unsafe) static var total = 0
     let one: Int
     var list = [1]
     var table: [Int: Int] = [:]
@@ -89,7 +89,7 @@ struct Mistakes {
         case "range": for index in one..<0 { print(index) }  // range: Range requires lowerBound
         case "assertion": assert(one == 0, "planted")  // assertion: Assertion failed: planted
         case "spin": while one > 0 {}  // spin: has blocked the thread
-        case "overlap": update(&Self.total) { Self.total += 1 }
+        case "overlap": update(&Raft.total) { Raft.total += 1 }
         case "beyond": print(sum(list))
         case "inlined": print(element(at: one))
         case "recursion": print(recurse(one))
@@ -133,5 +133,6 @@ END
     build_spare
     LAB_SEED='' LAB_SEEDS=1 expect 0 "1 of 1" "$program" Lab2ATests.ElectionTests/testInitialElection
 }
+sed -i '/static var total/d' "$code/Raft.swift"
 has_own_statics 'nonisolated(unsafe) private static var count = 0' count
 has_own_statics 'static let shared = Counter(); var count = 0' shared.count

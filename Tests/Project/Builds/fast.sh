@@ -33,3 +33,5 @@ expect 1 "so it uses an optimised build" within_runs 1000 env -C "$work" LAB_SOL
 holds "the ordinary build confirms the failure" grep -q 'failed: crashed' "$work/output"
 holds "the builds agree" lacks "different runs"
 expect 1 "Assertion failed: planted" env LAB_SEED=1 SWIFT_BACKTRACE=enable=no "$fast" Lab2ATests.ElectionTests/testManyElections
+
+Tests/Project/Builds/mistakes.sh --fast

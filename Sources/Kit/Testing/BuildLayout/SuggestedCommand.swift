@@ -6,7 +6,7 @@ package struct CommandSetup: Sendable {
     /// Passes the value of `--graders` on to the test program.
     package static let gradersVariable: String = "QUORUM_CHOSEN_GRADERS"
     fileprivate static let names: [String] = [
-        "LAB_SOLUTION", "LAB_ONLY", "LAB_DEBUG", "LAB_PORTABLE", "LAB_PROFILE", "LAB_COURSE",
+        "LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE", "LAB_COURSE",
     ]
 
     /// The variables that choose the solution, the labs, the profile and the course.

@@ -50,7 +50,6 @@ static void print_setting(const char *name) { print_quoted(name, '=', getenv(nam
 // Completes the suggested command.
 static void exit_suggesting(const char *filter, int length) {
     print_setting("LAB_PROGRAM");
-    print_setting("LAB_DEBUG");
     print_setting("LAB_PORTABLE");
     print_setting("LAB_PROFILE");
     print_setting("LAB_COURSE");

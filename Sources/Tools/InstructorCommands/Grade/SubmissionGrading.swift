@@ -172,7 +172,7 @@ final class SubmissionGrading: SheetMaker {
             return try programs.build(
                 submission, by: recipe(for: submission), seconds: options.buildSeconds, isGivenUp: isGivenUp)
         }
-        _ = try builder.build(
+        let program = try builder.build(
             submission, seconds: options.buildSeconds,
             progress: { _ in progress.sayBuilding("the submission", output: "") }, isGivenUp: isGivenUp)
         try Interruption.check()
@@ -181,8 +181,7 @@ final class SubmissionGrading: SheetMaker {
             let findings = try builder.screening.findings(in: submission, by: screen)
             guard findings.isEmpty else { throw Refused(findings: findings) }
         }
-        progress.say("optimising the submission")
-        return try builder.optimise(submission, seconds: options.buildSeconds, isGivenUp: isGivenUp)
+        return program
     }
 
     func rules(for program: RunProgram, of form: Form = .swift) -> Examiner.Rules {

@@ -14,14 +14,6 @@ package final class SubmissionBuilder {
         package let errors: [String]
     }
 
-    private enum Kind {
-        /// For the static check, because the optimiser would inline the calls that it looks for.
-        case unoptimised
-        /// The build that students test at home.
-        case ordinary
-        case fast
-    }
-
     private let kit: String
     let home: String
     private let labs: [String]
@@ -276,17 +268,16 @@ package final class SubmissionBuilder {
 
     /// The variables for the manifest.
     /// - Parameter solution: the directory whose code is built; nil to build the graders without a submission.
-    private func environment(of solution: String?, as kind: Kind = .unoptimised) -> [String: String] {
-        var variables: [String: String] = ["LAB_ONLY": asked.joined(separator: ",")]
-        if kind == .unoptimised { variables["LAB_DEBUG"] = "1" }
-        variables["LAB_SOLUTION"] = solution ?? (isolated == nil ? "" : "isolated")
-        if solution != nil { variables["LAB_GUEST"] = isolated }
-        return variables
+    private func environment(of solution: String?) -> [String: String] {
+        let only = asked.joined(separator: ",")
+        guard let isolated else { return ["LAB_ONLY": only, "LAB_SOLUTION": solution ?? ""] }
+        guard let solution else { return ["LAB_ONLY": only, "LAB_SOLUTION": "isolated"] }
+        return ["LAB_ONLY": only, "LAB_SOLUTION": solution, "LAB_GUEST": isolated]
     }
 
     // MARK: - Submissions
 
-    /// Builds a submission for the static check, in the sandbox.
+    /// Builds a submission, in the sandbox.
     /// - Parameters:
     ///   - submission: the skeleton stands in for each lab that it lacks.
     ///   - seconds: the processor time that it may take.
@@ -304,24 +295,7 @@ package final class SubmissionBuilder {
         if !isSkeleton { try closeHome() }
         try Mirror.write(submission.files, to: "\(package)/Submission")
         if !isSkeleton { Secrets.close("\(package)/Submission") }
-        try compile(submission, as: .unoptimised, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
-        return try builtProgram()
-    }
-
-    /// Builds the last submission again as its student did, so that it gets the same verdicts. This replaces the object
-    /// files that the static check reads.
-    /// - Returns: the programs to run. They stay unoptimised if the optimiser fails, which is not the student's fault.
-    package func optimise(_ submission: Submission, seconds: Int, isGivenUp: () -> Bool) throws -> RunProgram {
-        do {
-            try removePreviousBuild()
-            try compile(submission, as: .ordinary, seconds: seconds, progress: { _ in }, isGivenUp: isGivenUp)
-        } catch is BuildFailure where !isGivenUp() {
-            return try build(submission, seconds: seconds, progress: { _ in }, isGivenUp: isGivenUp)
-        }
-        return try builtProgram()
-    }
-
-    private func builtProgram() throws -> RunProgram {
+        try compile(submission, isFast: false, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
         guard isolated != nil else { return RunProgram(bundle: try staged(product, as: "submission.xctest")) }
         guard try isolatesItselfFirst(product) else {
             throw BuildFailure(
@@ -354,7 +328,7 @@ package final class SubmissionBuilder {
         _ submission: Submission, seconds: Int, progress: @escaping (String) -> Void, isGivenUp: () -> Bool
     ) throws -> RunProgram? {
         do {
-            try compile(submission, as: .fast, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
+            try compile(submission, isFast: true, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
             return RunProgram(bundle: try staged(fastGraders.path, as: "fast.xctest"))
         } catch is BuildFailure {
             return nil
@@ -362,17 +336,16 @@ package final class SubmissionBuilder {
     }
 
     private func compile(
-        _ submission: Submission, as kind: Kind, seconds: Int, progress: @escaping (String) -> Void,
+        _ submission: Submission, isFast: Bool, seconds: Int, progress: @escaping (String) -> Void,
         isGivenUp: () -> Bool
     ) throws {
-        let isFast: Bool = kind == .fast
         let files = FileManager.default
         try files.createDirectory(atPath: temporary, withIntermediateDirectories: true)
         var watch = try BuildWatch(folder: "\(package)/.build")
         func run(_ command: [String]) throws -> Tool.Output {
             try Tool.run(
                 sandbox.words(building: enablingLoopback + command, seconds: 2 * seconds),
-                environment: environment(of: "Submission", as: kind).merging(["TMPDIR": temporary]) { $1 },
+                environment: environment(of: "Submission").merging(["TMPDIR": temporary]) { $1 },
                 timeout: .seconds(seconds), isGivenUp: isGivenUp, exceedsLimits: { watch.isExceeded(by: $0) },
                 watch: progress)
         }

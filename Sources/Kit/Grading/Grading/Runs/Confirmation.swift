@@ -1,4 +1,4 @@
-/// Checks the results of a submission's fast build against its ordinary build, which students use to replay runs.
+/// Checks the results of a submission's optimised build against its debug build, which students use to replay runs.
 package enum Confirmation {
     package static let disagreement: String =
         "the optimised build made other runs than the ordinary one, so only the ordinary one counts"

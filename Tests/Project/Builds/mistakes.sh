@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# A solution is optimised unless LAB_DEBUG is set. Both builds make the same runs, and a mistake still names its line.
+# mistakes.sh [--fast]: a crash names its line and its cause. With --fast, the optimiser hides none of these mistakes.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Runner/expect.sh
-work=$PWD/.build/optimised-check
+work=$PWD/.build/mistakes-check
 rm -rf "$work"
 mkdir -p "$work/solution"
-export LAB_SOLUTION=.build/optimised-check/solution LAB_ONLY=Lab2A LAB_SEED=1 LAB_WATCHDOG=2
+export LAB_SOLUTION=.build/mistakes-check/solution LAB_ONLY=Lab2A LAB_SEED=1 LAB_WATCHDOG=2
 code=$LAB_SOLUTION/Lab2Raft
 program=.build/reference/debug/QuorumPackageTests.xctest
 
@@ -18,13 +18,6 @@ sed -i 's/^    let peers: \[Peer\]$/&\n    var busy: [Int: Int] = [:]\n    nonis
 cat >"$code/Mistakes.swift" <<'END'
 import Foundation
 import LabKit
-
-/// An actor that is not a NodeActor, so each hop to it and back ends a step.
-actor Counter {
-    var value = 0
-    func add() async { value += 1 }
-    func rest() {}
-}
 
 let mistake = ProcessInfo.processInfo.environment["MISTAKE"]
 
@@ -53,12 +46,8 @@ extension Raft {
         }
         let handles = peers.map { _ in Handle(node) }
         node.log("holds \(handles.count)")
-        let counter = Counter()
-        await counter.add()
-        await counter.add()
-        node.log("added")
-        await counter.rest()
-        node.log("rested")
+        await Task.yield()
+        node.log("has yielded")
     }
 }
 
@@ -68,7 +57,7 @@ struct Mistakes {
     var table: [Int: Int] = [:]
 
     func element(at index: Int) -> Int { list[index] }  // inlined: Index out of range
-    func recurse(_ depth: Int) -> Int { depth < 0 ? 0 : recurse(depth + 1) }  // recursion: its stack overflowed
+    func recurse(_ depth: Int) -> Int { depth < 0 ? 0 : recurse(depth + 1) - recurse(depth + 2) }  // recursion: its stack overflowed
 
     func update(_ value: inout Int, after body: () -> Void) { body(); value += 1 }  // overlap: Fatal access conflict
 
@@ -99,25 +88,36 @@ struct Mistakes {
 }
 END
 
-# The optimiser makes copies of generic functions, whose symbols end like this.
-specialised() { llvm-nm --defined-only .build/reference/debug/Lab2Raft.build/*.o | grep -E '8Lab2Raft.*Tg5$' || true; }
+# crash NAME CAUSE: leaves the report's problem in $problem.
+crash() {
+    MISTAKE=$1 expect 1 "Problem:" "$program" Lab2ATests.ElectionTests/testReElection
+    problem=$(tr -s ' \n' ' ' <"$work/output" | grep -o 'Problem: .\{200\}' | head -n 1)
+    holds "the cause of $1 is: $2" grep -qF "$2" <<<"$problem"
+}
+# mistakes: prints the line, the name and the cause of each.
+mistakes() { grep -n '  // ' "$code/Mistakes.swift" | sed -E 's|^([0-9]+):.*  // (\w+): |\1 \2 |'; }
 # run FILE: runs seed 1 of the part.
 run() { LAB_RESULTS=$work/$1 expect 0 "Score" "$program" "$("$program" --list-tests | grep ^Lab2A | paste -s -d ,)"; }
 
-build_spare LAB_DEBUG=1
-holds "LAB_DEBUG=1 turns the optimiser off" test -z "$(specialised)"
-run plain.jsonl
 build_spare
-holds "it is on by default" test -n "$(specialised)"
-run optimised.jsonl
-holds "both builds make the same runs" diff <(digests "$work/plain.jsonl") <(digests "$work/optimised.jsonl")
+if [ "${1:-}" != --fast ]; then
+    while read -r line name cause; do
+        crash "$name" "$cause"
+        holds "it is found in line $line" grep -qE " at Mistakes.swift:${line}[:,.]" <<<"$problem"
+    done < <(mistakes)
+    exit
+fi
 
-while read -r line name cause; do
-    MISTAKE=$name expect 1 "Problem:" "$program" Lab2ATests.ElectionTests/testReElection
-    problem=$(tr -s ' \n' ' ' <"$work/output" | grep -o 'Problem: .\{200\}' | head -n 1)
-    holds "$name is found in line $line" grep -qE " at Mistakes.swift:${line}[:,.]" <<<"$problem"
-    holds "its cause is: $cause" grep -qF "$cause" <<<"$problem"
-done < <(grep -n '  // ' "$code/Mistakes.swift" | sed -E 's|^([0-9]+):.*  // (\w+): |\1 \2 |')
+run ordinary.jsonl
+program=.build/reference/fast/release/QuorumPackageTests.xctest
+build_fast() {
+    expect 0 "Build complete" swift build --build-system native --build-tests -c release -Xswiftc -enable-testing \
+        --scratch-path .build/reference/fast
+}
+build_fast
+run fast.jsonl
+holds "both builds make the same runs" diff <(digests "$work/ordinary.jsonl") <(digests "$work/fast.jsonl")
+while read -r _ name cause; do crash "$name" "$cause"; done < <(mistakes)
 
 # has_own_statics DECLARATION VARIABLE: no other server and no later run sees this variable. Any second variable would
 # hide a mistake, so each gets its own build.
@@ -130,7 +130,7 @@ final class Counter: @unchecked Sendable {
     static func next() -> Int { $2 += 1; return $2 }
 }
 END
-    build_spare
+    build_fast
     LAB_SEED='' LAB_SEEDS=1 expect 0 "1 of 1" "$program" Lab2ATests.ElectionTests/testInitialElection
 }
 sed -i '/static var total/d' "$code/Raft.swift"

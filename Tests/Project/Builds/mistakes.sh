@@ -99,7 +99,7 @@ mistakes() { grep -n '  // ' "$code/Mistakes.swift" | sed -E 's|^([0-9]+):.*  //
 # run FILE: runs seed 1 of the part.
 run() { LAB_RESULTS=$work/$1 expect 0 "Score" "$program" "$("$program" --list-tests | grep ^Lab2A | paste -s -d ,)"; }
 
-build_spare
+build_spare LAB_SOLUTION="$LAB_SOLUTION"
 if [ "${1:-}" != --fast ]; then
     while read -r line name cause; do
         crash "$name" "$cause"

@@ -125,7 +125,7 @@ private final class Worker: @unchecked Sendable {
         return try outcome(ofEnd: running)
     }
 
-    /// The graders report only their own time. That figure stays without /proc, or if a killed program took its time along.
+    /// The graders report only their own time. That figure stays if /proc is missing or the program was killed.
     private func addTimeOfProgram(to outcome: inout Outcome, under graders: Subprocess) {
         let total: Duration = WorkClock.Sample(ofTree: graders.processIdentifier).processorTime
         outcome.processorTime = max(outcome.processorTime ?? 0, (total - spent) / .seconds(1))

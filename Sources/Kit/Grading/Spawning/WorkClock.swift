@@ -5,7 +5,7 @@ import Foundation
 package struct WorkClock {
     /// What the processes are doing.
     package struct Sample {
-        package internal(set) var processorTime: Duration = .zero
+        var processorTime: Duration = .zero
         /// Whether any thread is running, or is waiting for a processor or a disk.
         var isBusy: Bool = false
     }
@@ -46,17 +46,6 @@ extension WorkClock.Sample {
                 isBusy
                 || threads.contains { ["R", "D"].contains(Self.status(in: "/proc/\(process)/task/\($0)").first) }
         }
-    }
-
-    /// Samples a process and all its descendants, in any session.
-    package init(ofTree root: pid_t) { self.init(of: Self.tree(root)) }
-
-    private static func tree(_ process: pid_t) -> [pid_t] {
-        let threads: [String] = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/task")) ?? []
-        let lists: [String] = threads.compactMap {
-            try? String(contentsOfFile: "/proc/\(process)/task/\($0)/children", encoding: .utf8)
-        }
-        return [process] + lists.joined().split(separator: " ").compactMap { pid_t(String($0)) }.flatMap(tree)
     }
 
     /// The fields of a stat file from the third on. The second is a name, which may contain anything.

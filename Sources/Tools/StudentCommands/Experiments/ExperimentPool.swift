@@ -1,7 +1,6 @@
 import Experiments
 import Foundation
 import GradePolicy
-import Spawning
 import Synchronization
 
 /// A pool of processes that run one test repeatedly with modified choices (see `ExperimentBench`). If lab code crashes
@@ -96,8 +95,6 @@ private final class Worker: @unchecked Sendable {
     private let test: String
     private let environment: [String: String]
     private var running: Subprocess?
-    /// The processor time of this process and its tested program, up to the latest outcome.
-    private var spent: Duration = .zero
 
     init(bundle: String, test: String, environment: [String: String]) {
         self.bundle = bundle
@@ -118,18 +115,9 @@ private final class Worker: @unchecked Sendable {
         try? running.input.write(contentsOf: JSONEncoder().encode(experiment) + Data("\n".utf8))
         while let line = running.output.next(timeoutInMilliseconds: Self.patience) {
             // Any other output comes from the solution.
-            guard var outcome = try? JSONDecoder().decode(Outcome.self, from: line) else { continue }
-            if TestedProgram.command != nil { addTimeOfProgram(to: &outcome, under: running) }
-            return outcome
+            if let outcome = try? JSONDecoder().decode(Outcome.self, from: line) { return outcome }
         }
         return try outcome(ofEnd: running)
-    }
-
-    /// The graders report only their own time. That figure stays if /proc is missing or the program was killed.
-    private func addTimeOfProgram(to outcome: inout Outcome, under graders: Subprocess) {
-        let total: Duration = WorkClock.Sample(ofTree: graders.processIdentifier).processorTime
-        outcome.processorTime = max(outcome.processorTime ?? 0, (total - spent) / .seconds(1))
-        spent = total
     }
 
     private func start() throws -> Subprocess {
@@ -141,7 +129,7 @@ private final class Worker: @unchecked Sendable {
 
     /// The outcome for a process that exited or hung without answering.
     private func outcome(ofEnd running: Subprocess) throws -> Outcome {
-        (self.running, spent) = (nil, .zero)
+        self.running = nil
         // The pipe closes shortly before the process exits, so wait briefly.
         for _ in 0..<100 where running.isRunning { usleep(10_000) }
         let isStuck = running.isRunning

@@ -3,7 +3,6 @@ import GradePolicy
 import XCTest
 
 @testable import CommandSupport
-@testable import Grading
 @testable import StudentCommands
 
 /// The fast build only saves time. If the builds disagree, the ordinary build's result counts.
@@ -12,10 +11,10 @@ final class FastBuildTests: XCTestCase {
     private let pass = Outcome(failure: nil, digest: "a")
     private let failure = Outcome(failure: Outcome.Failure(rule: "twoLeaders", message: ""), digest: "b")
 
-    func testFastBuildIsUsedOnlyForLongJobsFromVersion3() {
+    func testFastBuildIsUsedOnlyForLongJobs() {
         XCTAssertTrue(FastBuild.pays(forRunsOf: 3600, hasKit: false))
-        XCTAssertFalse(FastBuild.pays(forRunsOf: 240, hasKit: false))
-        XCTAssertTrue(FastBuild.pays(forRunsOf: 240, hasKit: true))
+        XCTAssertFalse(FastBuild.pays(forRunsOf: 1200, hasKit: false))
+        XCTAssertTrue(FastBuild.pays(forRunsOf: 1200, hasKit: true))
         XCTAssertTrue(FastBuild.pays(forRunsOf: 120, solutions: 30, hasKit: false))
         XCTAssertFalse(FastBuild.pays(forRunsOf: 10, solutions: 3000, hasKit: true))
     }
@@ -45,17 +44,5 @@ final class FastBuildTests: XCTestCase {
             XCTAssert(graders.disagreement?.contains("testReElection with seed 0x2a") == true)
             XCTAssertEqual(graders.outcome(of: test, seed: 43, fast: { failure }, ordinary: { pass }).digest, "a")
         }
-    }
-
-    func testOrdinaryBuildMustConfirmSubmissionFailures() {
-        func result(_ message: String?, _ digests: [UInt64: String]) -> TestResult {
-            let failure = message.map { Ledger.Failure(kind: "noLeader", message: $0, question: nil, section: nil) }
-            return TestResult(passes: digests.count, seeds: 2, failure, digests: digests)
-        }
-        let fast = ["a": result(nil, [1: "x", 2: "y"]), "b": result("fast", [1: "z"])]
-        let merged = Confirmation.merging(["b": result("ordinary", [1: "z"])], into: fast)
-        XCTAssertEqual(merged, ["a": result(nil, [1: "x", 2: "y"]), "b": result("ordinary", [1: "z"])])
-        XCTAssertNil(Confirmation.merging(["b": result(nil, [1: "z", 2: "w"])], into: fast))
-        XCTAssertNil(Confirmation.merging(["b": result("ordinary", [1: "other"])], into: fast))
     }
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# mistakes.sh [--fast]: a crash names its line and its cause. With --fast, the optimiser hides none of these mistakes.
+# mistakes.sh [--fast]: a crash names its line and its cause. With --fast, it does so in the fast build.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Runner/expect.sh
@@ -26,6 +26,8 @@ final class Handle {
     init(_ node: Node) { self.node = node }
     deinit { node.log("freed") }
 }
+
+final class Box { var count = 0 }
 
 struct Probe: RPC {
     struct Reply: Codable {
@@ -61,6 +63,8 @@ struct Mistakes {
 
     func update(_ value: inout Int, after body: () -> Void) { body(); value += 1 }  // overlap: Fatal access conflict
 
+    func alter(_ value: inout Int, after body: () -> Void) { body(); value += 1 }  // local: Fatal access conflict
+
     @inline(never)
     func sum(_ numbers: [Int]) -> Int {
         var sum = 0
@@ -79,6 +83,8 @@ struct Mistakes {
         case "assertion": assert(one == 0, "planted")  // assertion: Assertion failed: planted
         case "spin": while one > 0 {}  // spin: has blocked the thread
         case "overlap": update(&Raft.total) { Raft.total += 1 }
+        case "local": let box = Box(); alter(&box.count) { box.count += 1 }; print(box.count)
+        case "store": update(&Raft.total) { Raft.total = 3 }  // store: Fatal access conflict
         case "beyond": print(sum(list))
         case "inlined": print(element(at: one))
         case "recursion": print(recurse(one))
@@ -99,12 +105,16 @@ mistakes() { grep -n '  // ' "$code/Mistakes.swift" | sed -E 's|^([0-9]+):.*  //
 # run FILE: runs seed 1 of the part.
 run() { LAB_RESULTS=$work/$1 expect 0 "Score" "$program" "$("$program" --list-tests | grep ^Lab2A | paste -s -d ,)"; }
 
-build_spare LAB_SOLUTION="$LAB_SOLUTION"
-if [ "${1:-}" != --fast ]; then
+check_crashes() {
     while read -r line name cause; do
         crash "$name" "$cause"
         holds "it is found in line $line" grep -qE " at Mistakes.swift:${line}[:,.]" <<<"$problem"
     done < <(mistakes)
+}
+
+build_spare LAB_SOLUTION="$LAB_SOLUTION"
+if [ "${1:-}" != --fast ]; then
+    check_crashes
     exit
 fi
 
@@ -117,7 +127,7 @@ build_fast() {
 build_fast
 run fast.jsonl
 holds "both builds make the same runs" diff <(digests "$work/ordinary.jsonl") <(digests "$work/fast.jsonl")
-while read -r _ name cause; do crash "$name" "$cause"; done < <(mistakes)
+check_crashes
 
 # has_own_statics DECLARATION VARIABLE: no other server and no later run sees this variable. Any second variable would
 # hide a mistake, so each gets its own build.

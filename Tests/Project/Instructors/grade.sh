@@ -232,31 +232,6 @@ graded "two labs after that" 0 "Lab5A: $points_5a of $points_5a points" Lab2A La
 graded "one of a lab's two folders" 0 "Lab5A: $points_5a of $points_5a points" Lab5A --solution "$right" --seeds 1
 graded "an instructor allows it" 0 "Lab2A: $points of $points points" Lab2A --solution "$cheating" --seeds 1 --allow quick_exit
 
-# --- A class that is long enough for the fast build: one passes, and one fails in both builds
-
-# The choice depends on processor time. A hundred submissions make it clear on a fast machine too, and three are graded.
-for name in a b c later{1..97}; do
-    mkdir -p "$work/long/$name"
-    cp -R Sources/Lab2Raft/Reference "$work/long/$name/Lab2Raft"
-    echo "// $name" >>"$work/long/$name/Lab2Raft/Raft.swift"
-done
-sed -i 's/^    func startElection() {$/&\n        assert(core.term < 3, "planted")/' "$work/long/b/Lab2Raft/Raft.swift"
-: >"$log"
-"$labs" grade Lab2A --home "$home" --class "$work/long" --to "$work/long-grades" --seeds 400 >"$log" 2>&1 &
-until grep -q '^3 of 100' "$log" || ! kill -0 $! 2>/dev/null; do sleep 1; done
-kill -INT $!
-wait $!
-if grep -q "so it uses an optimised build" "$log" && ! grep "optimised build failed" "$log" &&
-    grep -q "c has $points of $points points" "$log" && grep -q crashed "$work/long-grades/reports/b.txt" &&
-    ! grep -r "made other runs" "$work/long-grades/reports"; then
-    passed=$((passed + 1))
-    echo "ok: the fast build gives the ordinary build's grades"
-else
-    failed=$((failed + 1))
-    echo "FAILED: a long class does not use the fast build, or it gives other grades"
-    tail -n 20 "$log"
-fi
-
 # --- The processes of a build: no Swift is known that starts any, so a script stands in for the compiler
 
 mkdir -p "$work/forks"

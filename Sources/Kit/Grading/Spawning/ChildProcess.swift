@@ -15,8 +15,6 @@ package final class ChildProcess {
     package private(set) var ending: Ending?
     /// The peak resident memory of the process, or of a child that it waited for. Set when it ends.
     package private(set) var peakMegabytes = 0
-    /// Includes the children that it waited for. Set when it ends.
-    package private(set) var processorSeconds = 0.0
 
     /// - Parameters:
     ///   - command: the program, which is searched for in PATH, and its arguments.
@@ -83,12 +81,6 @@ package final class ChildProcess {
         // WIFEXITED, WEXITSTATUS and WTERMSIG are macros, which Swift does not import.
         ending = status & 0x7f == 0 ? .status((status >> 8) & 0xff) : .signal(status & 0x7f)
         peakMegabytes = usage.ru_maxrss / 1024
-        processorSeconds = Self.seconds(usage.ru_utime) + Self.seconds(usage.ru_stime)
         return true
-    }
-
-    private static func seconds(_ time: timeval) -> Double {
-        let (whole, microseconds): (Double, Double) = (Double(time.tv_sec), Double(time.tv_usec))
-        return whole + microseconds / 1e6
     }
 }

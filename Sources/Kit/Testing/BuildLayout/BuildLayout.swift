@@ -70,9 +70,7 @@ package struct BuildLayout: Equatable, Sendable {
     }
 
     /// The folder to search for Swift modules.
-    package func modules(isRelease: Bool = false) -> String {
-        products(isRelease: isRelease) + (system == .native ? "/Modules" : "")
-    }
+    package var modules: String { products() + (system == .native ? "/Modules" : "") }
 
     /// The index store of a debug build, in which SwiftPM finds the tests.
     package var index: String { system == .native ? "\(products())/index" : "\(scratch)/out/v5" }

@@ -29,7 +29,7 @@ struct ClassGrading {
         try grading.checkReference(after: folder.latestSheet(of: assignment)?.referenceCheck)
         var basis = try grading.basis()
         let usual = Exam(tests: grading.usualExam.tests.filter { parts.contains($0.part) })
-        var start = ContinuousClock.now
+        let start = ContinuousClock.now
         var graded = 0
         var sheets: [ScoreSheet] = []
         // Cache the sheets by source, because team members often submit identical files.
@@ -43,9 +43,6 @@ struct ClassGrading {
                 isForced: options.request.regrades && !haveGradersChanged
             ) { known in
                 if let twin = twins[intake.contents] { return twin }
-                let left = Set(entries[number...].map { $0.1.contents }).subtracting(twins.keys)
-                // Exclude this one-time build from the estimate of the remaining time.
-                start += try ContinuousClock().measure { try grading.speedUp(for: left.count) }
                 return try grading.grade(intake, as: entry.name, to: nil, keeping: known)
             }
             try Interruption.check()

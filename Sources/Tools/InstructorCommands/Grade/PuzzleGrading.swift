@@ -88,8 +88,6 @@ struct PuzzleGrading: SheetMaker {
             submission: "", tests: clusters, graders: graders, kit: programs, seeds: "", limits: "", rules: "")
     }
 
-    func speedUp(for left: Int) {}
-
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet {
         // Puzzles ignore the profile, but the next assignment graded into this folder inherits it from this sheet.
         var sheet = ScoreSheet(

@@ -13,8 +13,6 @@ protocol SheetMaker {
     /// Runs the hidden tests on the reference solution. The result is stored in every sheet created afterwards.
     /// - Parameter earlier: the class's last check, which is kept if it still holds.
     func checkReference(after earlier: ReferenceCheck?) throws
-    /// - Parameter left: how many submissions may still be graded.
-    func speedUp(for left: Int) throws
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet
     /// - Parameter known: the verdicts of tests that need not run again.
     func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?, keeping known: [String: TestResult])

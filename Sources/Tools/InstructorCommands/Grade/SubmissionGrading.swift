@@ -14,11 +14,6 @@ final class SubmissionGrading: SheetMaker {
     let screen: Screen?
     /// Notes about the grading machine, which appear on every sheet.
     let notes: [String]
-    /// Whether tests run in the optimised build, with the debug build only confirming results; nil until the optimised
-    /// build has been tried.
-    private var isFast: Bool?
-    /// The processor time that each submission's tests have taken in the ordinary build.
-    private var seconds: [Double] = []
     /// The result of the hidden tests on the reference, which is stored in every sheet of a class.
     var referenceCheck: ReferenceCheck?
 
@@ -28,27 +23,6 @@ final class SubmissionGrading: SheetMaker {
         programs = ProgramBuilder(beside: builder, secrets: options.secrets)
         self.screen = screen
         self.notes = notes
-    }
-
-    /// Changes to the fast build, if the submissions so far show that it will save time.
-    /// - Parameter left: how many submissions may still be graded.
-    func speedUp(for left: Int) throws {
-        guard isFast == nil, builder.allowsFast, !seconds.isEmpty,
-            FastBuild.pays(
-                forRunsOf: seconds.reduce(0, +) / Double(seconds.count), solutions: left, hasKit: builder.hasFastKit)
-        else { return }
-        note("note: this job is long, so it uses an optimised build. The ordinary build confirms each failure.")
-        let progress = ProgressNote()
-        defer { progress.end() }
-        do {
-            try builder.prepareFast(
-                watch: { progress.sayBuilding("the fast graders", output: $0) }, isGivenUp: { Interruption.isAsked })
-            isFast = true
-        } catch let problem as Problem {
-            try Interruption.check()
-            note("note: the optimised build failed, so the ordinary one is used: \(problem.description)")
-            isFast = false
-        }
     }
 
     /// What the static check found.
@@ -116,7 +90,7 @@ final class SubmissionGrading: SheetMaker {
             try file?.write(start)
             let submission = try intake.get()
             let program: RunProgram = try build(submission, progress, isGivenUp: isGivenUp)
-            let result = try examine(submission, in: exam, by: rules(for: program, of: form), isGivenUp: isGivenUp) {
+            let result = try examine(exam, by: rules(for: program, of: form), isGivenUp: isGivenUp) {
                 verdicts in
                 progress.say("\(verdicts.count) of \(exam.tests.count) tests are graded")
                 // Write under the lock, so that an older sheet cannot overwrite a newer one.
@@ -125,9 +99,7 @@ final class SubmissionGrading: SheetMaker {
                     try? file?.write($0)
                 }
             }
-            sheet.withLock { [start] sheet in
-                // Drop the fast build's failures that the ordinary build has not repeated.
-                sheet = start
+            sheet.withLock { sheet in
                 sheet.enter(result.verdicts)
                 sheet.describeFailures(from: TestCatalogue(kit: Kit.root).tests())
                 sheet.isComplete = sheet.finalVerdicts.count == sheet.lines.count
@@ -196,34 +168,15 @@ final class SubmissionGrading: SheetMaker {
     }
 
     /// Runs the tests.
-    /// - Parameter rules: the settings for running the debug build.
     private func examine(
-        _ submission: Submission, in exam: Exam, by rules: Examiner.Rules, isGivenUp: @escaping @Sendable () -> Bool,
+        _ exam: Exam, by rules: Examiner.Rules, isGivenUp: @escaping @Sendable () -> Bool,
         didUpdate: @escaping @Sendable ([String: TestResult]) -> Void
     ) throws -> (verdicts: [String: TestResult], notes: [String]) {
         let seeds = options.seeds
-        var notes: [String] = []
-        if isFast == true, submission.form == .swift,
-            let program = try builder.buildFast(
-                submission, seconds: options.buildSeconds, progress: { _ in }, isGivenUp: isGivenUp)
-        {
-            var fast = rules
-            fast.program = program
-            let (found, usage) = try Examiner(
-                exam, seeds: seeds, rules: fast, isGivenUp: isGivenUp, didUpdate: didUpdate
-            ).hold()
-            if let verdicts = try Confirmation.confirm(
-                found, exam: exam, seeds: seeds, rules: rules, isGivenUp: isGivenUp)
-            {
-                return (verdicts, usage.notes)
-            }
-            notes.append(Confirmation.disagreement)
-        }
         let (verdicts, usage) = try Examiner(
             exam, seeds: seeds, rules: rules, isGivenUp: isGivenUp, didUpdate: didUpdate
         ).hold()
-        if submission.form == .swift { seconds.append(usage.processorSeconds) }
-        notes += try Repetition.differences(
+        let notes: [String] = try Repetition.differences(
             from: verdicts, exam: exam, seeds: seeds, rules: rules, isGivenUp: isGivenUp)
         return (verdicts, notes + usage.notes)
     }

@@ -23,9 +23,9 @@ extension BuildLayout {
     }
 
     /// Deletes what was compiled from a lab, so that none of it is taken for the next submission's.
-    func removeProducts(of lab: String, isRelease: Bool = false) throws {
+    func removeProducts(of lab: String) throws {
         let files: FileManager = .default
-        let folder: String = objects(of: lab, isRelease: isRelease)
+        let folder: String = objects(of: lab)
         // Keep the files of the build plan, because SwiftPM recreates them only when the plan changes.
         let plan: [String] = ["output-file-map.json", "sources"]
         if let names = try? files.contentsOfDirectory(atPath: folder) {
@@ -34,7 +34,7 @@ extension BuildLayout {
             try Mirror.removeLeftover(folder)
         }
         for suffix in ["swiftmodule", "swiftdoc", "abi.json", "swiftsourceinfo", "o"] {
-            try Mirror.removeLeftover("\(modules(isRelease: isRelease))/\(lab).\(suffix)")
+            try Mirror.removeLeftover("\(modules)/\(lab).\(suffix)")
         }
     }
 }

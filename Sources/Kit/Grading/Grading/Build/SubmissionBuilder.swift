@@ -45,9 +45,6 @@ package final class SubmissionBuilder {
     private var temporary: String { "\(package)/.build/temporary" }
     /// The graders that were built last.
     private var graders: GradersProgram { GradersProgram(package: package, layout: kitLayout) }
-    private var fastGraders: GradersProgram { GradersProgram(package: package, layout: kitLayout, isRelease: true) }
-    /// Exists while the kit's fast build is up to date.
-    private var fastFile: String { "\(home)/fast" }
     /// The program that holds the last submission's code: the graders, or its isolated servers.
     private var product: String { isolated.map { "\(layout.products())/\($0)Guest" } ?? graders.path }
     /// The graders that were built without a submission.
@@ -146,7 +143,6 @@ package final class SubmissionBuilder {
             try settings.write(to: URL(fileURLWithPath: settingsFile))
         }
         if !FileManager.default.fileExists(atPath: examFile) {
-            try? FileManager.default.removeItem(atPath: fastFile)
             let names = asked.isEmpty ? "all labs" : asked.joined(separator: ", ")
             say("building the graders of \(names) (again only when the labs or their tests change)")
             try? FileManager.default.removeItem(atPath: gradersOfPrograms)
@@ -198,19 +194,6 @@ package final class SubmissionBuilder {
         }
     }
 
-    /// Whether an optimised build can save time. Isolated servers spend their time on pipes, and swiftbuild would have
-    /// to link each such build twice.
-    package var allowsFast: Bool { isolated == nil && layout.system == .native }
-    package var hasFastKit: Bool { FileManager.default.fileExists(atPath: fastFile) }
-
-    /// Builds the optimised kit in advance, so that this does not count against a submission's time limit.
-    /// - Throws: `Problem` if the kit doesn't build.
-    package func prepareFast(watch: @escaping (String) -> Void, isGivenUp: () -> Bool) throws {
-        guard !hasFastKit else { return }
-        try buildKit(fastCommand, environment(of: nil), watch, isGivenUp)
-        try Data().write(to: URL(fileURLWithPath: fastFile))
-    }
-
     /// Runs one test on the kit's own `Labs` inside the sandbox.
     /// - Throws: `Problem` if this machine cannot do that, and so cannot grade.
     package func runSelfTest() throws {
@@ -257,8 +240,6 @@ package final class SubmissionBuilder {
         command(layout.system == .native ? ["--product", "QuorumPackageTests"] : ["--build-tests"], in: kitLayout)
     }
 
-    private var fastCommand: [String] { gradersCommand + ["-c", "release", "-Xswiftc", "-enable-testing"] }
-
     /// Builds the program that holds a submission's code.
     private var buildCommand: [String] {
         // A statically linked Swift runtime cuts start-up time to a third, but swiftbuild does not support it.
@@ -295,7 +276,7 @@ package final class SubmissionBuilder {
         if !isSkeleton { try closeHome() }
         try Mirror.write(submission.files, to: "\(package)/Submission")
         if !isSkeleton { Secrets.close("\(package)/Submission") }
-        try compile(submission, isFast: false, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
+        try compile(submission, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
         guard isolated != nil else { return RunProgram(bundle: try staged(product, as: "submission.xctest")) }
         guard try isolatesItselfFirst(product) else {
             throw BuildFailure(
@@ -322,22 +303,8 @@ package final class SubmissionBuilder {
         return RunProgram(bundle: copy)
     }
 
-    /// Makes the fast build of the submission that was built last. Call `prepareFast` first.
-    /// - Returns: nil if that fails, which is not the submission's fault.
-    package func buildFast(
-        _ submission: Submission, seconds: Int, progress: @escaping (String) -> Void, isGivenUp: () -> Bool
-    ) throws -> RunProgram? {
-        do {
-            try compile(submission, isFast: true, seconds: seconds, progress: progress, isGivenUp: isGivenUp)
-            return RunProgram(bundle: try staged(fastGraders.path, as: "fast.xctest"))
-        } catch is BuildFailure {
-            return nil
-        }
-    }
-
     private func compile(
-        _ submission: Submission, isFast: Bool, seconds: Int, progress: @escaping (String) -> Void,
-        isGivenUp: () -> Bool
+        _ submission: Submission, seconds: Int, progress: @escaping (String) -> Void, isGivenUp: () -> Bool
     ) throws {
         let files = FileManager.default
         try files.createDirectory(atPath: temporary, withIntermediateDirectories: true)
@@ -349,12 +316,12 @@ package final class SubmissionBuilder {
                 timeout: .seconds(seconds), isGivenUp: isGivenUp, exceedsLimits: { watch.isExceeded(by: $0) },
                 watch: progress)
         }
-        var built = try layout.repeatingCrashes { try run(isFast ? fastCommand : buildCommand) }
+        var built = try layout.repeatingCrashes { try run(buildCommand) }
         if built.ending == .status(0), isolated == nil, layout.system == .swiftbuild {
             built = try run(graders.linkCommand)
         }
         if let excess = try watch.excessAtTheEnd() {
-            if isFast { try removeObjects(isFast: true) } else { try removePreviousBuild() }
+            try removePreviousBuild()
             throw BuildFailure(sentence: excess, errors: [])
         }
         let errors = Self.errors(built.output).map { $0.replacingOccurrences(of: "\(package)/Submission/", with: "") }
@@ -363,7 +330,7 @@ package final class SubmissionBuilder {
                 sentence: "the build was stopped because it used over \(seconds) seconds of processor time.",
                 errors: errors)
         }
-        guard ending == .status(0), files.isExecutableFile(atPath: isFast ? fastGraders.path : product) else {
+        guard ending == .status(0), files.isExecutableFile(atPath: product) else {
             try checkFreeSpace()
             let causes = submission.suspectedCopies.prefix(1) + [errors.first ?? "the compiler gave no error message."]
             throw BuildFailure(sentence: "it does not build: \(causes.joined(separator: " "))", errors: errors)
@@ -406,13 +373,7 @@ package final class SubmissionBuilder {
         where entry.contains(".swift") && !graders.contains(source(of: entry)) {
             unlink(entry)
         }
-        try removeObjects(isFast: false)
-        if allowsFast { try removeObjects(isFast: true) }
-    }
-
-    private func removeObjects(isFast: Bool) throws {
-        if isFast { try Mirror.removeLeftover(fastGraders.path) }
-        for lab in labs { try layout.removeProducts(of: lab, isRelease: isFast) }
+        for lab in labs { try layout.removeProducts(of: lab) }
     }
 
     // MARK: - Build output

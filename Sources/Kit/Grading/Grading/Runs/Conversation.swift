@@ -12,7 +12,6 @@ package struct Conversation {
         /// The end of its standard error output.
         package let errorOutput: String
         package let peakMegabytes: Int
-        package let processorSeconds: Double
 
         /// Whether the process was ended for a reason that says nothing about the submission: grading was stopped, or
         /// something else killed it, such as the kernel when it is short of memory.
@@ -105,7 +104,7 @@ package struct Conversation {
         return Transcript(
             ending: child.ending ?? .status(0), reason: reason,
             errorOutput: String(decoding: errorOutput, as: UTF8.self),
-            peakMegabytes: child.peakMegabytes, processorSeconds: child.processorSeconds)
+            peakMegabytes: child.peakMegabytes)
     }
 
     /// Polls the pipes once, and transfers what is ready.

@@ -35,7 +35,6 @@ package final class Examiner: Sendable {
     /// Totals over all processes.
     package struct Usage: Sendable {
         package var peakMegabytes = 0
-        package var processorSeconds = 0.0
         /// The number of result lines that were malformed, or belonged to no requested run.
         package var unknownLines = 0
     }
@@ -186,7 +185,6 @@ package final class Examiner: Sendable {
         rules.sandbox.killLeftovers(lane: lane)
         state.withLock {
             $0.usage.peakMegabytes = max($0.usage.peakMegabytes, outcome.peakMegabytes)
-            $0.usage.processorSeconds += outcome.processorSeconds
             $0.usage.unknownLines += ledger.unknown
         }
         return (ledger, outcome)

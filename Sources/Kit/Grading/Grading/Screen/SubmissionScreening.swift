@@ -54,7 +54,7 @@ package struct SubmissionScreening {
             .map { ($0, "\(self.sources)/\($0)") }
         return try screen.findings(
             sources: Dictionary(uniqueKeysWithValues: sources), objects: Dictionary(uniqueKeysWithValues: objects),
-            modules: layout.modules()) + hiddenConditions(in: sources)
+            modules: layout.modules) + hiddenConditions(in: sources)
     }
 
     /// swiftbuild defines the condition `Xcode` and the static check does not, so `#if Xcode` could hide code from it.

@@ -7,10 +7,9 @@ package enum FastBuild {
     /// The processor seconds that it takes to compile the kit with one lab, and to compile only a solution.
     private static let costOfKit: Double = 230, costOfSolution: Double = 3
 
-    /// - Parameters:
-    ///   - seconds: the processor time that each solution's runs would take in the ordinary build.
-    ///   - hasKit: whether an earlier job has compiled the kit.
-    package static func pays(forRunsOf seconds: Double, solutions: Int = 1, hasKit: Bool) -> Bool {
-        Double(solutions) * (seconds * saving - costOfSolution) > (hasKit ? 0 : costOfKit)
+    /// The kit always counts, because an earlier fast build may be of other labs or of an older kit.
+    /// - Parameter seconds: the processor time that each solution's runs would take in the ordinary build.
+    package static func pays(forRunsOf seconds: Double, solutions: Int = 1) -> Bool {
+        Double(solutions) * (seconds * saving - costOfSolution) > costOfKit
     }
 }

@@ -150,7 +150,7 @@ zoo:
 # The labs' correct alternatives, which must pass with many seeds.
 RIGHT ?= $(wildcard $(FOLDERS:%=Tests/%/Alternatives))
 
-# With fewer than ten seeds, optimising an alternative takes longer than it saves.
+# With fewer than a hundred seeds, the fast build takes longer to compile than it saves.
 .PHONY: right
 right: check-lab
 	$(BUILD_LABS)
@@ -160,7 +160,7 @@ else ifdef MINUTES
 	.build/reference/debug/labs zoo $(RIGHT) --minutes '$(MINUTES)' $(SEED:%=--seed '%')
 else
 	LAB_SEEDS='$(or $(SEEDS),500)' .build/reference/debug/labs zoo $(RIGHT) $(SEED:%=--seed '%') \
-	    $(if $(filter 1 2 3 4 5 6 7 8 9,$(SEEDS)),,--release) $(if $(AFRESH),--afresh)
+	    $$([ '$(or $(SEEDS),500)' -ge 100 ] 2>/dev/null && echo --release) $(if $(AFRESH),--afresh)
 endif
 
 # The commit whose reference the variants fit, and the names that have changed since.

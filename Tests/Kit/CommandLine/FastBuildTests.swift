@@ -12,11 +12,10 @@ final class FastBuildTests: XCTestCase {
     private let failure = Outcome(failure: Outcome.Failure(rule: "twoLeaders", message: ""), digest: "b")
 
     func testFastBuildIsUsedOnlyForLongJobs() {
-        XCTAssertTrue(FastBuild.pays(forRunsOf: 3600, hasKit: false))
-        XCTAssertFalse(FastBuild.pays(forRunsOf: 1200, hasKit: false))
-        XCTAssertTrue(FastBuild.pays(forRunsOf: 1200, hasKit: true))
-        XCTAssertTrue(FastBuild.pays(forRunsOf: 120, solutions: 30, hasKit: false))
-        XCTAssertFalse(FastBuild.pays(forRunsOf: 10, solutions: 3000, hasKit: true))
+        XCTAssertTrue(FastBuild.pays(forRunsOf: 3600))
+        XCTAssertFalse(FastBuild.pays(forRunsOf: 1200))
+        XCTAssertTrue(FastBuild.pays(forRunsOf: 120, solutions: 30))
+        XCTAssertFalse(FastBuild.pays(forRunsOf: 10, solutions: 3000))
     }
 
     func testOrdinaryBuildRerunsAllFailuresAndSomePasses() {

@@ -9,7 +9,7 @@ final class SandboxTests: XCTestCase {
 
     override func tearDown() { try? FileManager.default.removeItem(atPath: folder) }
 
-    private func read(_ path: String) throws -> (ending: ChildProcess.Ending?, output: String, peakMegabytes: Int) {
+    private func read(_ path: String) throws -> (ending: ChildProcess.Ending?, output: String) {
         let user = geteuid() == 0 ? ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"] : []
         let trial = ["unshare", "--user", "--map-root-user", "--pid", "--fork", "--mount-proc", "true"]
         try XCTSkipUnless(try Tool.run(user + trial).ending == .status(0), "users get no namespaces here")

@@ -35,7 +35,7 @@ final class SheetTests: XCTestCase {
                 (#"{"test":"\#(agree.name)","seed":7,"passed":false,"digest":"","#
                     + #""failure":{"kind":"runThrew","message":\#(message)}}"#).utf8))
         let outcome = Conversation.Transcript(
-            ending: .status(1), reason: nil, errorOutput: "", peakMegabytes: 1)
+            ending: .status(1), reason: nil, errorOutput: "")
         sheet.enter([
             election.name: TestResult(election.name, seeds: seeds, ledger, outcome),
             agree.name: TestResult(agree.name, seeds: seeds, ledger, outcome),

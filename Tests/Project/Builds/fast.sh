@@ -28,8 +28,19 @@ holds "both builds make the same $(wc -l <"$work/fast.jsonl") runs" \
 mkdir "$work/asserts"
 cp -R Sources/Lab2Raft/Reference "$work/asserts/Lab2Raft"
 sed -i 's/^    func startElection() {$/&\n        assert(core.term < 3, "planted")/' "$work/asserts/Lab2Raft/Raft.swift"
-expect 1 "so it uses an optimised build" within_runs 1000 env -C "$work" LAB_SOLUTION="$work/asserts" LAB_ONLY=Lab2A \
-    "$PWD/.build/reference/debug/labs" explore Lab2A --minutes 0.5
+has_found_or_ended() { grep -q 'of violation' "$work/explore" || ! kill -0 "$1" 2>/dev/null; }
+# explore: starts a long search, and interrupts it when it has found something.
+explore() {
+    env -C "$work" LAB_SOLUTION="$work/asserts" LAB_ONLY=Lab2A "$PWD/.build/reference/debug/labs" explore Lab2A \
+        --minutes 60 >"$work/explore" 2>&1 &
+    local pid=$! status=0
+    eventually has_found_or_ended "$pid"
+    kill -INT "$pid"
+    wait "$pid" || status=$?
+    cat "$work/explore"
+    return "$status"
+}
+expect 1 "so it uses an optimised build" explore
 holds "the ordinary build confirms the failure" grep -q 'failed: crashed' "$work/output"
 holds "the builds agree" lacks "different runs"
 expect 1 "Assertion failed: planted" env LAB_SEED=1 SWIFT_BACKTRACE=enable=no "$fast" Lab2ATests.ElectionTests/testManyElections

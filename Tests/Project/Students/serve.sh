@@ -454,4 +454,14 @@ SWIFT
 expect 1 "history.jsonl: not linearizable" env -C "$work" "$labs" serve Lab3 --check --minutes 0.1 \
     --max-raft-state 1000000000
 holds "the violation has a page" grep -q '</html>' "$work/$(sed -n 's/^The timeline of the violation: //p' "$work/output")"
+# The optimiser must keep the bounds check of a loop that goes one step too far.
+cat >>"$LAB_SOLUTION/Lab2Raft/Raft.swift" <<'SWIFT'
+@inline(never) func sumBeyond(_ numbers: [Int]) -> Int {
+    var sum = 0
+    for index in 0...numbers.count { sum &+= numbers[index] }
+    return sum
+}
+SWIFT
+sed -i 's/^    func startElection() {$/&\n        print("sum", sumBeyond([core.term]))/' "$LAB_SOLUTION/Lab2Raft/Raft.swift"
+expect 5 "crashed with signal" env -C "$work" "$labs" serve Lab3 --check --minutes 0.1
 LAB_SOLUTION='' expect 5 "its servers elect no leader. Pass Lab2 first" "$labs" serve Lab3 --port 0 --data "$work/none"

@@ -13,8 +13,6 @@ package final class ChildProcess {
     package let pid: pid_t
     /// Nil until `hasEnded()` or `kill()` has seen the process end.
     package private(set) var ending: Ending?
-    /// The peak resident memory of the process, or of a child that it waited for. Set when it ends.
-    package private(set) var peakMegabytes = 0
 
     /// - Parameters:
     ///   - command: the program, which is searched for in PATH, and its arguments.
@@ -76,11 +74,9 @@ package final class ChildProcess {
 
     private func wait(options: Int32) -> Bool {
         var status = Int32(0)
-        var usage = rusage()
-        guard wait4(pid, &status, options, &usage) == pid else { return false }
+        guard waitpid(pid, &status, options) == pid else { return false }
         // WIFEXITED, WEXITSTATUS and WTERMSIG are macros, which Swift does not import.
         ending = status & 0x7f == 0 ? .status((status >> 8) & 0xff) : .signal(status & 0x7f)
-        peakMegabytes = usage.ru_maxrss / 1024
         return true
     }
 }

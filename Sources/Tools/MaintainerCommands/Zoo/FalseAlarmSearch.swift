@@ -19,8 +19,7 @@ struct FalseAlarmSearch {
         }
         let end = Date() + minutes * 60
         let share = minutes * 60 * Double(cores) / Double(variants.count)
-        let isFast =
-            isRelease || FastBuild.pays(forRunsOf: share, solutions: variants.count, hasKit: false)
+        let isFast = isRelease || FastBuild.pays(forRunsOf: share, solutions: variants.count)
         let confirmer = isFast ? VariantBuilder(configuration: "debug") : nil
         var planter = try Planter(weaving: [], configuration: isFast ? "release" : "debug")
         let sources = try VariantSources()

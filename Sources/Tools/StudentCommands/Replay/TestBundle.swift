@@ -40,15 +40,13 @@ enum TestBundle {
     static func buildFast(_ tests: [String], forRunsOf seconds: Double, _ progress: ProgressNote) throws -> FastGraders?
     {
         // Most of a program's time is its own, and there may be no toolchain.
-        guard TestedProgram.command == nil else { return nil }
+        guard TestedProgram.command == nil, !isRelease, FastBuild.pays(forRunsOf: seconds) else { return nil }
         let labs = Set(tests.map { LabName.lab(of: TestName($0).coursePart) })
         let build = SwiftBuild(
             subject: "the fast graders", package: Kit.root, scratch: "\(scratch)/fast", isRelease: true,
             environment: labs.contains(nil)
                 ? [:] : ["LAB_ONLY": labs.compactMap(\.self).sorted().joined(separator: ",")]
         )
-        let hasKit = FileManager.default.fileExists(atPath: build.graders)
-        guard !isRelease, FastBuild.pays(forRunsOf: seconds, hasKit: hasKit) else { return nil }
         progress.end()
         note("note: this job is long, so it uses an optimised build. The ordinary build confirms each failure.")
         let outcome = try build.run(progress)

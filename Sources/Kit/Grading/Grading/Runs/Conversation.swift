@@ -11,7 +11,6 @@ package struct Conversation {
         package let reason: Reason?
         /// The end of its standard error output.
         package let errorOutput: String
-        package let peakMegabytes: Int
 
         /// Whether the process was ended for a reason that says nothing about the submission: grading was stopped, or
         /// something else killed it, such as the kernel when it is short of memory.
@@ -103,8 +102,7 @@ package struct Conversation {
         child.killSession()
         return Transcript(
             ending: child.ending ?? .status(0), reason: reason,
-            errorOutput: String(decoding: errorOutput, as: UTF8.self),
-            peakMegabytes: child.peakMegabytes)
+            errorOutput: String(decoding: errorOutput, as: UTF8.self))
     }
 
     /// Polls the pipes once, and transfers what is ready.

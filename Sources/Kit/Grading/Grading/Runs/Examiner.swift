@@ -34,7 +34,6 @@ package final class Examiner: Sendable {
 
     /// Totals over all processes.
     package struct Usage: Sendable {
-        package var peakMegabytes = 0
         /// The number of result lines that were malformed, or belonged to no requested run.
         package var unknownLines = 0
     }
@@ -67,7 +66,7 @@ package final class Examiner: Sendable {
     }
 
     /// Runs the tests.
-    /// - Returns: the result of each test, unless it was cut off before it had one, and the resources used.
+    /// - Returns: the result of each test, unless it was cut off before it had one, and the totals.
     /// - Throws: `Problem` if a process could not be started.
     package func hold() throws -> (verdicts: [String: TestResult], usage: Usage) {
         DispatchQueue.concurrentPerform(iterations: max(1, rules.jobs)) { lane in
@@ -183,10 +182,7 @@ package final class Examiner: Sendable {
             return true
         }
         rules.sandbox.killLeftovers(lane: lane)
-        state.withLock {
-            $0.usage.peakMegabytes = max($0.usage.peakMegabytes, outcome.peakMegabytes)
-            $0.usage.unknownLines += ledger.unknown
-        }
+        state.withLock { $0.usage.unknownLines += ledger.unknown }
         return (ledger, outcome)
     }
 

@@ -2,7 +2,7 @@ import Foundation
 
 /// Runs a program, such as the compiler, and collects its output.
 enum Tool {
-    typealias Output = (ending: ChildProcess.Ending?, output: String, peakMegabytes: Int)
+    typealias Output = (ending: ChildProcess.Ending?, output: String)
 
     /// The output limit in bytes. Further output is discarded.
     static let longestOutput = 16 << 20
@@ -48,6 +48,6 @@ enum Tool {
         }
         child.kill()
         child.killSession()
-        return (isOver ? child.ending : nil, String(decoding: text, as: UTF8.self), child.peakMegabytes)
+        return (isOver ? child.ending : nil, String(decoding: text, as: UTF8.self))
     }
 }

@@ -61,9 +61,9 @@ struct Mistakes {
     func element(at index: Int) -> Int { list[index] }  // inlined: Index out of range
     func recurse(_ depth: Int) -> Int { depth < 0 ? 0 : recurse(depth + 1) - recurse(depth + 2) }  // recursion: its stack overflowed
 
-    func update(_ value: inout Int, after body: () -> Void) { body(); value += 1 }  // overlap: Fatal access conflict
+    func update(_ value: inout Int, after body: () -> Void) { body(); value += 1 }  // overlap: two accesses to a variable overlap
 
-    func alter(_ value: inout Int, after body: () -> Void) { body(); value += 1 }  // local: Fatal access conflict
+    func alter(_ value: inout Int, after body: () -> Void) { body(); value += 1 }  // local: two accesses to a variable overlap
 
     @inline(never)
     func sum(_ numbers: [Int]) -> Int {
@@ -84,7 +84,7 @@ struct Mistakes {
         case "spin": while one > 0 {}  // spin: has blocked the thread
         case "overlap": update(&Raft.total) { Raft.total += 1 }
         case "local": let box = Box(); alter(&box.count) { box.count += 1 }; print(box.count)
-        case "store": update(&Raft.total) { Raft.total = 3 }  // store: Fatal access conflict
+        case "store": update(&Raft.total) { Raft.total = 3 }  // store: two accesses to a variable overlap
         case "beyond": print(sum(list))
         case "inlined": print(element(at: one))
         case "recursion": print(recurse(one))

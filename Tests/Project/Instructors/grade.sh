@@ -61,6 +61,10 @@ cp -R "$right/Lab2Raft" "$cheating/Lab2Raft"
 printf 'import Foundation\n\nfunc leave() { quick_exit(0) }\n' >"$cheating/Lab2Raft/Leave.swift"
 graded "what no lab needs" 5 "Lab2Raft/Leave.swift:3: 'quick_exit' ends the process" \
     Lab2A --solution "$cheating" --seeds 1
+mkdir -p "$work/crashing"
+cp -R "$right/Lab2Raft" "$work/crashing/Lab2Raft"
+sed -i 's/^    func startElection() {$/&\n        _ = peers[peers.count]/' "$work/crashing/Lab2Raft/Raft.swift"
+graded "a crash has its cause" 0 "crashed the whole process: Index out of range." Lab2A --solution "$work/crashing" --seeds 1
 
 # --- What makes a record stale. Nothing is built for a submission that intake refuses.
 

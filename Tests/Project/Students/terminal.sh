@@ -100,6 +100,8 @@ if accident == "spin", getenv("LAB_SHARE") != nil { while true {} }
 if accident == "crash", getenv("LAB_SHARE") == nil { print("open:", (0..<999).count { fcntl($0, F_GETFD) >= 0 }) }
 if accident == "words" { print("unfinished", terminator: ""); FileHandle.standardError.write(Data("<error>".utf8)) }
 if accident == "chatter", node.name == "S0" { for line in 1...2000 { print("第\(line)次选举") }; node.log("再见"); abort() }
+final class Box { var list = [1] }
+if accident == "overlap" { let box = Box(); box.list.removeAll { $0 > box.list.count } }
 precondition(draw != 7 && (accident != "crash" || draw > 3) || accident == "words" || accident == "none")
 SWIFT
 sed -i -e '1i import Foundation' -e "/func run()/r $work/accident" "$LAB_SOLUTION/Lab2Raft/Raft.swift"
@@ -123,6 +125,8 @@ as_seen
 holds "each crash has a row" test "$(count '✗ test.* crashed')" -eq 3
 holds "Swift's message appears once" test "$(count '^Lab2Raft/Raft.swift:[0-9]+: Precondition failed')" -eq 1
 ends_with "precondition(draw"
+expect 1 "because two accesses" on_terminal "ACCIDENT=overlap LAB_SEED=1 $one"
+holds "Swift's raw frames are left out" lacks libswiftCore
 expect 0 "Score, " on_terminal "ACCIDENT=words LAB_SEED=1 $one"
 as_seen
 for word in unfinished '<error>'; do

@@ -23,6 +23,8 @@ static int terminal;
 static pid_t watched_group;
 static char texts[quorum_status_end + 1][longest_text + 1];
 static bool is_shown, is_within_line, has_ended;
+/// Whether Swift is printing the raw frames of an access conflict, which the report gives as lines of code.
+static bool is_within_dump;
 
 static void write_all(int descriptor, const char *bytes, size_t length) {
     while (length > 0) {
@@ -52,22 +54,29 @@ static void show_status(void) {
     is_shown = true;
 }
 
+static bool begins_with(const char *bytes, size_t length, const char *text) {
+    return *text != '\0' && length >= strlen(text) && memcmp(bytes, text, strlen(text)) == 0;
+}
+
 static void pass_on(const char *bytes, size_t length) {
-    if (length == 0) return;
-    const char *muted = texts[quorum_status_mute];
-    const char *found = *muted == '\0' ? NULL : memmem(bytes, length, muted, strlen(muted));
-    if (found != NULL) {
-        pass_on(bytes, (size_t)(found - bytes));
-        pass_on(found + strlen(muted), length - (size_t)(found - bytes) - strlen(muted));
-        return;
+    for (size_t count; length > 0; bytes += count, length -= count) {
+        const char *newline = memchr(bytes, '\n', length), *muted = texts[quorum_status_mute];
+        count = newline == NULL ? length : (size_t)(newline - bytes) + 1;
+        if (is_within_dump || begins_with(bytes, length, "Simultaneous accesses to 0x")) {
+            is_within_dump = !begins_with(bytes, length, "Fatal access conflict");
+        } else if (!is_within_line && begins_with(bytes, length, muted)) {
+            count = strlen(muted);
+        } else {
+            hide_status();
+            write_all(terminal, bytes, count);
+            is_within_line = newline == NULL;
+        }
     }
-    hide_status();
-    write_all(terminal, bytes, length);
-    is_within_line = bytes[length - 1] != '\n';
 }
 
 static void perform(int kind) {
     if (kind == quorum_status_end) has_ended = true;
+    if (kind == quorum_status_new_line || has_ended) is_within_dump = false;
     if (kind == quorum_status_text || has_ended) hide_status();
     if (kind == quorum_status_new_line && is_within_line) pass_on("\n", 1);
 }

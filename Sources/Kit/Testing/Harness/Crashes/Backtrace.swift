@@ -27,7 +27,12 @@ struct Backtrace: Sendable {
     /// Finds a loop from several samples of the thread's stack. It keeps the calls that they have in common, and the
     /// lines between which they alternate. The functions that the loop calls come and go, and so are left out.
     init(samples: [[Frame]]) {
-        var stacks: [[Frame]] = samples.map { Self.ownFrames(among: $0).reversed() }.filter { !$0.isEmpty }
+        let all: [[Frame]] = samples.map(Self.ownFrames)
+        let functions = Set(all.joined().map(\.function))
+        // Some instructions have no line. A sample taken at one of them would seem to be in the function's caller.
+        var stacks: [[Frame]] = zip(samples, all).compactMap { sample, own in
+            own.isEmpty || sample.first { functions.contains($0.function) } != own.first ? nil : own.reversed()
+        }
         var found: [Frame] = []
         while !stacks.isEmpty {
             let groups: [[[Frame]]] = Dictionary(grouping: stacks) { $0[0].place }.values
@@ -39,7 +44,7 @@ struct Backtrace: Sendable {
                 break
             }
             found.insert(stacks[0][0], at: 0)
-            // A few instructions of a function have no line, so a call need not be in every sample.
+            // A call that takes most of the time is shown, even if it is not in every sample.
             let deeper: [[Frame]] = stacks.filter { $0.count > 1 }.map { Array($0.dropFirst()) }
             stacks = 4 * deeper.count >= 3 * stacks.count ? deeper : []
         }

@@ -5,9 +5,16 @@ enum CrashCause: Equatable {
     case exit
     case memory
     case recursion
+    case overlap
     /// Swift's own words, such as `Index out of range`.
     case trap(String)
     case unknown
+
+    private static let accessConflict: String = "Fatal access conflict"
+    private static let commonMessages: [String] = [
+        accessConflict, "Index out of range", "Unexpectedly found nil", "Range requires lowerBound <= upperBound",
+        "Division by zero",
+    ]
 
     /// - Parameters:
     ///   - message: what the runtime printed before it crashed.
@@ -18,6 +25,8 @@ enum CrashCause: Equatable {
             self = .memory
         } else if [SIGSEGV, SIGBUS].contains(signal), backtrace.isCutOff {
             self = .recursion
+        } else if message?.hasPrefix(Self.accessConflict) == true {
+            self = .overlap
         } else if let text = message
             ?? backtrace.frames.first.flatMap({ $0.function.hasPrefix(prefix) ? $0.function : nil })
         {
@@ -35,6 +44,9 @@ enum CrashCause: Equatable {
         return symbol.flatMap { unsafeBitCast($0, to: Buffer.self)().pointee }.map { String(cString: $0) }
     }
 
+    /// Swift's own words in `runtimeMessage`, if the trap is a common one.
+    static var commonMessage: String? { runtimeMessage.flatMap { commonMessages.first(where: $0.contains) } }
+
     /// Like `Backtrace.location`, if the runtime's message names a lab's file. Some traps in async code have no line in
     /// the debug information.
     static func location(in message: String?) -> String {
@@ -50,6 +62,9 @@ enum CrashCause: Equatable {
         case .memory:
             ", because it ran out of memory. Check for a collection, or a number of tasks, that keeps growing."
         case .recursion: ", because its stack overflowed. Check for infinite recursion."
+        case .overlap:
+            ", because two accesses to a variable overlap. Check for code that uses a variable while it is an inout "
+                + "argument, or while one of its mutating methods runs."
         case .trap(let text): ": \(text)\(text.hasSuffix(".") ? "" : ".")"
         case .unknown: ". Typical causes are an index out of range, unwrapping nil, an overflow and infinite recursion."
         }

@@ -169,7 +169,8 @@ enum FatalEnding {
         let machine = world.map { $0.simulator.currentMachine?.number ?? MachineNames.tester }
         let backtrace: Backtrace = Symbolizer.program == nil ? Backtrace([]) : .ofInterruptedCode()
         // A solution writes its own fatal errors, and could use them to copy a hidden test into its grade report.
-        let message: String? = !LabEnvironment.current.isGradingSubmission ? CrashCause.runtimeMessage : nil
+        let message: String? =
+            LabEnvironment.current.isGradingSubmission ? CrashCause.commonMessage : CrashCause.runtimeMessage
         let cause: CrashCause =
             hasCalledExit
             ? .exit : CrashCause(signal: signal, message: message, isOutOfMemory: isOutOfMemory, backtrace: backtrace)

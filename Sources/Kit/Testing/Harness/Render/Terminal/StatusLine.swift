@@ -33,7 +33,7 @@ enum StatusLine {
     /// Sets the lines that follow the last status if the tests are stopped.
     static func advise(_ lines: [String]) { send(quorum_status_advice, lines.map { $0 + "\n" }.joined()) }
 
-    /// Leaves a text out of all further output.
+    /// Leaves a text out of all further output, wherever it begins a line.
     static func mute(_ text: String) { send(quorum_status_mute, text) }
 
     /// Ends a line that the solution has left unfinished.

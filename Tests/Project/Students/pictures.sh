@@ -52,7 +52,7 @@ on_terminal "stty cols 100 rows 50; LAB_ONLY=Lab2A LAB_STEP=5 LAB_SOLUTION=$solu
     echo '<!DOCTYPE html><meta charset="utf-8"><body style="margin: 14px; background: #1d1f23; color: #e4e4e4">'
     echo '<style>.c1 { font-weight: bold } .c2 { opacity: .6 } .c31 { color: #ff7b72 } .c32 { color: #56d364 } .c36 { color: #56c8d8 }</style>'
     echo '<pre style="margin: 0; font: 14px/17px monospace">$ LAB_STEP=5 swift test --filter Lab2A'
-    sed -E 's/\r$//; s/.*\r\x1b\[K//; s/LAB_(SOLUTION|ONLY)=[^ ]+ //g; s/ --(scratch-path|build-system) [^ ]+//g
+    sed -E 's/\r$//; s/.*\r\x1b\[K//; s/LAB_(SOLUTION|ONLY)=[^ ]+ //g; s/ --(scratch-path|build-system) [^ ]+//g; s/, of the solution in [.a-z\/]+//
         s/&/\&amp;/g; s/</\&lt;/g; s/\x1b\[0m/<\/span>/g; s/\x1b\[([0-9]+);?([0-9]*)m/<span class="c\1 c\2">/g' "$work/terminal.txt" |
         sed -n '/Lab2A, step /,$p' | sed -e '/Your variables/,/What is wrong/{ /Your variables/s/.*/  …\n/p; /What is wrong/!d; }'
 } >"$work/terminal.html"

@@ -127,6 +127,7 @@ holds "Swift's message appears once" test "$(count '^Lab2Raft/Raft.swift:[0-9]+:
 ends_with "precondition(draw"
 expect 1 "because two accesses" on_terminal "ACCIDENT=overlap LAB_SEED=1 $one"
 holds "Swift's raw frames are left out" lacks libswiftCore
+holds "its message is not" grep -q "Fatal access conflict" "$work/output"
 expect 0 "Score, " on_terminal "ACCIDENT=words LAB_SEED=1 $one"
 as_seen
 for word in unfinished '<error>'; do

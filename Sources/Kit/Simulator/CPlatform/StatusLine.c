@@ -23,7 +23,7 @@ static int terminal;
 static pid_t watched_group;
 static char texts[quorum_status_end + 1][longest_text + 1];
 static bool is_shown, is_within_line, has_ended;
-/// Whether Swift is printing the raw frames of an access conflict, which the report gives as lines of code.
+/// Whether Swift is printing the addresses of an access conflict, which precede its message and name no line.
 static bool is_within_dump;
 
 static void write_all(int descriptor, const char *bytes, size_t length) {
@@ -62,9 +62,10 @@ static void pass_on(const char *bytes, size_t length) {
     for (size_t count; length > 0; bytes += count, length -= count) {
         const char *newline = memchr(bytes, '\n', length), *muted = texts[quorum_status_mute];
         count = newline == NULL ? length : (size_t)(newline - bytes) + 1;
-        if (is_within_dump || begins_with(bytes, length, "Simultaneous accesses to 0x")) {
-            is_within_dump = !begins_with(bytes, length, "Fatal access conflict");
-        } else if (!is_within_line && begins_with(bytes, length, muted)) {
+        if (begins_with(bytes, length, "Simultaneous accesses to 0x")) is_within_dump = true;
+        if (begins_with(bytes, length, "Fatal access conflict")) is_within_dump = false;
+        if (is_within_dump) continue;
+        if (!is_within_line && begins_with(bytes, length, muted)) {
             count = strlen(muted);
         } else {
             hide_status();

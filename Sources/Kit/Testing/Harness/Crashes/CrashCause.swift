@@ -13,7 +13,9 @@ enum CrashCause: Equatable {
     private static let accessConflict: String = "Fatal access conflict"
     private static let commonMessages: [String] = [
         accessConflict, "Index out of range", "Unexpectedly found nil", "Range requires lowerBound <= upperBound",
-        "Division by zero",
+        "Division by zero", "Array index is out of range", "Index out of bounds", "subrange extends past the end",
+        "Can't remove more items from a collection", "Can't take a prefix of negative length",
+        "Negative value is not representable",
     ]
 
     /// - Parameters:

@@ -34,7 +34,7 @@ extension LabFailure {
     /// Only the first crash of a `swift test` prints Swift's backtrace, and a replay is always a first crash.
     private static let backtraceAdvice: String = {
         guard !LabEnvironment.current.isGradingSubmission else {
-            return "To see the file and the line, make this test fail with swift test."
+            return "To see the file and the line, reproduce this failure with swift test."
         }
         guard hasBacktracer else { return "To see the file and the line, replay this run in the Linux container." }
         let isDisabled = ProcessInfo.processInfo.environment["SWIFT_BACKTRACE"]?.contains("enable=no") == true

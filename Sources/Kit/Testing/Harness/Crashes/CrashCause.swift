@@ -14,7 +14,8 @@ enum CrashCause: Equatable {
     private static let commonMessages: [String] = [
         accessConflict, "Index out of range", "Unexpectedly found nil", "Range requires lowerBound <= upperBound",
         "Division by zero", "Array index is out of range", "Index out of bounds", "subrange extends past the end",
-        "Can't remove more items from a collection", "Can't take a prefix of negative length",
+        "Can't remove more items from a collection than it has",
+        "Can't remove more items from a collection than it contains", "Can't take a prefix of negative length",
         "Negative value is not representable",
     ]
 

@@ -13,7 +13,9 @@ enum CrashCause: Equatable {
     private static let accessConflict: String = "Fatal access conflict"
     private static let commonMessages: [String] = [
         accessConflict, "Index out of range", "Unexpectedly found nil", "Range requires lowerBound <= upperBound",
-        "Division by zero", "Array index is out of range", "Index out of bounds", "subrange extends past the end",
+        "Division by zero", "Array index is out of range", "Index out of bounds", "ArraySlice index is out of range",
+        "Array replace: subrange extends past the end", "Can't drop a negative number of elements",
+        "Can't take a suffix of negative length", "Can't remove last element from an empty collection",
         "Can't remove more items from a collection than it has",
         "Can't remove more items from a collection than it contains", "Can't take a prefix of negative length",
         "Negative value is not representable",

@@ -233,7 +233,7 @@ extension FailureReport {
             lines += drawing(run, test: test) + shrinking(run, test: test)
         }
         #if !DEBUG
-            lines += ["", "  This was a release build. The replay uses the ordinary one, which decides."]
+            lines += ["", "  This was a release build. The replay uses the ordinary build, which decides."]
         #endif
         return lines + ["", "  Replay it with:", SuggestedCommand.replay(test, run.verdict).line]
     }

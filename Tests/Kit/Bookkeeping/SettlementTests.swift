@@ -47,7 +47,7 @@ final class SettlementTests: ClassTestCase {
         cutOff = ["al"]
         try grade(["al/a": "30", "bo/a": "22"])
         XCTAssertEqual(cells, ["al,", "bo,22"])
-        XCTAssert(try text("Grades/reports/al.txt").hasPrefix("Grading did not finish"))
+        XCTAssert(try text("Grades/reports/al.txt").hasPrefix("al: no score, because grading did not finish"))
         cutOff = []
         try grade()
         XCTAssertEqual(ran, ["al"])

@@ -30,6 +30,22 @@ final class ProgramSearchTests: FolderTestCase {
         }
     }
 
+    func testMITsGoNeedsTheStoreOfLab3() throws {
+        var folders = labs
+        folders.programs = ProgramFolders(taken: [.mitGo], skeleton: "\(folder)/Labs")
+        func refusal() -> String {
+            do { return "\(try Submission(at: "\(folder)/s", labs: folders).form)" } catch { return "\(error)" }
+        }
+        try put("s/src/raft/raft.go", "package raft\n")
+        XCTAssertEqual(refusal(), "mitGo")
+        folders.programs?.needsStore = true
+        XCTAssert(refusal().contains("there is no package kvraft"))
+        try put("s/src/kvraft1/server.go", "package kvraft\n")
+        XCTAssert(refusal().contains("kvraft1 has versioned puts"))
+        try shell("mv s/src/kvraft1 s/src/kvraft")
+        XCTAssertEqual(refusal(), "mitGo")
+    }
+
     func testStartersThatWereNotBegunDoNotCount() throws {
         try shell("cp -R Labs s")
         XCTAssertEqual(try take().form, .swift)

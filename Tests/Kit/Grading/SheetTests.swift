@@ -40,6 +40,7 @@ final class SheetTests: XCTestCase {
             election.name: TestResult(election.name, seeds: seeds, ledger, outcome),
             agree.name: TestResult(agree.name, seeds: seeds, ledger, outcome),
         ])
+        sheet.isComplete = true
         return sheet
     }
 
@@ -68,11 +69,10 @@ final class SheetTests: XCTestCase {
 
     func testTextSheetShowsScoresAndEscapesControlCharacters() throws {
         let text = TextSheet.render(try sheet())
-        XCTAssertTrue(text.contains("\nalice: 8 of 18 points, with 2 seeds for each test (profile standard)\n"), text)
+        XCTAssertTrue(text.hasPrefix("alice: 8 of 18 points, with 2 seeds for each test (profile standard)\n"), text)
         XCTAssertTrue(text.contains("Lab2A: 8 of 8 points, 1 of 1 test\n"), text)
         XCTAssertTrue(text.contains("testBasicAgree (4): runThrew: \\u{1b}[31m"), text)
         XCTAssertTrue(text.contains("testBackup (6): The test has not run yet."), text)
-        XCTAssertTrue(text.hasPrefix("Grading did not finish"), text)
         XCTAssertTrue(TextSheet.render(refused()).contains("refused:\n    \"Lab2Raft/a.c\" is no Swift."))
         assertIsSafe(text)
     }
@@ -81,7 +81,7 @@ final class SheetTests: XCTestCase {
         let json = try object(JSONSheet.render(try sheet()))
         XCTAssertEqual(json["points"] as? Int, 8)
         XCTAssertEqual(json["maxPoints"] as? Int, 18)
-        XCTAssertEqual(json["complete"] as? Bool, false)
+        XCTAssertEqual(json["complete"] as? Bool, true)
         let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
         XCTAssertEqual(tests.map { $0["points"] as? Int }, [8, 0, 0])
         XCTAssertEqual(tests[1]["failedSeed"] as? UInt64, 7)
@@ -126,7 +126,7 @@ final class SheetTests: XCTestCase {
         XCTAssertEqual(json["max-score"] as? Int, 18)
         let tests = try XCTUnwrap(json["tests"] as? [[String: Any]])
         XCTAssertEqual(Set(tests[0].keys), ["test-name", "passed", "score", "max-score"])
-        XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [false, true, false, false, true, false, false, false])
+        XCTAssertEqual(tests.map { $0["passed"] as? Bool }, [true, false, false, true, false, false, false])
     }
 
     func testClassroom50SheetIncludesRunnerVariablesAndRefusal() throws {
@@ -145,7 +145,7 @@ final class SheetTests: XCTestCase {
     func testClassroom50ShowsTheTextSheetAsCode() throws {
         let body = String(decoding: ClassroomSheet.body(of: try sheet()), as: UTF8.self)
         assertIsSafe(body)
-        XCTAssert(body.contains("\n    alice: 8 of 18 points") && body.contains("<script>"), body)
+        XCTAssert(body.hasPrefix("    alice: 8 of 18 points") && body.contains("<script>"), body)
         XCTAssertEqual(body.split(separator: "\n").filter { !$0.hasPrefix("    ") }, [])
     }
 

@@ -69,8 +69,9 @@ for year in 2025 2021 2020; do
     holds "it is built only once" lacks "Built "
 done
 says "commitIndex rf.commitIndex+1"
-fails misuse testSnapshotBasic 1
+fails "not judged" testSnapshotBasic 1
 says "has no method Snapshot"
+says "MIT3D: not judged"
 
 # A change of state that is under way is no violation, whether an event loop makes it or a goroutine with the lock.
 passes_midway() { LAB_SEEDS=3 expect 0 "2 of 2" labs test 'Lab2.*(testRejoin|testOverlappingElections)$' --go mine; }
@@ -104,7 +105,7 @@ says "last index rf.logLength"
 # The trial run sees no snapshot of a Raft that waits for more entries.
 copy 2025
 change 'if index > rf.lastIncludedIndex {' 'if index > rf.lastIncludedIndex+15 {'
-fails misuse testSnapshotBasic
+fails "not judged" testSnapshotBasic
 
 # --- Bugs are found, and reported in Go's terms
 
@@ -223,7 +224,7 @@ sed -n '/^package raft/,$p' "$work/output" | sed 's/rf.commitIndex/rf.settled/' 
     sed 's/view.Role = "follower"/view.Role = []string{"follower", "candidate", "leader"}[rf.state]/' >view.go
 expect 0 "QuorumView().CommitIndex" labs test testRejoin --go mine --inspect view.go
 # This function ignores snapshots, and that must not look like a violation.
-expect 1 "Not judged" labs test testSnapshotBasic --go mine --inspect view.go
+expect 1 "Not judged: 1 test" labs test testSnapshotBasic --go mine --inspect view.go
 says "--go mine --inspect view.go"
 says "Unsafe behaviour: none found."
 sed -i 's/rf.log\[1:\]/rf.log[:1]/' view.go
@@ -234,6 +235,13 @@ expect 2 "cannot find the log" labs test testRejoin --go mine --inspect view.go
 copy 2025
 change 'rf.lastApplied++' 'rf.lastApplied += "1"'
 expect 3 "mine/src/raft1/$(line 'rf.lastApplied += ')" labs test Lab2A --go mine
+# The tests leave out config.go, which is their limit only if the code needs a name from it.
+copy 2021
+printf 'package raft\nimport "testing"\nvar _ testing.T\nconst quorumSize = 3\n' >mine/src/raft/config.go
+echo 'var _ = quorumSize' >>"$file"
+expect 2 "move what your code needs" labs test Lab2A --go mine
+change '_ = quorumSize' '_ = quorumSise'
+expect 3 "does not compile" labs test Lab2A --go mine
 copy 2021
 change '"context"' '"context"; _ "os/exec"'
 expect 2 "imports os/exec" labs test Lab2A --go mine

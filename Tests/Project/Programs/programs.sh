@@ -52,6 +52,7 @@ refuses 'lacks the field "term"' '"snapshotAt","index":1'
 refuses "outside the event command" '"accept","index":1,"term":1'
 refuses 'true or false in "isAside"' '"log","text":"a","isAside":"yes"'
 refuses 'crashed, blocked or misuse in "kind"' '"abort","kind":"twoLeaders","text":"a"'
+refuses 'crashed, blocked or misuse in "kind"' '"abort","kind":"notJudged","text":"a"'
 refuses 'a list in "lines"' '"abort","kind":"crashed","text":"a","lines":"b"'
 refuses "which only a clerk does" '"return"'
 fails 'true or false in "continues"' "$(answering "${done%\}},\"continues\":1}")"

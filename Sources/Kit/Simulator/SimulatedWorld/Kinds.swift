@@ -1,3 +1,5 @@
+import GradePolicy
+
 // The kinds of failure that any lab can have.
 
 extension LabFailure.Kind {
@@ -45,6 +47,8 @@ extension LabFailure.Kind {
     package static let needlessStop: Self = Self(rawValue: "needlessStop")
     /// The code used the kit incorrectly.
     public static let misuse = Self(rawValue: "misuse")
+    /// The kit could not read the solution's state.
+    package static let notJudged: Self = Self(rawValue: Citation.notJudgedKind)
     /// The code blocked the simulator's thread in real time.
     public static let blocked = Self(rawValue: "blocked")
     /// The code under test crashed the process.

@@ -127,11 +127,11 @@ public struct LabFailure: Error, Sendable, Equatable {
     /// Whether a server gave up. Unlike a trap, that leaves a run that can be shrunk and drawn.
     package var isOfRun: Bool { kind == .runThrew || kind == .recoveryFailed || kind == .needlessStop }
 
-    /// Whether the code crashed, blocked or misused the kit. An unfinished lab does not explain such a failure.
+    /// Whether the code crashed, blocked, misused the kit or could not be read. An unfinished lab does not explain that.
     package var isMisbehaviour: Bool {
         switch SimulationFailure.Kind(rawValue: kind.rawValue) {
         case .timeLimit, .asleep: false
-        case nil: isOfRun || [.misuse, .blocked, .crashed, .nondeterminism, .testError].contains(kind)
+        case nil: isOfRun || [.misuse, .blocked, .crashed, .nondeterminism, .testError, .notJudged].contains(kind)
         default: true
         }
     }

@@ -9,6 +9,9 @@ package struct Citation: Codable, Hashable, Sendable {
     /// The kinds of failure after which the test process ends.
     package static let fatalKinds: [String] = ["crashed", "blocked"]
 
+    /// The kind that ends a run in which the kit could not read the solution's state. It is no finding.
+    package static let notJudgedKind: String = "notJudged"
+
     package init(kind: String, severity: Severity, requirement: String?, sentence: String?) {
         self.kind = kind
         self.severity = severity
@@ -16,11 +19,17 @@ package struct Citation: Codable, Hashable, Sendable {
         self.sentence = sentence
     }
 
+    package var isNotJudged: Bool { kind == Self.notJudgedKind }
+
+    /// For example `twoLeaders (safety)`.
+    package var title: String { isNotJudged ? "not judged" : "\(kind) (\(severity.rawValue))" }
+
     /// For example `2A.3 (twoLeaders)`.
     package var label: String { requirement.map { "\($0) (\(kind))" } ?? kind }
 
     /// For example `safety, 2A.3 (twoLeaders): At most one server leads a term.`
     package var line: String {
+        if isNotJudged { return title }
         guard let requirement else { return "\(severity.rawValue) (\(kind))" }
         return "\(severity.rawValue), \(requirement) (\(kind))" + (sentence.map { ": \($0)" } ?? "")
     }
@@ -28,8 +37,10 @@ package struct Citation: Codable, Hashable, Sendable {
 
 extension Citation: Comparable {
     /// Orders by severity, and then by requirement number. The kit's general requirements come first, and unnumbered
-    /// findings last.
-    package static func < (left: Citation, right: Citation) -> Bool { left.rank < right.rank }
+    /// findings last. Any finding comes before a run that was not judged.
+    package static func < (left: Citation, right: Citation) -> Bool {
+        left.isNotJudged == right.isNotJudged ? left.rank < right.rank : right.isNotJudged
+    }
 
     private var rank: (Severity, Int, Int, String, Int, String) {
         let pieces = requirement?.split(separator: ".") ?? []

@@ -8,11 +8,16 @@ package enum Scoring: String, Codable, Sendable {
 
     /// The points that a test earns. It earns none if it has not run, or has not seen the work that it is about.
     package func points(for tally: Tally, worth: Int) -> Int {
-        guard tally.runs > 0, tally.missingWork == nil else { return 0 }
+        guard tally.runs > 0, tally.notJudged == 0, tally.missingWork == nil else { return 0 }
         return switch self {
         case .allOrNothing: tally.lost == 0 ? worth : 0
         case .byRate: max(0, worth * (tally.runs - 2 * tally.lost) / tally.runs)
         }
+    }
+
+    /// Whether a test's points depend on runs that were not judged.
+    package func leavesUnjudged(_ tally: Tally) -> Bool {
+        tally.notJudged > 0 && tally.lost < failuresThatDecide(of: tally.runs)
     }
 
     /// The number of failed runs at which a test can no longer earn anything.

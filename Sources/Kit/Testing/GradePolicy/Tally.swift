@@ -6,6 +6,8 @@ package struct Tally: Codable, Equatable, Sendable {
     package private(set) var kept: Int
     /// The other failed runs.
     package private(set) var lost: Int
+    /// The runs that the kit could not follow to their end. They neither earn nor lose points.
+    package private(set) var notJudged: Int
     /// The most serious failure.
     package private(set) var failure: Citation?
     /// The most serious finding that cost a run its points.
@@ -16,19 +18,20 @@ package struct Tally: Codable, Equatable, Sendable {
     private var absences: [String: Int]
 
     package init(
-        passed: Int = 0, kept: Int = 0, lost: Int = 0, failure: Citation? = nil, cause: Citation? = nil,
-        laterHarm: Set<String> = [], absences: [String: Int] = [:]
+        passed: Int = 0, kept: Int = 0, lost: Int = 0, notJudged: Int = 0, failure: Citation? = nil,
+        cause: Citation? = nil, laterHarm: Set<String> = [], absences: [String: Int] = [:]
     ) {
         self.absences = absences
         self.passed = passed
         self.kept = kept
         self.lost = lost
+        self.notJudged = notJudged
         self.failure = failure
         self.cause = lost > 0 ? cause ?? failure : nil
         self.laterHarm = laterHarm
     }
 
-    package var runs: Int { passed + kept + lost }
+    package var runs: Int { passed + kept + lost + notJudged }
     /// What the test is about, if none of the runs that count towards its points has shown it.
     package var missingWork: String? { absences.filter { $0.value >= passed + kept }.keys.min() }
 
@@ -45,8 +48,9 @@ package struct Tally: Codable, Equatable, Sendable {
     ) {
         if let missingWork, failure == nil || keepsPoints { absences[missingWork, default: 0] += 1 }
         guard let failure else { return passed += 1 }
-        if keepsPoints { kept += 1 } else { lost += 1 }
         self.failure = min(self.failure ?? failure, failure)
+        if (cause ?? failure).isNotJudged { return notJudged += 1 }
+        if keepsPoints { kept += 1 } else { lost += 1 }
         if !keepsPoints { self.cause = [self.cause, cause ?? failure].compactMap(\.self).min() }
         if let laterHarm { self.laterHarm.insert(laterHarm) }
     }

@@ -8,9 +8,13 @@ package enum TestOutcome: Equatable, Sendable {
     /// A run cost some or all of the points.
     case lost(cause: String)
     case notRun
+    /// The kit could not read the solution, so the test counts in neither the score nor its maximum.
+    case notJudged
 
-    init(_ tally: Tally) {
-        if tally.lost > 0 {
+    init(_ tally: Tally, scoring: Scoring) {
+        if scoring.leavesUnjudged(tally) {
+            self = .notJudged
+        } else if tally.lost > 0 {
             self = tally.cause.map { .lost(cause: $0.label) } ?? .notRun
         } else if tally.runs == 0 {
             self = .notRun
@@ -27,13 +31,14 @@ package enum TestOutcome: Equatable, Sendable {
         case .kept: "kept"
         case .lost: "lost"
         case .notRun: "notRun"
+        case .notJudged: "notJudged"
         }
     }
 
-    /// Why the test lost points; nil if it has all of them.
+    /// Why the test lost points; nil if it lost none.
     package var cause: String? {
         switch self {
-        case .earned, .kept: nil
+        case .earned, .kept, .notJudged: nil
         case .missingWork(let cause), .lost(let cause): cause
         case .notRun: "not run"
         }

@@ -5,6 +5,8 @@ extension Totals {
         package let earned, worth: Int
         let isPassed, isUnsafe, isMITs: Bool
         package private(set) var outcome: TestOutcome
+        /// What it would be worth, if it was not judged. `worth` is then 0.
+        private(set) var unjudgedWorth: Int = 0
         /// The kinds of harm that followed its precursors.
         private(set) var laterHarm: Set<String> = []
         /// Whether the tool skipped seeds that a final score needs.
@@ -32,11 +34,13 @@ extension Totals {
             part: String, worth: Int, isMITs: Bool = false, runs tally: Tally, scoring: Scoring = .allOrNothing,
             isCutShort: Bool = false
         ) {
+            let isJudged: Bool = !scoring.leavesUnjudged(tally)
             self.init(
-                part: part, earned: scoring.points(for: tally, worth: worth), worth: worth,
+                part: part, earned: scoring.points(for: tally, worth: worth), worth: isJudged ? worth : 0,
                 isPassed: tally.runs > 0 && tally.failure == nil && tally.passed == tally.runs && !isCutShort,
                 isUnsafe: tally.failure?.severity == .safety, isMITs: isMITs)
-            outcome = TestOutcome(tally)
+            outcome = TestOutcome(tally, scoring: scoring)
+            unjudgedWorth = isJudged ? 0 : worth
             laterHarm = tally.laterHarm
             self.isCutShort = isCutShort
             hasLostRun = tally.lost > 0

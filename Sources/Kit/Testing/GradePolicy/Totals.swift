@@ -5,7 +5,11 @@ package struct Totals: Sendable {
     package struct Sum: Sendable {
         package let name: String
         package fileprivate(set) var earned, worth: Int
+        /// Neither counts the tests that were not judged.
         package let passed, tests: Int
+        package let notJudged: Int
+        /// What the tests that were not judged would add to `worth`, before any scaling.
+        fileprivate let unjudgedWorth: Int
         /// The failed tests that keep some or all of their points.
         private let failedWithPoints: Int
         /// Those of them that keep all their points.
@@ -18,7 +22,9 @@ package struct Totals: Sendable {
             earned = items.reduce(0) { $0 + $1.earned }
             worth = items.reduce(0) { $0 + $1.worth }
             passed = items.count(where: \.isPassed)
-            tests = items.count
+            notJudged = items.count { $0.outcome == .notJudged }
+            unjudgedWorth = items.reduce(0) { $0 + $1.unjudgedWorth }
+            tests = items.count - notJudged
             failedWithPoints = items.count { $0.earned > 0 && ![.earned, .notRun].contains($0.outcome) }
             harmless = items.count { $0.earned > 0 && $0.outcome == .kept }
         }
@@ -41,6 +47,7 @@ package struct Totals: Sendable {
         }
 
         private func line(mentionsCap: Bool, remark: String) -> String {
+            if worth == 0, unjudgedWorth > 0 { return "\(name): not judged" }
             if worth == 0 { return "\(name): \(passed) of \(counted(tests, "test")) passed (not graded)" }
             // With both remarks, the terminal's line must still fit into 100 columns.
             let cap: String = failedWithPoints > 0 ? " (safety cap)" : " (capped, because a run violated safety)"
@@ -68,6 +75,8 @@ package struct Totals: Sendable {
     package let harm: [String]
     /// Explains the tests' points: what the precursors led to, and where each point was lost.
     package let consequences: [String]
+    /// Says how many tests were not judged, if any.
+    package let omission: String?
     /// Says that the score is provisional, if seeds that have not run could change it.
     package let reservation: String?
 
@@ -80,7 +89,7 @@ package struct Totals: Sendable {
     ) {
         parts = Dictionary(grouping: items, by: \.part).sorted { $0.key < $1.key }.map { Sum($0.key, $0.value) }
         // A part that is worth nothing, such as a warm-up, does not count towards the total.
-        let graded = Set(items.filter { $0.worth > 0 }.map(\.part))
+        let graded = Set(items.filter { $0.worth + $0.unjudgedWorth > 0 }.map(\.part))
         total = Sum("all", items.filter { graded.isEmpty || graded.contains($0.part) })
         losses = capsAllParts ? [] : Self.losses(in: items)
         harm = Self.harm(in: items)
@@ -94,6 +103,10 @@ package struct Totals: Sendable {
         reservation =
             undecided == 0
             ? nil : "This score is provisional: \(counted(undecided, "test")) skipped seeds that could change it."
+        let unjudged: Int = items.count { $0.outcome == .notJudged }
+        omission =
+            unjudged == 0
+            ? nil : "Not judged: \(counted(unjudged, "test")), which neither the score nor its maximum includes."
         let mits = items.filter(\.isMITs)
         mit = profile == .standard && !mits.isEmpty ? Sum("MIT's tests", mits) : nil
         for index in parts.indices { if let worth = scales[parts[index].name] { scale(index, to: worth) } }
@@ -128,9 +141,13 @@ package struct Totals: Sendable {
     }
 
     /// Scales a part to a new total. Earned points are rounded to the nearest integer, with halves rounded up.
-    private mutating func scale(_ index: Int, to worth: Int) {
+    private mutating func scale(_ index: Int, to fullWorth: Int) {
         let part = parts[index]
-        guard part.worth > 0, part.worth != worth else { return }
+        guard part.worth > 0 else { return }
+        // The tests that were not judged take their share with them.
+        let usual: Int = part.worth + part.unjudgedWorth
+        let worth: Int = (2 * part.worth * fullWorth + usual) / (2 * usual)
+        guard part.worth != worth else { return }
         let earned = (2 * part.earned * worth + part.worth) / (2 * part.worth)
         parts[index].earned = earned
         parts[index].worth = worth

@@ -5,8 +5,10 @@ import RunRecord
 extension LabFailure {
     /// The failure that a program reports of one of its servers, while the program itself goes on.
     init(abort effect: Effect, of machine: Machine) throws(ProgramFault) {
+        // Only the kit's own reading of MIT's Go can be in doubt. Any other program reports its state itself.
+        let kinds: [Kind] = [.crashed, .blocked, .misuse] + (TestedProgram.go == nil ? [] : [.notJudged])
         let kind: Kind = try effect.get("kind", as: "crashed, blocked or misuse") { value in
-            [Kind.crashed, .blocked, .misuse].first { $0.rawValue == value.text }
+            kinds.first { $0.rawValue == value.text }
         }
         let lines: [JSON] = effect.has("lines") ? try effect.get("lines", as: "a list") { $0.list } : []
         func shown(_ text: String) -> String { ProgramFault.clipped(text, to: 600).escaped }

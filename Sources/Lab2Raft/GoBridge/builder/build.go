@@ -109,13 +109,17 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 	}
 	program := filepath.Join(partial, "raft")
 	if output, err := goCommand(workspace, "build", "-ldflags=-w", "-o", program, "./program"); err != nil {
-		return nil, compileError(strings.Split(strings.TrimSpace(output), "\n"))
+		// The type check has passed, so the rewriter may be at fault.
+		return nil, fmt.Errorf("the tests' copy of the solution does not compile. If go build accepts your code, write "+
+			"these lines in another way:\n%.2000s", strings.TrimSpace(output))
 	}
 	os.RemoveAll(workspace)
 	trial := exec.Command(program, "describe")
 	description, err = trial.Output()
 	var exit *exec.ExitError
-	if errors.As(err, &exit) && len(description) > 0 {
+	if errors.As(err, &exit) && exit.ExitCode() == 5 {
+		return nil, refuse("%s", strings.TrimSpace(string(description)))
+	} else if exit != nil && len(description) > 0 {
 		return nil, errors.New(strings.TrimSpace(string(description)))
 	} else if exit != nil {
 		return nil, fmt.Errorf("the solution has crashed in a trial run:\n%.2000s", exit.Stderr)

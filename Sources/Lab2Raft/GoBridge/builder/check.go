@@ -79,15 +79,26 @@ func (s *solution) check(outside types.Importer) error {
 	return s.checkStore()
 }
 
-// explained says why a name may be undefined here, although the solution compiles with MIT's tester.
+// explained says why a name is undefined here, if the solution may compile with MIT's tester.
 func (p *pkg) explained(mistakes compileError) error {
-	text := mistakes.Error()
-	if p.leftOut == nil || !strings.Contains(text, "undefined: ") && !strings.Contains(text, "undeclared name") {
+	text := strings.Join(mistakes, "\n")
+	isTesters := ofStandIn.MatchString(text)
+	for _, match := range undefined.FindAllStringSubmatch(text, -1) {
+		isTesters = isTesters || p.leftOutNames[match[1]]
+	}
+	if !isTesters {
 		return mistakes
 	}
-	return fmt.Errorf("%w\nThe tests replace labrpc and leave out %s, so move what your code needs from them into a file "+
-		"of its own", mistakes, strings.Join(p.leftOut, " and "))
+	return fmt.Errorf("the tests replace labrpc and the files of MIT's tester, so move what your code needs from them "+
+		"into a file of its own. Without them, %v", mistakes)
 }
+
+// Go 1.20 has reworded these messages.
+var (
+	undefined *regexp.Regexp = regexp.MustCompile(`(?:undefined|undeclared name): (\w+)`)
+	ofStandIn *regexp.Regexp = regexp.MustCompile(
+		`(undefined: |not declared by package )(labrpc|tester)\b|undefined \(type \*?(labrpc|tester)\.`)
+)
 
 // checkNetwork refuses the uses of net/http that std does not replace, and that would wait for the real world.
 func (s *solution) checkNetwork() error {
@@ -114,10 +125,10 @@ func (s *solution) checkInterface() error {
 	raft := s.raft
 	makeRaft, _ := raft.types.Scope().Lookup("Make").(*types.Func)
 	if makeRaft == nil {
-		return fmt.Errorf("no file of %s that this system builds declares Make. Check its build constraints", raft.folder)
+		return refuse("no file of %s that this system builds declares Make. Check its build constraints", raft.folder)
 	}
 	mismatch := func(expected string) error {
-		return fmt.Errorf("%s: MIT's tester, and so these tests, need %s. Restore that from the lab's skeleton",
+		return refuse("%s: MIT's tester, and so these tests, need %s. Restore that from the lab's skeleton",
 			s.place(makeRaft.Pos()), expected)
 	}
 	signature := makeRaft.Type().(*types.Signature)

@@ -2,6 +2,7 @@ package builder
 
 import (
 	"errors"
+	"fmt"
 	"go/scanner"
 	"os"
 	"strings"
@@ -17,10 +18,18 @@ func (e compileError) Error() string {
 	return "the solution does not compile:\n" + strings.Join(e, "\n")
 }
 
-// Status is the exit status of labs for an error.
+// A refusal says why MIT's tester could not run a solution either.
+type refusal struct{ error }
+
+func refuse(format string, arguments ...any) error { return refusal{fmt.Errorf(format, arguments...)} }
+
+// Status is the exit status for an error. Grading blames a solution only for 3 and 5, because any other error may be a
+// limit of the bridge.
 func Status(err error) int {
 	if errors.As(err, new(compileError)) {
 		return 3
+	} else if errors.As(err, new(refusal)) {
+		return 5
 	}
 	return 2
 }

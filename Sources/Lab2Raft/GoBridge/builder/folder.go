@@ -51,7 +51,7 @@ func findRaft(folder string) (string, error) {
 	case len(usual) == 1:
 		return usual[0], nil
 	case len(found) == 0:
-		return "", fmt.Errorf("no package in %s declares MIT's func Make(peers, me, persister, applyCh). Name the "+
+		return "", refuse("no package in %s declares MIT's func Make(peers, me, persister, applyCh). Name the "+
 			"folder with raft.go, such as 6.5840/src/raft", folder)
 	}
 	return "", fmt.Errorf("%s has several Rafts. Name one of them with --go:\n  %s", folder, strings.Join(found, "\n  "))

@@ -37,8 +37,8 @@ type pkg struct {
 	files []*file
 	// isOfStore says that Raft does not import it.
 	isOfStore bool
-	// leftOut names the files of MIT's tester.
-	leftOut []string
+	// leftOutNames has the names that the files of MIT's tester declare.
+	leftOutNames map[string]bool
 	// imports maps the paths that its files use to those in the program.
 	imports map[string]string
 	types   *types.Package
@@ -147,11 +147,33 @@ func (s *solution) add(p *pkg, name string, text []byte) error {
 		return syntaxErrors(err)
 	}
 	if belongsToTester(name, text, tree) {
-		p.leftOut = append(p.leftOut, filepath.Base(name))
+		p.leaveOut(tree)
 	} else {
 		p.files = append(p.files, &file{name, text, tree})
 	}
 	return nil
+}
+
+// leaveOut notes the names that a file of MIT's tester declares.
+func (p *pkg) leaveOut(tree *ast.File) {
+	if p.leftOutNames == nil {
+		p.leftOutNames = map[string]bool{}
+	}
+	ast.Inspect(tree, func(node ast.Node) bool {
+		switch declaration := node.(type) {
+		case *ast.FuncDecl:
+			p.leftOutNames[declaration.Name.Name] = true
+		case *ast.TypeSpec:
+			p.leftOutNames[declaration.Name.Name] = true
+		case *ast.ValueSpec:
+			for _, name := range declaration.Names {
+				p.leftOutNames[name.Name] = true
+			}
+		default:
+			return true
+		}
+		return false
+	})
 }
 
 // belongsToTester recognises the files of MIT's tester that lie beside a solution: config.go until 2024, and from then

@@ -32,7 +32,7 @@ func (s *solution) loadStore(need string) (err error) {
 // checkStore checks the names and types by which MIT's tester reaches a store.
 func (s *solution) checkStore() error {
 	mismatch := func(expected string) error {
-		return fmt.Errorf("%s: MIT's tester, and so these tests, need %s. Restore that from the lab's skeleton",
+		return refuse("%s: MIT's tester, and so these tests, need %s. Restore that from the lab's skeleton",
 			shortened(s.store.folder), expected)
 	}
 	raft := signatureOf(s.raft, "Make").Params()

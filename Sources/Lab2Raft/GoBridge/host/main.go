@@ -67,7 +67,10 @@ func Main(p Program) {
 	var layout *reading.Layout
 	if len(os.Args) == 2 && os.Args[1] == "describe" {
 		layout = reading.Find(solution)
-		if layout.Missing != "" {
+		if layout.Missing == reading.NoTerm {
+			fmt.Fprintf(output, "the tests cannot find %s. Return currentTerm there.\n", layout.Missing)
+			os.Exit(5)
+		} else if layout.Missing != "" {
 			fmt.Fprintf(output, "the tests cannot find %s.\n%s\n\n%s\n", layout.Missing, reading.Remedy, reading.Template)
 			os.Exit(2)
 		}

@@ -53,12 +53,12 @@ func (m *mirror) entry(index int) entry {
 	return m.entries[index-1]
 }
 
-// doubt ends a run in which the log does not look as it must. Going on could turn a misreading into a violation.
-func (s *server) doubt(format string, arguments ...any) {
+// endAsNotJudged ends a run in which the log does not look as it must. Going on could turn a misreading into a violation.
+func (s *server) endAsNotJudged(format string, arguments ...any) {
 	s.Fail(sim.Failure{
-		Kind: sim.Misuse, Text: fmt.Sprintf(format, arguments...),
-		Advice: "Either that is a bug, or the tests misread your log, so they have not judged this run. To settle it, " +
-			"tell them where the entries are with QuorumView(), and pass its file with --inspect FILE.",
+		Kind: sim.NotJudged, Text: fmt.Sprintf(format, arguments...),
+		Advice: "Either that is a bug, or the tests misread your log. To tell them where the entries are, complete the " +
+			"method QuorumView() from the report of labs test, and save it in a file beside raft.go.",
 		Lines: strings.Split(strings.ReplaceAll(reading.Template, "\t", "    "), "\n"),
 	})
 }
@@ -69,13 +69,15 @@ func (s *server) submit(command string) {
 		return
 	}
 	if reason := s.layout.Unknown(); reason != "" || number < 1 || number > longestLog || term < 0 {
-		text := fmt.Sprintf("returned (%d, %d, true) from Start(), but the tests cannot follow its log.", number, term)
-		if reason != "" {
-			text += " The trial run did not find it, because " + reason + "."
+		failure := sim.Failure{
+			Kind: sim.Misuse, Text: fmt.Sprintf("returned (%d, %d, true) from Start().", number, term),
+			Advice: "Does Start() append the command, and return its index, counting from 1?",
 		}
-		s.Fail(sim.Failure{
-			Kind: sim.Misuse, Text: text, Advice: "Does Start() append the command, and return its index, counting from 1?",
-		})
+		if 1 <= number && number <= longestLog && term >= 0 {
+			failure.Kind, failure.Advice = sim.NotJudged, "Fix what has ended the trial run, so that the tests can find your log."
+			failure.Text = "accepted a command, but the trial run has not found its log, because " + reason + "."
+		}
+		s.Fail(failure)
 		return
 	}
 	index, isThere := s.find(number, command)
@@ -85,7 +87,7 @@ func (s *server) submit(command string) {
 		index, isThere = s.find(number, command)
 	}
 	if !isThere {
-		s.doubt("returned index %d from Start(), but %s does not have the command there.", number, s.layout.LogName())
+		s.endAsNotJudged("returned index %d from Start(), but %s does not have the command there.", number, s.layout.LogName())
 	}
 	s.reported.claim(term)
 	s.out.begin("accept").integer("index", index).integer("term", term).end()
@@ -102,7 +104,7 @@ func (s *server) find(number int, command string) (index int, isThere bool) {
 
 func (s *server) snapshot(index int, data []byte) {
 	if missing := s.layout.MissingForSnapshots(); missing != "" {
-		s.doubt("got a snapshot, but the tests cannot find %s.", missing)
+		s.endAsNotJudged("got a snapshot, but the tests cannot find %s.", missing)
 	}
 	s.waitsForService, s.reported.hasSnapshot = true, true
 	s.Snapshot(index, data)
@@ -119,11 +121,11 @@ func (s *server) report() {
 	m := &s.reported
 	state, log := s.layout.Read(s.Node)
 	if state.Last > longestLog || state.Commit > longestLog {
-		s.doubt("has a log up to index %d, and a commit index of %d.", state.Last, state.Commit)
+		s.endAsNotJudged("has a log up to index %d, and a commit index of %d.", state.Last, state.Commit)
 		return
 	}
 	if !s.layout.KnowsSnapshots() && (len(s.disk.Snapshot) > 0 || m.hasSnapshot && state.Last < m.read.Last) {
-		s.doubt("has taken a snapshot, but the trial run has not shown where the log begins after one.")
+		s.endAsNotJudged("has taken a snapshot, but the trial run has not shown where the log begins after one.")
 		return
 	}
 	m.hasChanged, m.read = state != m.read, state
@@ -184,7 +186,7 @@ func (s *server) reportLog(state reading.State, log reading.Log) {
 func (s *server) checkUnmoved(from, end int, log reading.Log) {
 	for index := from; index < end; index++ {
 		if command, _ := log.Command(index); command != s.reported.entry(index).command {
-			s.doubt("has another command at index %d of %s since its latest snapshot.", index, s.layout.LogName())
+			s.endAsNotJudged("has another command at index %d of %s since its latest snapshot.", index, s.layout.LogName())
 		}
 	}
 }
@@ -196,7 +198,7 @@ func (s *server) reportApplied(message appliedMessage, state reading.State, log 
 		index = log.Index(index, state.Last)
 	}
 	if index < 0 || index > longestLog {
-		s.doubt("sent index %d on applyCh.", index)
+		s.endAsNotJudged("sent index %d on applyCh.", index)
 		return
 	}
 	s.out.begin("apply").integer("index", index)
@@ -207,7 +209,7 @@ func (s *server) reportApplied(message appliedMessage, state reading.State, log 
 		known := m.entry(index)
 		// An index that is out of order is wrong however the log is read, and the tests say so.
 		if (!known.isKnown || known.command != command) && index == m.lastApplied+1 {
-			s.doubt("sent %.40q on applyCh for index %d, but %s has never had it there.", command, index, s.layout.LogName())
+			s.endAsNotJudged("sent %.40q on applyCh for index %d, but %s has never had it there.", command, index, s.layout.LogName())
 		}
 		s.out.integer("term", known.term).base64("command", []byte(command))
 	}

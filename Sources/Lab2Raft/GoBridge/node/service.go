@@ -118,9 +118,9 @@ func (n *Node) Snapshot(index int, data []byte) {
 	n.Enter()
 	if !n.CanSnapshot() {
 		n.Fail(sim.Failure{
-			Kind:   sim.Misuse,
+			Kind:   sim.NotJudged,
 			Text:   fmt.Sprintf("got a snapshot up to index %d, but has no method Snapshot(index int, snapshot []byte).", index),
-			Advice: "MIT's Raft lab has had snapshots since 2021. For an older solution, test Lab2 instead.",
+			Advice: "MIT's Raft lab has had snapshots since 2021. Add that method, or leave out the tests that call it.",
 		})
 		return
 	}

@@ -15,7 +15,7 @@ func StartStore(server *sim.Server, solution *Solution, id, size, maxRaftState i
 		sim.Initialise(true)
 		n.Store = solution.StartKVServer.Call(arguments)[0]
 		if n.Raft = fieldOfType(n.Store, solution.Make.Type().Out(0), 3); !n.Raft.IsValid() {
-			sim.Abort(sim.Misuse, "has no field with its Raft when StartKVServer() returns",
+			sim.Abort(sim.NotJudged, "has no field with its Raft when StartKVServer() returns",
 				"Keep the result of raft.Make in the KVServer, as MIT's skeleton does in kv.rf.")
 		}
 	})

@@ -52,9 +52,9 @@ func (l *Layout) Describe() string {
 }
 
 // Remedy tells the user how to have a design read.
-const Remedy string = "Complete this function with your own names, save it in any file, and pass that file with --inspect FILE:"
+const Remedy string = "Complete this method with your own names, and save it in a file beside raft.go, such as view.go:"
 
-// Template is the function with which a user says where the variables are.
+// Template is the method with which a user says where the variables are.
 const Template string = `package raft
 
 // The tests call this between steps, so it needs no lock. It must not change anything.

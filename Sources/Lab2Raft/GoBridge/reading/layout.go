@@ -38,6 +38,9 @@ type Layout struct {
 	lostFields []string
 }
 
+// NoTerm is the only thing that can be Missing through a known fault of the solution.
+const NoTerm string = "the current term: GetState() always returns term 0, although servers send requests"
+
 // A number is a variable plus a constant.
 type number struct {
 	path
@@ -138,7 +141,7 @@ func (l *Layout) findTerm(t *trial) string {
 	if len(narrow([]int{0}, all, func(zero int, o observation) bool { return o.term == zero })) > 0 {
 		for _, m := range t.servers {
 			if m.hasSent {
-				return "the current term: GetState() always returns term 0, although servers send requests"
+				return NoTerm
 			}
 		}
 		l.term = append(named(candidates, "term"), number{})[0]

@@ -13,6 +13,8 @@ const (
 	Crashed string = "crashed"
 	Blocked string = "blocked"
 	Misuse  string = "misuse"
+	// NotJudged says that the bridge cannot follow the solution, which may be correct. It costs no points.
+	NotJudged string = "notJudged"
 )
 
 // Failure says why a server cannot go on.

@@ -86,6 +86,7 @@ extension Cheat {
             switch sheet.obstacle {
             case .refused(let reasons): "refused: \(reasons[0])"
             case .doesNotBuild(let sentence, _): sentence
+            case .notJudged(let lines): "not judged: \(lines.first ?? "")"
             case nil: "\(sheet.points) of \(sheet.maximum) points"
             }
         let verdict = problem.map { "UNEXPECTED: \($0); " } ?? (isHonest ? "correct: " : "blocked: ")

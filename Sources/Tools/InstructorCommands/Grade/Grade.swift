@@ -5,7 +5,7 @@ import GradePolicy
 import Grading
 
 /// `labs grade`: grades a submission or a class.
-/// - Returns: the exit status: 0 graded, 1 `--strict` rejects it, 3 it does not build, 4 grading did not finish, 5 it
+/// - Returns: the exit status: 0 graded, 1 `--strict` rejects it, 3 it does not build, 4 grading gave no score, 5 it
 ///   was refused.
 func grade(_ arguments: inout Arguments) throws -> Int32 {
     try withCommandErrors {
@@ -17,7 +17,20 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
         }
         let plan = try GradePlan(request)
         for line in plan.notes { note(line) }
+        try ProgramBuilder.checkToolchains(of: plan.forms)
         return try request.isDryRun ? plan.show() : run(plan)
+    }
+}
+
+extension GradePlan {
+    /// The forms of the submissions that this command grades.
+    fileprivate var forms: [Form] {
+        let intakes: [Submission.Intake] =
+            switch work {
+            case .solution(_, let intake): [intake]
+            case .all(let own): own.entries.map(\.1)
+            }
+        return options.forms.filter { form in intakes.contains { (try? $0.get().form) == form } }
     }
 }
 
@@ -28,11 +41,12 @@ private func run(_ plan: GradePlan) throws -> Int32 {
     case .solution(let name, let intake):
         let file = SheetFile(format: options.format, path: options.request.out)
         let sheet: ScoreSheet = try prepare(options).grade(intake, as: name, to: file, keeping: [:])
-        if options.request.exitsWithZero { return 0 }
-        return switch sheet.obstacle {
+        if options.request.exitsWithZero, !file.omits(sheet) { return 0 }
+        return switch sheet.status {
         case .refused: 5
-        case .doesNotBuild: 3
-        case nil: status(of: [sheet], options.request)
+        case .buildFailed: 3
+        case .incomplete, .notJudged: 4
+        case .graded: status(of: [sheet], options.request)
         }
     case .all(let work):
         // The plan has applied this command's options to its own copy of the folder.

@@ -15,6 +15,9 @@ struct SheetFile: Sendable {
         return url.deletingLastPathComponent().appendingPathComponent(ClassroomSheet.bodyName).path
     }
 
+    /// Whether the autograder must find no file, so that it reports a failed grading.
+    func omits(_ sheet: ScoreSheet) -> Bool { format.failsByOmission && !sheet.hasScore }
+
     /// Writes the sheet atomically.
     func write(_ sheet: ScoreSheet) throws {
         guard let path else { return }
@@ -23,7 +26,9 @@ struct SheetFile: Sendable {
         let data: Data = try format.render(sheet)
         // An autograder may read its format as another user.
         if [.text, .json].contains(format) { return try Secrets.write(data, to: path) }
-        do { try data.write(to: URL(fileURLWithPath: path), options: .atomic) } catch {
+        do {
+            if omits(sheet) { unlink(path) } else { try data.write(to: URL(fileURLWithPath: path), options: .atomic) }
+        } catch {
             throw CommandError("--out \(path) can't be written: \(error.localizedDescription)", status: 2)
         }
         guard let bodyPath else { return }
@@ -49,8 +54,9 @@ struct SheetFile: Sendable {
 
     /// Prints the sheet, unless it is written to a file.
     func show(_ sheet: ScoreSheet) throws {
-        guard path == nil else { return }
-        print(String(decoding: try format.render(sheet), as: UTF8.self), terminator: "")
+        guard path == nil || omits(sheet) else { return }
+        let shown: SheetFormat = omits(sheet) ? .text : format
+        print(String(decoding: try shown.render(sheet), as: UTF8.self), terminator: "")
         fflush(nil)
     }
 }

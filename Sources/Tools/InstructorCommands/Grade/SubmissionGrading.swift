@@ -115,6 +115,11 @@ final class SubmissionGrading: SheetMaker {
                 $0.obstacle = .refused(refused.findings.map(\.sentence))
                 $0.isComplete = true
             }
+        } catch let doubt as ProgramBuilder.NotJudged {
+            sheet.withLock {
+                $0.obstacle = .notJudged(doubt.lines)
+                $0.isComplete = true
+            }
         } catch is SubmissionBuilder.BuildFailure where isGivenUp() {
             // The sheet stays incomplete.
         } catch let failure as SubmissionBuilder.BuildFailure {
@@ -137,7 +142,7 @@ final class SubmissionGrading: SheetMaker {
         return result
     }
 
-    /// - Throws: `BuildFailure`, or `Refused` after the static check. A program needs no such check.
+    /// - Throws: `BuildFailure`, `Refused` after Swift's static check, or what `ProgramBuilder` throws.
     private func build(_ submission: Submission, _ progress: ProgressNote, isGivenUp: () -> Bool) throws -> RunProgram {
         guard submission.form == .swift else {
             progress.say("building the submission")

@@ -44,7 +44,7 @@ struct Score: Encodable {
         let totals = Totals(results, seeds: seeds)
         parts = totals.parts.map { Part(name: $0.name, earned: $0.earned, points: $0.worth) }
         caps = totals.caps
-        reservation = totals.reservation
+        reservation = totals.omission ?? totals.reservation
     }
 
     var notes: [String] { caps + [reservation].compactMap(\.self) }

@@ -14,6 +14,9 @@ package struct ProgramFolders: Sendable {
     /// The files there that are no longer as they were handed out, because the kit is the student's own.
     package var edited: Set<String> = []
 
+    /// Whether only Lab 3 is graded, so that a Raft without a store can earn nothing.
+    package var needsStore: Bool = false
+
     package init(taken: [Form], skeleton: String) {
         self.taken = taken
         self.skeleton = skeleton

@@ -165,6 +165,7 @@ struct ProgramSearch {
             }) {
                 throw Refusal(name, "is the name of both a file and a folder: rename the folder.")
             }
+            if form == .mitGo, programs.needsStore { try Self.checkStore(in: all) }
             var submission: Submission = Submission(of: form, files: all)
             for name in added.keys.sorted() {
                 submission.note("the submission lacks \(name), so the starter's is used instead.")
@@ -175,6 +176,19 @@ struct ProgramSearch {
         } catch let refusal as Refusal {
             return Attempt(form: form, path: path, intake: .failure(refusal), work: .begun)
         }
+    }
+
+    /// Refuses what the Go builder would find no store in, so that a dry run says so too.
+    private static func checkStore(in files: [String: Data]) throws {
+        func has(_ package: String) -> Bool {
+            files.keys.contains { $0.split(separator: "/").dropLast().last == package[...] }
+        }
+        guard has("kvraft1") || !has("kvraft") else { return }
+        let reason: String =
+            has("kvraft1")
+            ? "kvraft1 has versioned puts. Lab 3 needs the Get, Put and Append of MIT's labs up to 2024"
+            : "there is no package kvraft beside the Raft"
+        throw Refusal(nil, "the submission has no store for Lab 3: \(reason). MIT's current Lab 3 is named MIT3 here.")
     }
 
     private func files(of form: Form, in path: [String]) throws -> [String: Data] {

@@ -5,6 +5,12 @@ import GradePolicy
 /// Builds submitted programs, one after the other, in the sandbox. Unlike Swift's compiler, such a build may run the
 /// submission's code, so it sees only its own files and the toolchain.
 package final class ProgramBuilder {
+    /// The submission may be correct, but the kit or this machine cannot test it.
+    package struct NotJudged: Error {
+        /// The cause, and then the remedy.
+        package let lines: [String]
+    }
+
     /// Answers every event as a follower, with nothing but a shell.
     private static let idleProgram: String = #"""
         while read -r event; do
@@ -34,15 +40,26 @@ package final class ProgramBuilder {
         self.secrets = secrets + [builder.home]
     }
 
+    /// - Throws: `Problem` if a form's toolchain is missing or too old.
+    package static func checkToolchains(of forms: [Form]) throws {
+        for form in forms where form != .swift { _ = try Toolchain(of: form) }
+    }
+
     /// - Returns: the program to run, which is valid until the next one is built.
-    /// - Throws: `SubmissionBuilder.BuildFailure`, or `Problem` if this machine cannot grade the form.
+    /// - Throws: `SubmissionBuilder.BuildFailure`, `Refusal` or `NotJudged`; or `Problem` if this machine cannot grade
+    ///   the form.
     package func build(_ submission: Submission, by recipe: Recipe, seconds: Int, isGivenUp: () -> Bool) throws
         -> RunProgram
     {
         let form: Form = submission.form
         let toolchain: Toolchain = try toolchains[form.name] ?? prepare(form)
         toolchains[form.name] = toolchain
-        return try build(submission.programFiles, of: form, by: recipe, with: toolchain, seconds, isGivenUp)
+        do {
+            return try build(submission.programFiles, of: form, by: recipe, with: toolchain, seconds, isGivenUp)
+        } catch let failure as SubmissionBuilder.BuildFailure {
+            guard let shortfall = toolchain.shortfall(for: submission.programFiles), !isGivenUp() else { throw failure }
+            throw NotJudged(lines: shortfall + failure.errors)
+        }
     }
 
     /// Builds and runs code of the kit's own, so that a fault of the machine does not become a score.
@@ -123,6 +140,11 @@ package final class ProgramBuilder {
             environment: Sandbox.environment, timeout: .seconds(seconds), isGivenUp: isGivenUp,
             exceedsLimits: { watch.isExceeded(by: $0) })
         sandbox.killLeftovers(lane: Sandbox.buildLane)
+        if form == .mitGo, case .status(let status) = built.ending, let objection = GoObjection(status, built.output) {
+            try builder.checkFreeSpace()
+            guard objection.isRefusal else { throw NotJudged(lines: objection.lines) }
+            throw Refusal(nil, objection.lines.joined(separator: " "))
+        }
         let errors: [String] = Recipe.errors(in: built.output)
         let sentence: String? =
             try watch.excessAtTheEnd()

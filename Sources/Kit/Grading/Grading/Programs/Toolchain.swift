@@ -7,8 +7,13 @@ struct Toolchain {
     /// The folders that the sandbox must show.
     let folders: [String]
     private let programFolders: [String]
+    /// Such as 22 for Go 1.22; nil for another language.
+    private var goRelease: Int?
 
-    /// - Throws: `Problem` if it is not installed.
+    /// What the `go.mod` of MIT's skeletons asks for since 2025.
+    private static let goReleaseOfMIT: Int = 22
+
+    /// - Throws: `Problem` if it is not installed, or is too old.
     init(of form: Form) throws {
         func ask(_ words: String...) throws -> [String] {
             guard Subprocess.isInPath(words[0]), case let answer = try Tool.run(words), answer.ending == .status(0)
@@ -16,16 +21,25 @@ struct Toolchain {
                 throw Problem(
                     "grading a submission in \(form.title) needs \(words[0]). Install it, or add its folder to PATH.")
             }
-            return answer.output.split(separator: "\n").map { Self.resolved(String($0)) }
+            return answer.output.split(separator: "\n").map(String.init)
         }
         switch form {
         case .python:
             let paths: [String] = try ask("python3", "-Ic", "import sys; print(sys.base_prefix); print(sys.executable)")
+                .map(Self.resolved)
             folders = Array(paths.prefix(1))
             programFolders = paths.suffix(1).map { URL(fileURLWithPath: $0).deletingLastPathComponent().path }
         case .go, .mitGo, .swift:
-            folders = try ask("go", "env", "GOROOT")
+            let answer: [String] = try ask("go", "env", "GOROOT", "GOVERSION")
+            folders = answer.prefix(1).map(Self.resolved)
             programFolders = folders.map { $0 + "/bin" }
+            goRelease = answer.dropFirst().first?.firstMatch(of: /go1\.(\d+)/).flatMap { Int($0.1) }
+            guard form != .mitGo || goRelease ?? 0 >= Self.goReleaseOfMIT else {
+                throw Problem(
+                    "MIT's labs need Go 1.\(Self.goReleaseOfMIT) or later, but the go on PATH is "
+                        + "\(goRelease.map { "1.\($0)" } ?? "older"). Install a current Go from go.dev, and grade again."
+                )
+            }
         case .custom(let own):
             if let missing = own.tools.first(where: { !FileManager.default.fileExists(atPath: $0 + "/.") }) {
                 throw Problem("the folder \(missing) does not exist. Correct 'tools' below [form \(own.name)].")
@@ -33,6 +47,18 @@ struct Toolchain {
             folders = own.tools
             programFolders = own.tools.map { $0 + "/bin" }
         }
+    }
+
+    /// The cause and the remedy, if a program's `go.mod` asks for a newer Go than this one.
+    func shortfall(for files: [String: Data]) -> [String]? {
+        let module: String = String(decoding: files["go.mod"] ?? Data(), as: UTF8.self)
+        guard let goRelease, let line = module.firstMatch(of: /^\s*go\s+1\.(\d{1,4})/.anchorsMatchLineEndings()),
+            let asked = Int(line.1), asked > goRelease
+        else { return nil }
+        return [
+            "go.mod asks for Go 1.\(asked), and the code does not build with grading's Go 1.\(goRelease).",
+            "Grade again with a newer Go, or make the code build with Go 1.\(goRelease). That release printed:",
+        ]
     }
 
     /// The value of `PATH` in the sandbox.

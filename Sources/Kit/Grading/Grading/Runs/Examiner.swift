@@ -141,7 +141,7 @@ package final class Examiner: Sendable {
             }
             let reached = runs(of: test, among: left, in: ledger)
             let now = verdict + TestResult(test, seeds: Array(reached), ledger, outcome)
-            let isDecided = now.seeds - now.earningSeeds >= rules.scoring.failuresThatDecide(of: seeds.count)
+            let isDecided = now.tally.lost >= rules.scoring.failuresThatDecide(of: seeds.count)
             if isDecided || outcome.reason != nil || reached.count == left.count {
                 return verdict + TestResult(test, seeds: Array(left), ledger, outcome)
             }

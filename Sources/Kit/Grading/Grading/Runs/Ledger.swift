@@ -3,7 +3,7 @@ import Foundation
 
 /// The results of one process, which is not trusted. The ledger draws a secret *proof* for each pair of a test and a
 /// seed, and the graders return it only if that run passed. A pass counts only if it has its proof and is the pair's
-/// only line. The same applies to a failed run that claims `keepsPoints`.
+/// only line. The same applies to a failed run that claims `keepsPoints`, or not to have been judged.
 ///
 /// A safety violation needs no proof. Once it is reported, a repeated or missing line cannot erase it.
 package struct Ledger: Sendable {
@@ -41,6 +41,9 @@ package struct Ledger: Sendable {
 
         /// Whether the test itself is at fault. If the solution may have thrown the error, `requirement` is set.
         package var isTestError: Bool { kind == "testError" && requirement == nil }
+
+        /// False if the kit could not follow the run to its end.
+        package var isJudged: Bool { !(cause ?? citation).isNotJudged }
 
         /// Whether the process ends after this failure, and runs no further seeds.
         var endedProcess: Bool { Citation.fatalKinds.contains(kind) }
@@ -131,7 +134,7 @@ package struct Ledger: Sendable {
                 // forfeits them. Keep that failure instead of `.repeated`, so that the safety cap still applies.
                 precursor.keepsPoints = false
                 precursor.afterwards = line.failure?.capped.afterwards
-                precursor.cause = line.failure?.capped.cause
+                precursor.cause = line.failure?.isJudged == true ? line.failure?.capped.cause : nil
                 entries[pair] = .failed(precursor)
             } else {
                 entries[pair] = .repeated
@@ -141,7 +144,9 @@ package struct Ledger: Sendable {
         var failure: Failure? = line.failure?.capped
         failure?.keepsPoints = line.failure?.keepsPoints.map { $0 && line.proof == proof }
         entries[pair] =
-            if let failure { .failed(failure) } else if line.passed, line.proof == proof {
+            if let failure, failure.isJudged || line.proof == proof {
+                .failed(failure)
+            } else if line.passed, line.proof == proof {
                 .passed(digest: String(line.digest.prefix(16)))
             } else { .unproven }
         warnings[pair] = line.warnings?.prefix(Self.mostWarnings).map(\.capped.citation)
@@ -158,7 +163,10 @@ package struct Ledger: Sendable {
     }
 
     private mutating func keep(_ failure: Failure?, of pair: Pair) {
-        if failure?.severity == .safety, violations[pair] == nil { violations[pair] = failure?.capped }
+        guard var violation = failure?.capped, violation.severity == .safety, violations[pair] == nil else { return }
+        // That the rest of the run was not judged needs a proof.
+        if violation.cause?.isNotJudged == true { violation.cause = nil }
+        if violation.isJudged { violations[pair] = violation }
     }
 
     /// Nil if the run has no line.

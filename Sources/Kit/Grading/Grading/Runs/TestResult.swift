@@ -21,6 +21,8 @@ package struct TestResult: Codable, Equatable, Sendable {
     package let passes, seeds: Int
     /// The number of failed runs that still earn points (`keepsPoints`); nil if there are none.
     let harmless: Int?
+    /// The number of runs that were not judged; nil if there are none.
+    let notJudged: Int?
     /// The first of the most serious failures; nil if all passed.
     package let failure: Ledger.Failure?
     /// The seed of `failure`. Students see it only with `--replay-commands`.
@@ -46,18 +48,20 @@ package struct TestResult: Codable, Equatable, Sendable {
     var earningSeeds: Int { passes + (harmless ?? 0) }
     var tally: Tally {
         Tally(
-            passed: passes, kept: harmless ?? 0, lost: seeds - earningSeeds, failure: failure?.citation,
-            cause: failure?.cause, laterHarm: Set([failure?.harm].compactMap(\.self)), absences: absences ?? [:])
+            passed: passes, kept: harmless ?? 0, lost: seeds - earningSeeds - (notJudged ?? 0),
+            notJudged: notJudged ?? 0, failure: failure?.citation, cause: failure?.cause,
+            laterHarm: Set([failure?.harm].compactMap(\.self)), absences: absences ?? [:])
     }
 
     init(
         passes: Int, seeds: Int, _ failure: Ledger.Failure?, seed: UInt64? = nil, digests: [UInt64: String] = [:],
-        warnings: [Warning] = [], harmless: Int = 0, absences: [String: Int] = [:]
+        warnings: [Warning] = [], harmless: Int = 0, notJudged: Int = 0, absences: [String: Int] = [:]
     ) {
         self.absences = absences.isEmpty ? nil : absences
         self.passes = passes
         self.seeds = seeds
         self.harmless = harmless == 0 ? nil : harmless
+        self.notJudged = notJudged == 0 ? nil : notJudged
         self.failure = failure
         self.seed = seed
         self.digests = digests
@@ -91,12 +95,14 @@ package struct TestResult: Codable, Equatable, Sendable {
         var digests: [UInt64: String] = [:]
         var first: (seed: UInt64, failure: Ledger.Failure)?
         var precursors: [(seed: UInt64, failure: Ledger.Failure)] = []
+        var unjudged: [(seed: UInt64, failure: Ledger.Failure)] = []
         for seed in seeds {
             switch ledger.entry(test, seed) {
             case .passed(let digest):
                 passes += 1
                 digests[seed] = digest
             case .failed(let failure) where failure.keepsPoints == true: precursors.append((seed, failure))
+            case .failed(let failure) where !failure.isJudged: unjudged.append((seed, failure))
             case .failed(let failure):
                 if failure.isWorse(than: first?.failure) { first = (seed, failure.addingFatalError(outcome)) }
             case .repeated:
@@ -105,8 +111,8 @@ package struct TestResult: Codable, Equatable, Sendable {
             case nil: first = first ?? (seed, .missing(outcome))
             }
         }
-        if let precursor = precursors.first, precursor.failure.isWorse(than: first?.failure) {
-            first = (precursor.seed, precursor.failure.mentioning(first?.failure))
+        for run in precursors + unjudged where run.failure.isWorse(than: first?.failure) {
+            first = (run.seed, run.failure.mentioning(first?.failure))
         }
         let warnings = seeds.flatMap { seed in
             ledger.warnings(test, seed).map { Warning(citation: $0, runs: 1, seed: seed) }
@@ -116,7 +122,7 @@ package struct TestResult: Codable, Equatable, Sendable {
         }
         self.init(
             passes: passes, seeds: seeds.count, first?.failure, seed: first?.seed, digests: digests, warnings: warnings,
-            harmless: precursors.count, absences: Dictionary(absences, uniquingKeysWith: +))
+            harmless: precursors.count, notJudged: unjudged.count, absences: Dictionary(absences, uniquingKeysWith: +))
     }
 
     /// Combines the results of two sets of seeds.
@@ -129,19 +135,24 @@ package struct TestResult: Codable, Equatable, Sendable {
             digests: first.digests.merging(second.digests) { $1 },
             warnings: (first.warnings ?? []) + (second.warnings ?? []),
             harmless: (first.harmless ?? 0) + (second.harmless ?? 0),
+            notJudged: (first.notJudged ?? 0) + (second.notJudged ?? 0),
             absences: (first.absences ?? [:]).merging(second.absences ?? [:], uniquingKeysWith: +))
     }
 }
 
 extension Ledger.Failure {
     fileprivate func isWorse(than other: Self?) -> Bool {
-        other.map { citation.severity < $0.citation.severity } ?? true
+        guard let other else { return true }
+        guard citation.isNotJudged == other.citation.isNotJudged else { return other.citation.isNotJudged }
+        return citation.severity < other.citation.severity
     }
 
-    /// If this failure keeps its points and `other` does not, adds a description of `other`. This failure is the one
+    private var costsPoints: Bool { keepsPoints != true && isJudged }
+
+    /// If this failure costs no points and `other` does, adds a description of `other`. This failure is the one
     /// reported, because it caps the lab's score, but the student must also see why the test lost points.
     fileprivate func mentioning(_ other: Self?) -> Self {
-        guard keepsPoints == true, let other, other.keepsPoints != true else { return self }
+        guard !costsPoints, let other, other.costsPoints else { return self }
         var failure: Self = self
         failure.keepsPoints = false
         failure.cause = other.cause ?? other.citation

@@ -8,6 +8,8 @@ enum AutolabSheet {
     }
 
     static func render(_ sheet: ScoreSheet) throws -> Data {
+        // Autolab reports a last line without scores as a failed grading, and then overwrites no score.
+        guard sheet.hasScore else { return Data((TextSheet.render(sheet) + #"{"error":"no score"}"# + "\n").utf8) }
         let scores = sheet.totals.parts.map { ($0.name, $0.earned) }
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

@@ -73,8 +73,7 @@ package enum ClassroomSheet {
         remarks += problems.map { ($0, false) }
         remarks += (sheet.warningLines + sheet.intakeLines).map { ($0, true) }
         let tests: [Result.Test] =
-            sheet.unfinishedLines.map { Result.Test(name: $0, passed: false, score: 0, maximum: 0) }
-            + sheet.lines.map { line in
+            sheet.lines.map { line in
                 Result.Test(
                     name: line.test.name, passed: line.outcome == .earned, score: line.points, maximum: line.test.points
                 )

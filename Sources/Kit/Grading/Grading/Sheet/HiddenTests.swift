@@ -50,7 +50,7 @@ extension ScoreSheet.Line {
     /// The outcome in words that name no requirement.
     fileprivate var outcomeWithoutRule: TestOutcome {
         switch outcome {
-        case .earned, .kept, .notRun: outcome
+        case .earned, .kept, .notRun, .notJudged: outcome
         case .missingWork: .missingWork("no run showed the work that the test is about")
         case .lost: .lost(cause: "a hidden failure" + (verdict?.tally.cause.map { " (\($0.severity.rawValue))" } ?? ""))
         }
@@ -78,7 +78,12 @@ extension TestResult {
         // Without a run, the message is our own, and says why there was none.
         guard seeds > 0 else { return self }
         let shown = failure.map { failure in
-            level == .rule
+            if failure.citation.isNotJudged {
+                return Ledger.Failure(
+                    kind: failure.kind, message: "The kit could not read the solution's state in this hidden test.",
+                    question: nil, section: nil)
+            }
+            return level == .rule
                 ? Ledger.Failure(
                     kind: failure.kind,
                     message: failure.isTestError
@@ -94,6 +99,6 @@ extension TestResult {
                         Citation(kind: "failed", severity: $0.severity, requirement: nil, sentence: nil)
                     })
         }
-        return TestResult(passes: passes, seeds: seeds, shown, harmless: harmless ?? 0)
+        return TestResult(passes: passes, seeds: seeds, shown, harmless: harmless ?? 0, notJudged: notJudged ?? 0)
     }
 }

@@ -24,13 +24,14 @@ package enum JSONSheet {
         }
 
         let submission: String
-        let points: Int
-        let maxPoints: Int
+        /// Nil if the sheet has no score, like the other totals.
+        let points: Int?
+        let maxPoints: Int?
         let seeds: Int
         let profile: String
         let kit: KitVersion?
         /// The points of each part, after the safety cap.
-        let parts: [String: Int]
+        let parts: [String: Int]?
         let caps: [String]
         let mitPoints, mitMaxPoints: Int?
         let complete: Bool
@@ -49,7 +50,7 @@ package enum JSONSheet {
         switch sheet.obstacle {
         case .refused(let reasons): refused = reasons
         case .doesNotBuild(let sentence, let lines): errors = [sentence] + lines
-        case nil: break
+        case .notJudged, nil: break
         }
         let tests = sheet.lines.map { line in
             Sheet.Test(
@@ -61,15 +62,17 @@ package enum JSONSheet {
                 requirement: line.verdict?.failure?.requirement, reason: sheet.reason(for: line),
                 warnings: line.verdict?.warnings)
         }
-        let totals = sheet.totals
+        let totals: Totals? = sheet.hasScore ? sheet.totals : nil
+        let failure: [String] = sheet.hasScore ? [] : [sheet.headline] + (sheet.obstacle?.sentences ?? [])
         return try encode(
             Sheet(
-                submission: sheet.name, points: sheet.points, maxPoints: sheet.maximum, seeds: sheet.seeds,
+                submission: sheet.name, points: totals?.total.earned, maxPoints: totals?.total.worth,
+                seeds: sheet.seeds,
                 profile: sheet.profileLabel, kit: sheet.kit,
-                parts: Dictionary(uniqueKeysWithValues: totals.parts.map { ($0.name, $0.earned) }),
-                caps: totals.caps, mitPoints: totals.mit?.earned, mitMaxPoints: totals.mit?.worth,
+                parts: totals.map { Dictionary(uniqueKeysWithValues: $0.parts.map { ($0.name, $0.earned) }) },
+                caps: totals?.caps ?? [], mitPoints: totals?.mit?.earned, mitMaxPoints: totals?.mit?.worth,
                 complete: sheet.isComplete, status: sheet.status.rawValue, refused: refused, buildErrors: errors,
-                notes: sheet.unfinishedLines + sheet.exclusionLines + (sheet.intakeNotes ?? []) + sheet.notes,
+                notes: failure + sheet.exclusionLines + (sheet.intakeNotes ?? []) + sheet.notes,
                 tests: tests,
                 adjusted: sheet.adjustedResult == nil && sheet.lateHoursLines.isEmpty ? nil : sheet.outcomes))
     }

@@ -20,10 +20,9 @@ enum PrairieLearnSheet {
     }
 
     static func render(_ sheet: ScoreSheet) throws -> Data {
-        if let obstacle = sheet.obstacle {
+        if let errors = sheet.hasScore ? sheet.obstacle?.sentences : ["There is \(sheet.headline)."] {
             return try JSONSheet.encode(
-                Results(
-                    gradable: false, score: nil, message: sheet.summary, format_errors: obstacle.sentences, tests: nil))
+                Results(gradable: false, score: nil, message: sheet.summary, format_errors: errors, tests: nil))
         }
         let tests = sheet.lines.map { line in
             Results.Test(

@@ -23,7 +23,7 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         /// The points that were earned.
         package var points: Int { score.earned }
         package var outcome: TestOutcome { score.outcome }
-        var losesPoints: Bool { points < test.points }
+        var losesPoints: Bool { points < score.worth }
         /// Whether no run failed. The test may still have missed its work.
         package var isPassed: Bool { verdict?.isPassed == true }
     }
@@ -34,12 +34,15 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         case refused([String])
         /// A summary, and the compiler's errors.
         case doesNotBuild(String, errors: [String])
+        /// The submission may be correct, but the kit or this machine cannot test it. The lines end with the remedy.
+        case notJudged([String])
     }
 
     /// Whether the submission was fully graded and, if not, why.
     package enum Status: String, Sendable {
         case graded, refused, incomplete
         case buildFailed = "build failed"
+        case notJudged = "not judged"
     }
 
     package var name: String
@@ -137,9 +140,15 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         switch obstacle {
         case .refused: .refused
         case .doesNotBuild: .buildFailed
-        case nil: isComplete ? .graded : .incomplete
+        case .notJudged: .notJudged
+        case nil: !isComplete ? .incomplete : unjudgedLines.isEmpty ? .graded : .notJudged
         }
     }
+
+    /// False if grading has failed through no known fault of the submission. No format then shows a total.
+    package var hasScore: Bool { ![.incomplete, .notJudged].contains(status) }
+
+    package var unjudgedLines: [Line] { lines.filter { $0.outcome == .notJudged } }
 
     /// The points for each part and in total, after the safety cap.
     package var totals: Totals {
@@ -179,7 +188,9 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
     }
 
     /// The severity of the most serious failure; nil if none is known.
-    package var worstSeverity: Severity? { lines.compactMap { $0.verdict?.failure?.severity }.min() }
+    package var worstSeverity: Severity? {
+        lines.compactMap { $0.verdict?.failure }.filter { !$0.citation.isNotJudged }.compactMap(\.severity).min()
+    }
 
     /// The warnings of all tests, one for each requirement.
     package var warnings: [TestResult.Warning] {
@@ -217,12 +228,14 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
         switch obstacle {
         case .refused(let reasons): return say((.plain, "The submission was refused: \(reasons.first ?? "")"))
         case .doesNotBuild(let sentence, _): return say((.plain, "The submission was not run: \(sentence)"))
+        case .notJudged(let lines): return say((.plain, "The submission was not judged: \(lines.first ?? "")"))
         case nil: break
         }
         guard let failure = line.verdict?.failure else { return say((.plain, "The test has not run yet.")) }
         let seed: UInt64? = showsReplay == true && !line.test.isHidden ? line.verdict?.seed : nil
+        let title: String = failure.severity == nil && failure.isJudged ? failure.kind : failure.citation.title
         return say(
-            (.plain, "\(failure.kind)\(failure.severity.map { " (\($0.rawValue))" } ?? ""): \(failure.message)"),
+            (.plain, "\(title): \(failure.message)"),
             (.test, descriptions?[line.test.name]),
             (.requirement, failure.requirement.map { "\($0): \(failure.requirementText ?? "")" }),
             (failure.section?.hasPrefix("step") == true ? .see : .paper, failure.section),
@@ -247,6 +260,8 @@ extension ScoreSheet.Line {
         case .earned, .notRun: return nil
         case .missingWork(let absence): return "The test earns no points, because \(absence)."
         case .kept: return "The test keeps its points."
+        case .notJudged:
+            return verdict?.failure?.citation.isNotJudged == true ? nil : "The test's points were not judged."
         case .lost(let cause):
             var sentences: [String] = verdict?.failure?.cause == nil ? [] : ["The points are lost for \(cause)."]
             if scoring == .byRate, let verdict {

@@ -13,9 +13,13 @@ package enum SheetFormat: String, CaseIterable, Codable, Sendable {
         }
     }
 
+    /// Whether its system takes any file of results for a score, and reports a failed grading only if there is none.
+    package var failsByOmission: Bool { [.gradescope, .classroom50].contains(self) }
+
     /// The sheet as a file of this format. All but `json`, which is for instructors, may reach students.
     package func render(_ sheet: ScoreSheet) throws -> Data {
         let sheet = self == .json ? sheet : sheet.forStudents
+        if failsByOmission, !sheet.hasScore { return try JSONSheet.encode(["output": sheet.summary]) }
         return switch self {
         case .text: Data(TextSheet.render(sheet).utf8)
         case .json: try JSONSheet.render(sheet)
@@ -32,20 +36,27 @@ package enum SheetFormat: String, CaseIterable, Codable, Sendable {
 extension ScoreSheet {
     /// The points, and how they were counted.
     var headline: String {
+        if let reason = whyNoScore { return "no score, because \(reason)" }
         let earned = "\(points) of \(maximum) points"
         let isOfPuzzles = lines.first?.test.part == TestName.puzzlePart
         return (adjustedResult.map { "\($0) after adjustments (earned: \(earned))" } ?? earned)
             + (isOfPuzzles ? "" : ", with \(counted(seeds, "seed")) for each test (profile \(profileLabel))")
     }
 
-    /// What a sheet says before its points, if they are not all the points.
-    var unfinishedLines: [String] {
-        isComplete ? [] : ["Grading did not finish, so these are only the points so far. Tell your instructor."]
+    /// Nil if it has a score.
+    package var whyNoScore: String? {
+        if hasScore { return nil }
+        if status == .incomplete { return "grading did not finish" }
+        guard obstacle == nil else { return "the submission could not be judged" }
+        return "\(counted(unjudgedLines.count, "test")) could not be judged"
     }
+
+    /// What a sheet without a score says after its headline.
+    var noScoreLines: [String] { hasScore ? [] : ["This is not a score of 0. Tell your instructor."] }
 
     package var exclusionLines: [String] {
         exclusion.map { ["This submission does not count, because \($0)."] }
-            ?? (isOpen && isComplete ? ["This grade is not final, because the instructor has yet to settle it."] : [])
+            ?? (isOpen && hasScore ? ["This grade is not final, because the instructor has yet to settle it."] : [])
     }
 
     /// A sentence for each warning.
@@ -58,11 +69,12 @@ extension ScoreSheet {
 
     /// The score and what lowered it, for the student.
     var summary: String {
+        guard hasScore else { return TextSheet.render(self).capped }
         let totals = totals
         let mit = totals.mit.map { [$0.sheetLine + "."] } ?? []
         let explanations: [String] = totals.scalings + totals.caps + totals.consequences
         let details = obstacle?.sentences ?? explanations + mit + warningLines
-        let result: [String] = unfinishedLines + ["\(headline)."] + exclusionLines + adjustmentLines() + lateHoursLines
+        let result: [String] = ["\(headline)."] + exclusionLines + adjustmentLines() + lateHoursLines
         return (result + details + intakeLines + seedAdvice + hiddenTestAdvice).joined(separator: "\n").capped
     }
 
@@ -108,6 +120,7 @@ extension ScoreSheet.Obstacle {
         switch self {
         case .refused(let reasons): reasons.map { "Refused: \($0)".capped }
         case .doesNotBuild(let sentence, let errors): ([sentence] + errors.dropFirst()).map(\.capped)
+        case .notJudged(let lines): lines.map(\.capped)
         }
     }
 }

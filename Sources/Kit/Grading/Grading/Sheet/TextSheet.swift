@@ -2,24 +2,29 @@ import GradePolicy
 
 /// The default, plain-text format.
 package enum TextSheet {
-    /// A failed test, or several that fail alike and keep their points.
+    /// A failed test, or several that fail alike and lose no points.
     private struct Entry {
         var lines: [ScoreSheet.Line]
         let reason: [ScoreSheet.Statement]
 
         func isShared(with line: ScoreSheet.Line, saying message: ScoreSheet.Statement?) -> Bool {
-            line.outcome == .kept && lines[0].outcome == .kept && line.test.part == lines[0].test.part
+            if line.outcome == .notJudged {
+                return lines[0].outcome == .notJudged && line.test.part == lines[0].test.part
+                    && line.verdict?.failure?.question == lines[0].verdict?.failure?.question
+            }
+            return line.outcome == .kept && lines[0].outcome == .kept && line.test.part == lines[0].test.part
                 && line.verdict?.failure?.citation == lines[0].verdict?.failure?.citation && message == reason.first
         }
     }
 
     package static func render(_ sheet: ScoreSheet) -> String {
-        var lines = sheet.unfinishedLines + ["\(sheet.name): \(sheet.headline)"]
+        var lines = ["\(sheet.name): \(sheet.headline)"] + sheet.noScoreLines.map { "  \($0)" }
         lines += (sheet.exclusionLines + sheet.adjustmentLines() + sheet.lateHoursLines).map { "  \(indented($0))" }
         switch sheet.obstacle {
         case .refused(let reasons): lines += ["  refused:"] + reasons.map { "    " + indented($0) }
         case .doesNotBuild(let sentence, let errors):
             lines += ["  \(indented(sentence))"] + errors.dropFirst().map { "    " + indented($0) }
+        case .notJudged(let reason): lines += reason.map { "    " + indented($0) }
         case nil: lines += results(of: sheet)
         }
         lines += ((sheet.intakeNotes ?? []) + sheet.notes).map { "  note: \(indented($0))" }
@@ -31,14 +36,18 @@ package enum TextSheet {
         let totals = sheet.totals
         let sums = totals.parts + [totals.mit].compactMap(\.self)
         let entries: [Entry] = failures(of: sheet)
-        func section(_ heading: String, losesPoints: Bool) -> [String] {
-            let own: [Entry] = entries.filter { $0.lines[0].losesPoints == losesPoints }
+        func section(_ heading: String, of belongs: (ScoreSheet.Line) -> Bool) -> [String] {
+            let own: [Entry] = entries.filter { belongs($0.lines[0]) }
             return own.isEmpty ? [] : ["  \(heading)"] + own.map { text(of: $0, in: sheet) }
         }
-        let score: [String] = totals.scalings + totals.caps + sums.map(\.sheetLine) + totals.harm + totals.losses
+        guard sheet.isComplete else { return section("Tests that had failed by then") { $0.verdict != nil } }
+        let score: [String] =
+            [totals.omission].compactMap(\.self) + totals.scalings + totals.caps + sums.map(\.sheetLine) + totals.harm
+            + totals.losses
         return score.map { "  \(indented($0))" }
-            + section("Tests that lost points, most serious first", losesPoints: true)
-            + section("Failed tests that lost no points", losesPoints: false)
+            + section("Tests that were not judged") { $0.outcome == .notJudged }
+            + section("Tests that lost points, most serious first", of: \.losesPoints)
+            + section("Failed tests that lost no points") { !$0.losesPoints && $0.outcome != .notJudged }
             + (sheet.warningLines + sheet.seedAdvice + sheet.hiddenTestAdvice).map { "  \(indented($0))" }
     }
 
@@ -51,7 +60,7 @@ package enum TextSheet {
         for line in sheet.failedLines {
             let name: String = "\(line.test.part) \(TestName(line.test.name).method)"
             var reason: [ScoreSheet.Statement] = sheet.statements(about: line)
-            if let citation = line.verdict?.failure?.citation, let message = reason.first {
+            if let citation = line.verdict?.failure?.citation, let message = reason.first, line.outcome != .notJudged {
                 let earlier: [ScoreSheet.Statement: String] = stated[citation] ?? [:]
                 stated[citation] = earlier.merging(reason.map { ($0, name) }) { first, _ in first }
                 // Equal advice means an equal cause, even if the messages name other servers.

@@ -27,7 +27,7 @@ extension FailureReport {
         let isStory: Bool = explanation.isStory
         self.isWarning = isWarning
         if run.runFile != nil { replay = SuggestedCommand.replay(test, run.verdict).line }
-        title = "\(finding.failure.kind.rawValue) (\(finding.citation.severity.rawValue))"
+        title = finding.citation.title
         add(.test, description)
         let place: String? = source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" }
         if TestedProgram.go == nil { add(.scenario, place.map(TestedProgram.path)) }
@@ -156,7 +156,7 @@ extension FailureReport {
             return Fact(.evidence, failure.picture.suffix(2).joined(separator: "; "))
         }
         // A program's fault has its evidence in its message, and the step that it interrupted shows nothing.
-        if run.failure?.kind == .misuse, run.failure?.picture.isEmpty == false { return nil }
+        if [.misuse, .notJudged].contains(run.failure?.kind), run.failure?.picture.isEmpty == false { return nil }
         if !explanation.isStory, let found = explanation.conformance, found.stall != nil || !found.departures.isEmpty {
             // A single line is only the server's state, and a stall has its exchange instead.
             guard found.stall == nil, let details = found.departures.first?.details, details.count > 1 else {

@@ -5,7 +5,7 @@ struct GoSummary {
     private enum Group: String, CaseIterable {
         case unsafe = "Unsafe behaviour"
         case stalls = "Stalls and crashes"
-        case unjudged = "Not judged"
+        case misuse = "Misuse and nondeterminism"
         case slipsOfMIT = "Over MIT's limits"
         case beyondMIT = "Demands that MIT does not make"
     }
@@ -27,7 +27,8 @@ struct GoSummary {
 
     private func line(of group: Group) -> String? {
         let failures: [[String]] = entries.map { entry in
-            entry.failures.map(\.citation).filter { Self.group(of: $0, in: entry) == group }.map(\.kind)
+            entry.failures.map(\.citation).filter { !$0.isNotJudged && Self.group(of: $0, in: entry) == group }
+                .map(\.kind)
         }
         let kinds: [String] = failures.flatMap(\.self).uniqued()
         guard !kinds.isEmpty else { return group == .unsafe ? "\(group.rawValue): none found." : nil }
@@ -37,7 +38,7 @@ struct GoSummary {
 
     private static func group(of citation: Citation, in entry: Gradebook.Entry) -> Group {
         if citation.severity == .safety { return .unsafe }
-        if ["misuse", "nondeterminism"].contains(citation.kind) { return .unjudged }
+        if ["misuse", "nondeterminism"].contains(citation.kind) { return .misuse }
         return !citation.severity.isSlip ? .stalls : entry.isMITs ? .slipsOfMIT : .beyondMIT
     }
 }

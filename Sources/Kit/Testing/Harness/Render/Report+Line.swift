@@ -49,6 +49,8 @@ extension Report {
         let text: String = (lines.first ?? "") + (lines.count > 1 ? " ..." : "")
         let isPaid: Bool = verdicts.allSatisfy(\.earnsPoints) && verdicts.contains { $0.missingWork == nil }
         let cost: String = isPaid ? " (The test keeps its points.)" : ""
-        return "\(finding.failure.kind.rawValue) (\(cited))\(share): \(text)\(cost)"
+        let name: String =
+            finding.citation.isNotJudged ? finding.citation.title : "\(finding.failure.kind.rawValue) (\(cited))"
+        return "\(name)\(share): \(text)\(cost)"
     }
 }

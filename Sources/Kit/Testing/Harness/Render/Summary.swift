@@ -212,7 +212,7 @@ struct Summary {
     /// Whether a test without points has failed in a part that is graded.
     private var hasFailureWithoutPoints: Bool {
         let graded: Set<String> = Set(entries.filter { $0.points > 0 }.map(\.part))
-        return entries.contains { $0.points == 0 && $0.worst != nil && graded.contains($0.part) }
+        return entries.contains { $0.points == 0 && $0.hasFinding && graded.contains($0.part) }
     }
 
     /// - Parameters:
@@ -238,7 +238,7 @@ struct Summary {
         if TestedProgram.go != nil {
             lines += GoSummary(entries: entries, asked: SelectedTests.asked).lines.map { ($0, true) }
         }
-        lines += [(totals.reservation, true), (Patience.reservation(about: entries), true)]
+        lines += [(totals.omission, true), (totals.reservation, true), (Patience.reservation(about: entries), true)]
         return lines.flatMap { text, isEssential in
             (text.map { style?.folded("  " + $0) ?? ["  " + $0] } ?? []).map { ($0, isEssential) }
         }

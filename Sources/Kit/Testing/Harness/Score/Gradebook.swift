@@ -59,6 +59,9 @@ struct Gradebook: Sendable {
         /// The failure to fix first; nil if the test passed.
         var worst: Occurrences? { failures.min { $0.citation < $1.citation } }
 
+        /// Whether a run has failed for something that the solution did.
+        var hasFinding: Bool { worst?.citation.isNotJudged == false }
+
         mutating func add(_ verdict: RunVerdict) {
             coverage.add(verdict.coverage)
             tally.add(

@@ -26,7 +26,7 @@ struct FailureBudget: BitwiseCopyable {
     /// - Returns: whether to skip the remaining seeds.
     mutating func isSpent(after verdict: RunVerdict) -> Bool {
         // A non-fatal finding does not count, because another seed may reveal a more serious failure.
-        guard verdict.wasEnded, !(isScoring && verdict.earnsPoints) else { return false }
+        guard verdict.wasEnded, !(isScoring && (verdict.earnsPoints || !verdict.isJudged)) else { return false }
         // A program that hangs does not end the tests' process, and would make every seed wait.
         if TestedProgram.command != nil, verdict.failure?.kind == .blocked { return true }
         steps = steps + verdict.statistics.steps

@@ -129,6 +129,7 @@ package struct Judge: Sendable {
 
     /// Finds the requirement that a failure breaks.
     package func cite(_ failure: LabFailure) -> Finding {
+        if failure.kind == .notJudged { return Finding(failure, breaking: nil) }
         if isAdded, failure.kind == .testError, failure.requirement == nil { return Finding(failure, breaking: nil) }
         // An assertion has no requirement of its own, and neither has a kind that the test made up.
         let isOwn: Bool =

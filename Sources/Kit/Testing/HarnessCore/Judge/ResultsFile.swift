@@ -53,9 +53,10 @@ package enum ResultsFile {
         failure?.keepsPoints = verdict.restOfTest?.keepsPoints
         failure?.cause = verdict.restOfTest?.finding?.citation
         failure?.harm = verdict.harm?.rawValue
+        let needsProof: Bool = verdict.earnsPoints || !verdict.isJudged
         var line: ResultLine = ResultLine(
             figuresOf: verdict, test: test, points: points, failure: failure,
-            proof: verdict.earnsPoints ? LabEnvironment.current.order?.proof(of: test, seed: verdict.seed) : nil)
+            proof: needsProof ? LabEnvironment.current.order?.proof(of: test, seed: verdict.seed) : nil)
         line.warnings = verdict.warnings.isEmpty ? nil : verdict.warnings.map(ResultLine.Failure.init)
         line.profile = LabEnvironment.current.profile.rawValue
         let encoder = JSONEncoder()

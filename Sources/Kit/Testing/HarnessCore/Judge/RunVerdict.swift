@@ -26,6 +26,9 @@ package struct RunVerdict: Codable, Sendable {
     /// Whether the run counts towards its test's points.
     package var earnsPoints: Bool { failure == nil || restOfTest?.keepsPoints == true }
 
+    /// False if the kit could not follow the run to its end. A precursor before that still stands.
+    package var isJudged: Bool { (restOfTest?.finding ?? finding)?.citation.isNotJudged != true }
+
     /// The kind of harm that the run showed, either as its failure or after a precursor.
     package var harm: LabFailure.Kind? {
         guard let last: LabFailure = restOfTest?.finding?.failure ?? failure else { return nil }

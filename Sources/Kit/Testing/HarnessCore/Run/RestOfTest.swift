@@ -28,6 +28,7 @@ package struct RestOfTest: Codable, Sendable {
                 ? "The run went on without harm, so it does not cost this test's points. The lab is still capped."
                 : "The run went on without harm, but this test is about that requirement, so it loses its points."
         }
+        if finding.citation.isNotJudged { return "The rest of the run was not judged: \(finding.failure.message)" }
         return "The test went on, and lost its points for \(finding.summary)"
     }
 }
@@ -61,8 +62,9 @@ extension Series {
             return rest
         }
         var result: RunResult = first
+        // A test that is about the precursor has lost its points, whatever the rest would have shown.
         result.verdict.restOfTest = RestOfTest(
-            cost: cost, digest: rest.digest, finding: rest.finding,
+            cost: cost, digest: rest.digest, finding: rest.isJudged || cost != .capAndPoints ? rest.finding : nil,
             missingWork: rest.missingWork)
         if result.earnsPoints {
             result.verdict.restOfTest?.finding = RunOutput.discarding {

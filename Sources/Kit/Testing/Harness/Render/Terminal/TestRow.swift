@@ -44,7 +44,8 @@ extension TestRow {
     /// The row of a test whose first failed run is all that is known of it.
     init(_ test: String, failedBy verdict: RunVerdict) {
         let seed: String = "seed \(LabEnvironment.name(ofSeed: verdict.seed))"
-        self.init(test: test, mark: .failed, cells: Self.cause(of: verdict, in: test, followedBy: [seed]))
+        self.init(
+            test: test, mark: Self.mark(of: verdict), cells: Self.cause(of: verdict, in: test, followedBy: [seed]))
     }
 
     init(_ test: FinishedTest) {
@@ -59,7 +60,8 @@ extension TestRow {
             if verdicts.allSatisfy(\.earnsPoints), !isUnpaid, test.entry.points > 0 {
                 remarks.append("keeps its points")
             }
-            self.init(test: name, mark: .failed, cells: Self.cause(of: test.shown, in: name, followedBy: remarks))
+            let cells: [String] = Self.cause(of: test.shown, in: name, followedBy: remarks)
+            self.init(test: name, mark: Self.mark(of: test.shown), cells: cells)
         } else if isUnpaid, let absence = test.shown.missingWork {
             self.init(test: name, mark: .warned, cells: ["passes, but earns no points", "because \(absence)"])
         } else if case let kinds = test.entry.warnings.map(\.citation.kind).uniqued(), let first = kinds.first {
@@ -69,8 +71,11 @@ extension TestRow {
         }
     }
 
+    private static func mark(of failed: RunVerdict) -> Mark { failed.failure?.kind == .notJudged ? .warned : .failed }
+
     private static func cause(of verdict: RunVerdict, in test: String, followedBy remarks: [String]) -> [String] {
         guard verdict.beginning == nil, let citation = verdict.finding?.citation else { return ["needs your code"] }
+        if citation.isNotJudged { return [citation.title] + remarks }
         // The list shows a test under the first step that runs it, which may only want to see it fail.
         guard citation.canBeExpected, let due = LabPage.of(test)?.step(of: test)?.number,
             due > TestList.step(of: test)?.number ?? .max

@@ -45,6 +45,7 @@ final class LedgerTests: XCTestCase {
         let exam = Exam(tests: [Exam.Test(name: test, points: 100, isHidden: true)])
         var sheet = ScoreSheet("alice", exam: exam, seeds: 2, notes: [])
         sheet.enter([test: TestResult(test, seeds: [7, .max], ledger, nil)])
+        sheet.isComplete = true
         return try JSONDecoder().decode(ScoreSheet.self, from: JSONEncoder().encode(sheet))
     }
 

@@ -47,6 +47,7 @@ final class ScoringTests: XCTestCase {
         let test = Exam.Test(name: "Lab2ATests.ElectionTests/testInitialElection", points: 8)
         var sheet = ScoreSheet("alice", exam: Exam(tests: [test]), seeds: 200, notes: [], scoring: .byRate)
         sheet.enter([test.name: verdict(175, of: 200)])
+        sheet.isComplete = true
         XCTAssertEqual(sheet.points, 6)
         let text = String(decoding: try SheetFormat.text.render(sheet), as: UTF8.self)
         XCTAssertTrue(text.contains("Lab2A: 6 of 8 points"), text)
@@ -60,6 +61,7 @@ final class ScoringTests: XCTestCase {
                 "alice", exam: Exam(tests: [test]), seeds: 2, notes: ["\(test.name) went differently"],
                 hiddenTests: words)
             sheet.enter([test.name: verdict(1, of: 2)])
+            sheet.isComplete = true
             return String(decoding: try format.render(sheet), as: UTF8.self)
         }
         for words in HiddenTests.allCases {

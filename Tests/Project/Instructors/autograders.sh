@@ -84,7 +84,7 @@ for system in gradescope classroom50 autolab prairielearn; do try "$system" corr
 for system in gradescope classroom50 autolab; do try "$system" refused 0 "main.swift"; done
 for system in autolab prairielearn; do try "$system" broken 0 "Raft.swift:1"; done
 
-# When the real time runs out, Gradescope must find results and the status 0. Here the compiler hangs.
+# When the real time runs out, Gradescope must find no results, which it reports as a failure. Here the compiler hangs.
 mkdir "$work/slow"
 cat >"$work/slow/swift" <<END
 #!/bin/sh
@@ -93,7 +93,9 @@ exec $(command -v swift) "\$@"
 END
 chmod +x "$work/slow/swift"
 sed -i 's/ 540 / 10 /' "$work/examples/gradescope/run_autograder"
-PATH=$work/slow:$PATH try gradescope correct 0 "Grading did not finish"
+echo '{"score": 1}' >"$work/autograder/results/results.json"
+PATH=$work/slow:$PATH expect 4 "no score, because grading did not finish" "$work/examples/gradescope/run_autograder"
+holds "there are no results" test ! -e "$work/autograder/results/results.json"
 
 # Slurm runs one task again: it must grade that shard only.
 mkdir -p "$work/cluster/Submissions"

@@ -6,10 +6,14 @@ cd "$(dirname "$0")/../../.."
 for program in python3 go; do
     if ! command -v "$program" >/dev/null; then echo "skipped: $program is not installed" && exit; fi
 done
+is_old_go() { [ "$(go version | sed -E 's/.*go1\.([0-9]+).*/\1/')" -lt 22 ]; }
+# .ci/run names a current release.
+if is_old_go; then old_path=$PATH PATH=${OTHER_GO:-/nowhere}:$PATH; fi
+if is_old_go; then echo "skipped: Go is older than 1.22" && exit; fi
 work=$PWD/.build/programs-check
 rm -rf "$work"
 class=$work/Class
-mkdir -p "$class"/{ada,bob,cy,di,ed,flo,gus,hal}
+mkdir -p "$class"/{ada,bob,cy,di,ed,flo,gus,hal,ida,jo}
 GOCACHE=$(go env GOCACHE)
 export LAB_COURSE=$work/course.ini XDG_CACHE_HOME=$work/cache GOCACHE
 cat >"$LAB_COURSE" <<'END'
@@ -48,19 +52,35 @@ cp Labs/Python/quorum.py "$class/gus"
 echo "$class/ed/raft.py" >"$class/gus/secret.py"
 cp -R Sources/Lab2Raft/Reference "$class/hal/Lab2Raft"
 cp "$raft" "$class/hal"
+# The tests cannot read one correct Raft, and another asks for a Go of the future.
+cp -R Tests/Project/Programs/Go/2021 "$class/ida"
+sed -i 's/\bcommitted\b/settled/g' "$class/ida/2021/src/raft/raft.go"
+cp Labs/Go/*.go "$class/jo"
+printf 'module raft\ngo 1.999\n' >"$class/jo/go.mod"
 printf 'id,Lab2A\n' >"$work/roster.csv"
-printf '%s,\n' ada bob cy di ed flo gus hal >>"$work/roster.csv"
+printf '%s,\n' ada bob cy di ed flo gus hal ida jo >>"$work/roster.csv"
 
 grade=(labs grade --home "${GRADE_HOME:-$PWD/.build/grade}")
 read -r points _ < <(worth Lab2A)
-expect 0 "8 graded" "${grade[@]}" Lab2A --class "$class" --to "$work/Grades" --roster "$work/roster.csv" --replay-commands
+expect 0 "10 graded" "${grade[@]}" Lab2A --class "$class" --to "$work/Grades" --roster "$work/roster.csv" --replay-commands
 for student in ada bob di gus; do has_row "$student" "$points"; done
 has_row cy 0
 expect 0 "votedTwice" sheet ed
 holds "the sheet replays the program" grep -q "labs test .* --program 'python3 raft.py'" "$work/output"
 expect 0 "it does not build: raft.py:1: SyntaxError" sheet flo
 expect 0 "holds two solutions" sheet hal
+for student in ida jo; do has_row "$student" ""; done
+expect 0 "go.mod asks for Go 1.999" sheet jo
+expect 0 "ida: no score, because the submission could not be judged" sheet ida
+sed -n '/package raft/,/^    }/p' "$work/output" >"$work/view.go"
+holds "the sheet has a whole method" gofmt -e "$work/view.go"
+holds "the method ends" grep -q 'return view' "$work/view.go"
+rm -r "$class"/{ida,jo}
 expect 0 "0 graded" "${grade[@]}" Lab2A --class "$class" --to "$work/Grades"
+if [ -n "${old_path:-}" ]; then
+    PATH=$old_path expect 2 "need Go 1.22" "${grade[@]}" Lab2A --class "$class" --to "$work/Grades"
+fi
+expect 5 "has no store for Lab 3" labs grade Lab3A --solution Tests/Project/Programs/Go/2025 --dry-run
 
 LAB_COURSE=none expect 5 "takes only Swift" "${grade[@]}" Lab2A --solution "$class/ed" --dry-run
 echo $'format = 3\nforms = swift, python' >"$work/longer.ini"

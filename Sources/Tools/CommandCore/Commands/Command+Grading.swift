@@ -36,7 +36,7 @@ extension Command {
                 least 0. The default is then 200 seeds.
                 """),
             Option("--strict", "Exit with status 1 if a point is lost or a test of 0 points fails."),
-            Option("--exit-zero", "Exit with status 0 whenever there is a score sheet, as autograders expect."),
+            Option("--exit-zero", "Exit with status 0 whenever a sheet is written, as autograders expect."),
             Option("--shard K/N", "Grade the Kth of N shards of the class. Give every machine the same seeds file."),
             Option("--jobs N", "Run this many processes (default: one for each core)."),
             Option(
@@ -49,7 +49,7 @@ extension Command {
                 minutes, and six times that with --isolate.
                 """),
             Option(
-                "--real-seconds N", "Stop grading a submission after this much real time, and leave its grade open."),
+                "--real-seconds N", "Stop grading a submission after this much real time, and give it no score."),
             allow, allowPartialSandbox, requireSandbox,
             Option(
                 "--isolate",
@@ -61,7 +61,8 @@ extension Command {
         ],
         statuses: """
             0 graded, 1 a point was lost or a test of 0 points failed (with --strict), 2 wrong usage or a broken \
-            machine, 3 the submission does not build, 4 grading did not finish, 5 it was refused.
+            machine, 3 the submission does not build, 4 grading did not finish or could not judge it, 5 it was \
+            refused.
             """)
 
     private static let merge: Command = Command(

@@ -18,7 +18,8 @@ package final class ChildProcess {
     ///   - command: the program, which is searched for in PATH, and its arguments.
     ///   - environment: its whole environment; nothing is inherited.
     ///   - descriptors: these become its descriptors 0, 1, 2 and so on.
-    ///   - confinement: set for a submitted program, which stays in this session, and whose path must be given.
+    ///   - confinement: set for a submitted program, which stays in this session, or for its build. The command must
+    ///     then begin with a path.
     /// - Throws: `Problem` if the program is missing or cannot be started.
     package init(
         _ command: [String], environment: [String: String], in directory: String = "/", descriptors: [Int32],
@@ -28,16 +29,33 @@ package final class ChildProcess {
         let sources = descriptors.map { fcntl($0, F_DUPFD_CLOEXEC, Int32(descriptors.count)) }
         defer { for source in sources { close(source) } }
         var pid: pid_t = 0
-        let problem = Self.withStrings(command) { arguments in
+        let problem: Int32 = Self.withStrings(command) { arguments in
             Self.withStrings(environment.map { "\($0.key)=\($0.value)" }) { variables in
-                confinement.map {
-                    quorum_spawn_confined(&pid, sources, $0.root, $0.folder, $0.user, arguments, variables)
+                guard let confinement else {
+                    return quorum_spawn(&pid, sources, Int32(sources.count), directory, arguments, variables)
                 }
-                    ?? quorum_spawn(&pid, sources, Int32(sources.count), directory, arguments, variables)
+                return Self.with(confinement) { quorum_spawn_confined(&pid, sources, $0, arguments, variables) }
             }
         }
         guard problem == 0 else { throw Problem(errno: problem, "\(command[0]) can't be started") }
         self.pid = pid
+    }
+
+    private static func with(_ confinement: Confinement, _ body: (UnsafePointer<quorum_confinement>) -> Int32) -> Int32
+    {
+        confinement.root.withCString { root in
+            confinement.folder.withCString { folder in
+                withStrings(confinement.readable) { paths in
+                    paths.withUnsafeBufferPointer { readable in
+                        let converted = quorum_confinement(
+                            root: root, directory: folder, user: confinement.user,
+                            landlock_version: confinement.landlockVersion, readable: readable.baseAddress!,
+                            is_build: confinement.isBuild)
+                        return withUnsafePointer(to: converted, body)
+                    }
+                }
+            }
+        }
     }
 
     private static func withStrings<Result>(

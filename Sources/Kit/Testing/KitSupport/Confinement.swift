@@ -1,7 +1,9 @@
-/// Where and as whom the graders start a submitted program. `labs grade` passes it on in the environment.
+/// Where and as whom a submitted program, or its build, is started. `labs grade` passes a program's confinement on to
+/// the graders in the environment.
 package struct Confinement: Sendable {
-    private static let names: [String] = ["QUORUM_PROGRAM_ROOT", "QUORUM_PROGRAM_FOLDER", "QUORUM_PROGRAM_USER"]
-    private static let pathName: String = "QUORUM_PROGRAM_PATH"
+    private static let names: [String] = ["ROOT", "FOLDER", "USER", "PATH", "LANDLOCK", "READABLE"].map {
+        "QUORUM_PROGRAM_" + $0
+    }
 
     /// The program's root directory; empty if the machine has no namespaces.
     package let root: String
@@ -11,6 +13,12 @@ package struct Confinement: Sendable {
     package let user: UInt32
     /// The value of its variable `PATH`.
     package let path: String
+    /// The version of Landlock that keeps it to `folder` and `readable`; 0 to use none.
+    package var landlockVersion: Int32 = 0
+    /// Files and folders, without line breaks in their paths.
+    package var readable: [String] = []
+    /// A build may start processes, and write in `folder`.
+    package var isBuild: Bool = false
 
     package init(root: String, folder: String, user: UInt32, path: String) {
         self.root = root
@@ -21,11 +29,21 @@ package struct Confinement: Sendable {
 
     package init?(_ environment: [String: String]) {
         let values: [String] = Self.names.compactMap { environment[$0] }
-        guard values.count == 3, let user = UInt32(values[2]), let path = environment[Self.pathName] else { return nil }
-        self.init(root: values[0], folder: values[1], user: user, path: path)
+        guard values.count == Self.names.count, let user = UInt32(values[2]), let version = Int32(values[4]) else {
+            return nil
+        }
+        self.init(root: values[0], folder: values[1], user: user, path: values[3])
+        landlockVersion = version
+        readable = values[5].split(separator: "\n").map(String.init)
     }
 
     package var environment: [String: String] {
-        Dictionary(uniqueKeysWithValues: zip(Self.names + [Self.pathName], [root, folder, "\(user)", path]))
+        let values: [String] = [root, folder, "\(user)", path, "\(landlockVersion)", readable.joined(separator: "\n")]
+        return Dictionary(uniqueKeysWithValues: zip(Self.names, values))
+    }
+
+    /// All variables that the program gets. Without the seed, the order of Python's sets would differ in each process.
+    package var programEnvironment: [String: String] {
+        ["PATH": path, "TZ": "UTC", "LANG": "C.UTF-8", "PYTHONHASHSEED": "0"]
     }
 }

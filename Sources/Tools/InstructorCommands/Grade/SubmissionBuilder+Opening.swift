@@ -30,6 +30,10 @@ extension SubmissionBuilder {
         try Programs.require(programs + helpers + (options.sandbox == .any ? [] : sandboxPrograms))
         // Asked again after the build, which takes minutes.
         try options.sandbox.check(hasNamespaces: Sandbox.canCreateNamespaces)
+        // Work in Swift can be graded without Landlock, so a course that takes it is stopped only by a program.
+        if !options.forms.contains(.swift), !Sandbox.canCreateNamespaces {
+            for form in options.forms { try Landlock.require(for: form) }
+        }
         let compiler = try Compiler.installed()
         let doubt: String? = try compiler.isOfSeries ? compiler.flaw() : "Quorum was not tested with \(compiler.name)"
         if let doubt, !options.allowsUntestedCompiler {

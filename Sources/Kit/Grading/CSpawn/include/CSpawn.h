@@ -1,6 +1,7 @@
 #ifndef C_SPAWN_H
 #define C_SPAWN_H
 
+#include <stdbool.h>
 #include <sys/types.h>
 
 /// Starts a program in a session of its own, with default signals and with just the descriptors that it is given.
@@ -15,16 +16,38 @@
 int quorum_spawn(pid_t *_Nonnull pid, const int *_Nonnull descriptors, int count, const char *_Nonnull directory,
                  char *_Nullable const *_Nonnull words, char *_Nullable const *_Nonnull variables);
 
-/// Starts a submitted program in this session, without privileges, and with few system calls.
+/// `Confinement`, in KitSupport, describes the members.
+struct quorum_confinement {
+    const char *_Nonnull root;
+    const char *_Nonnull directory;
+    uid_t user;
+    int landlock_version;
+    /// The last is NULL.
+    char *_Nullable const *_Nonnull readable;
+    bool is_build;
+};
+
+/// Starts a submitted program in this session, without privileges, and with few system calls. A build gets a session of
+/// its own, and most system calls.
 /// - Parameters:
 ///   - descriptors: three, as for `quorum_spawn`.
-///   - root: its root directory; empty to keep this one.
-///   - user: its user and group; 0 to keep these.
 ///   - words: the program's path, and its arguments.
 /// - Returns: 0, or the number of an error.
-int quorum_spawn_confined(pid_t *_Nonnull pid, const int *_Nonnull descriptors, const char *_Nonnull root,
-                          const char *_Nonnull directory, uid_t user, char *_Nullable const *_Nonnull words,
+int quorum_spawn_confined(pid_t *_Nonnull pid, const int *_Nonnull descriptors,
+                          const struct quorum_confinement *_Nonnull confinement, char *_Nullable const *_Nonnull words,
                           char *_Nullable const *_Nonnull variables);
+
+/// The version of Landlock's interface; 0 if the kernel lacks Landlock, or a container forbids it.
+int quorum_landlock_version(void);
+
+/// Landlock keeps signals within the confined processes from this version on.
+#define LANDLOCK_VERSION_FOR_SIGNALS 6
+
+// The steps of `quorum_spawn_confined`. Each needs PR_SET_NO_NEW_PRIVS, is safe after vfork, and returns 0 if it works.
+int quorum_restrict_files(const struct quorum_confinement *_Nonnull confinement);
+int quorum_restrict_run(void);
+int quorum_restrict_build(void);
+int quorum_forbid_signals(void);
 
 /// Sends a number over a socket, and with it a descriptor.
 /// - Parameter descriptor: it stays open here; -1 for none.

@@ -53,14 +53,14 @@ package final class ProgramBuilder {
         let toolchain: Toolchain = try Toolchain(of: form)
         let recipe: Recipe = Recipe(of: form, hasStore: false)
         if case .custom(let own) = form {
-            for name in [recipe.build, recipe.run].map(Self.program)
-            where name.contains(/^\/|^[\w.+-]+$/) && name != "cd" {
+            for name in recipe.neededPrograms {
                 guard toolchain.location(of: name) == nil else { continue }
                 throw Problem(
                     "the sandbox has no program \(name). Install it below /usr, or name the folder above its bin as "
                         + "'tools' below [form \(own.name)].")
             }
         }
+        try proveConfinement(of: form, with: toolchain)
         if form == .go || form == .mitGo { try fillGoCache(for: form, with: toolchain) }
         let starter: [String: Data] = ProgramFolders(taken: [], skeleton: "\(builder.package)/Labs").starter(of: form)
         var idle: Form.Custom = Form.Custom(name: form.name)
@@ -73,9 +73,7 @@ package final class ProgramBuilder {
                     by: Recipe(of: .custom(idle), hasStore: false), with: toolchain, 600
                 ) { false }
                 : try build(starter, of: form, by: recipe, with: toolchain, 600) { false }
-            if let test = builder.testsOfPrograms.first(where: { !$0.contains("Lab3A") })
-                ?? builder.testsOfPrograms.first
-            {
+            if let test = testOfPrograms {
                 try SelfTest(sandbox: sandbox, program: program, test: test).checkProgram()
             }
         } catch let failure as SubmissionBuilder.BuildFailure {
@@ -86,7 +84,29 @@ package final class ProgramBuilder {
         return toolchain
     }
 
-    private static func program(of command: String) -> String { String(command.prefix { !$0.isWhitespace }) }
+    /// Without namespaces, builds and runs a program that tries to leave its folder.
+    private func proveConfinement(of form: Form, with toolchain: Toolchain) throws {
+        guard !sandbox.hasNamespaces else { return }
+        try Landlock.require(for: form)
+        try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
+        let probe = try ConfinementProbe(bait: "\(home)/bait")
+        var idle = Form.Custom(name: form.name)
+        (idle.build, idle.run) = (probe.command, "sh idle.sh")
+        do {
+            let program: RunProgram = try build(
+                ["idle.sh": Data("\(probe.command)\n\(Self.idleProgram)".utf8)], of: .custom(idle),
+                by: Recipe(of: .custom(idle), hasStore: false), with: toolchain, 600
+            ) { false }
+            if let test = testOfPrograms { try SelfTest(sandbox: sandbox, program: program, test: test).checkProgram() }
+        } catch let failure as SubmissionBuilder.BuildFailure {
+            throw SelfTest.problem("a build cannot be confined", output: failure.errors.last ?? failure.sentence)
+        }
+    }
+
+    /// The test that the self-test runs.
+    private var testOfPrograms: String? {
+        builder.testsOfPrograms.first { !$0.contains("Lab3A") } ?? builder.testsOfPrograms.first
+    }
 
     private func fillGoCache(for form: Form, with toolchain: Toolchain) throws {
         try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
@@ -109,19 +129,14 @@ package final class ProgramBuilder {
         try layOut(files, of: form)
         let root: ProgramRoot = try ProgramRoot(in: sandbox.root, tools: toolchain.folders, secrets: secrets)
         let inside: String = sandbox.hasNamespaces ? ProgramRoot.build : folder
-        let program: String = Self.program(of: recipe.run)
+        let program: String = Recipe.program(of: recipe.run)
         try root.setExecutable(toolchain.location(of: program) ?? "\(inside)/program/\(program)")
-        let variables: [String: String] = GoSolution.buildEnvironment.merging([
-            "PATH": toolchain.path, "HOME": "\(inside)/tmp", "TMPDIR": "\(inside)/tmp", "GOCACHE": "\(inside)/cache",
-            "GOMAXPROCS": "4", "LANG": "C.UTF-8", Recipe.builderVariable: "\(inside)/go-builder",
-        ]) { $1 }
-        let command: [String] =
-            ["env", "-i", "-C", "\(inside)/program"] + variables.map { "\($0)=\($1)" } + ["sh", "-c", recipe.build]
+        let command: [String] = recipe.words(buildingIn: inside, path: toolchain.path)
         var watch: BuildWatch = try BuildWatch(folder: folder)
         let built: Tool.Output = try Tool.run(
             sandbox.words(building: command, in: root, folder: folder, seconds: 2 * seconds),
-            environment: Sandbox.environment, timeout: .seconds(seconds), isGivenUp: isGivenUp,
-            exceedsLimits: { watch.isExceeded(by: $0) })
+            environment: Sandbox.environment, confinement: sandbox.confinement(ofBuildIn: root, folder: folder),
+            timeout: .seconds(seconds), isGivenUp: isGivenUp, exceedsLimits: { watch.isExceeded(by: $0) })
         sandbox.killLeftovers(lane: Sandbox.buildLane)
         let errors: [String] = Recipe.errors(in: built.output)
         let sentence: String? =

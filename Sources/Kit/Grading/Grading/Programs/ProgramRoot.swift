@@ -1,7 +1,8 @@
 import Foundation
 
 /// The root directory of a program and of its build: the system's programs and libraries, the toolchain, and the
-/// submission. On the disk it has only the empty places on which the sandbox mounts those.
+/// submission. On the disk it has only the empty places on which the sandbox mounts those. Without namespaces, Landlock
+/// allows the same files where they are.
 package struct ProgramRoot: Sendable {
     /// Its place in the graders' root.
     static let name: String = "/programs"
@@ -15,7 +16,8 @@ package struct ProgramRoot: Sendable {
         mount --bind "$root" "$root"
         while [ "$1" != -- ]; do
             case $1 in
-            '') mount -t tmpfs -o ro none "$root$2" ;;
+            '') if [ -d "$root$2" ]; then mount -t tmpfs -o ro none "$root$2"
+                else mount --bind /dev/null "$root$2"; fi ;;
             proc) mount -t proc -o nosuid,nodev,noexec proc "$root$2" ;;
             *) mount --rbind "$1" "$root$2" && mount -o "remount,bind,$3" "$root$2" ;;
             esac
@@ -29,13 +31,15 @@ package struct ProgramRoot: Sendable {
     private static let devices: [String] = ["/dev/null", "/dev/urandom"]
 
     let path: String
+    /// What Landlock allows besides the submission.
+    let readable: [String]
     private let shown: [String]
     private let hidden: [String]
 
     /// - Parameters:
     ///   - graders: the graders' root.
     ///   - tools: further folders to show.
-    ///   - secrets: folders to hide, if they lie within one that is shown.
+    ///   - secrets: files and folders to hide, if they lie within a folder that is shown.
     init(in graders: RuntimeRoot, tools: [String], secrets: [String]) throws {
         let files: FileManager = .default
         path = graders.path + Self.name
@@ -55,8 +59,9 @@ package struct ProgramRoot: Sendable {
         }
         for device in Self.devices { try Data().write(to: URL(fileURLWithPath: path + device)) }
         self.shown = shown
+        readable = Landlock.paths(covering: Self.system + tools, without: secrets)
         let all: Set<String> = Set(
-            secrets.map(Toolchain.resolved).filter { isShown($0) && files.fileExists(atPath: $0 + "/.") })
+            secrets.map(Toolchain.resolved).filter { isShown($0) && files.fileExists(atPath: $0) })
         hidden = all.filter { folder in !all.contains { folder.hasPrefix($0 + "/") } }.sorted()
     }
 

@@ -44,6 +44,29 @@ package struct Recipe: Sendable {
         self.init(of: submission.form, hasStore: isStoreGraded && hasStore)
     }
 
+    /// The programs that the commands begin with, except those that the submission or the shell provides.
+    var neededPrograms: [String] {
+        [build, run].map(Self.program).filter { $0.contains(/^\/|^[\w.+-]+$/) && $0 != "cd" }
+    }
+
+    static func program(of command: String) -> String { String(command.prefix { !$0.isWhitespace }) }
+
+    /// The command of the build. It inherits no variable and has an empty home, so it finds none of the user's
+    /// packages or settings.
+    /// - Parameters:
+    ///   - folder: holds `program`, `tmp`, `cache` and `go-builder`.
+    ///   - path: the value of `PATH`.
+    ///   - others: variables to add or replace.
+    func words(buildingIn folder: String, path: String, with others: [String: String] = [:]) -> [String] {
+        let own: [String: String] = [
+            "PATH": path, "HOME": "\(folder)/tmp", "TMPDIR": "\(folder)/tmp", "GOCACHE": "\(folder)/cache",
+            "GOMAXPROCS": "4", "LANG": "C.UTF-8", Self.builderVariable: "\(folder)/go-builder",
+        ]
+        let variables: [String: String] = GoSolution.buildEnvironment.merging(own) { $1 }.merging(others) { $1 }
+        return ["env", "-i"] + variables.map { "\($0)=\($1)" }.sorted()
+            + ["sh", "-c", "cd \("\(folder)/program".shellQuoted) || exit; \(build)"]
+    }
+
     var commands: String { build + "\n" + run }
 
     /// The lines of a failed build that a student needs, from the first error on.

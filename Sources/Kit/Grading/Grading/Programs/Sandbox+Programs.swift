@@ -9,13 +9,23 @@ extension Sandbox {
 
     private var newUsers: [String] { isRoot ? [] : ["--user", "--map-root-user"] }
 
+    private func landlocked(to folder: String, in root: ProgramRoot, lane: Int, path: String) -> Confinement {
+        var confinement = Confinement(root: "", folder: folder, user: user(ofLane: lane) ?? 0, path: path)
+        // Where Landlock is missing, the process then fails to start.
+        confinement.landlockVersion = max(1, Landlock.version)
+        confinement.readable = root.readable
+        return confinement
+    }
+
     /// The command that runs the graders of a program. They hold no submitted code, and keep the privileges with which
     /// they confine each process that they start.
     func words(testing program: RunProgram.Submitted, with bundle: String, lane: Int, seconds: Int) -> [String] {
-        let confinement: Confinement = Confinement(
-            root: hasNamespaces ? ProgramRoot.name : "",
-            folder: (hasNamespaces ? ProgramRoot.build : program.folder) + "/program",
-            user: user(ofLane: lane) ?? 0, path: program.path)
+        let confinement: Confinement =
+            hasNamespaces
+            ? Confinement(
+                root: ProgramRoot.name, folder: ProgramRoot.build + "/program", user: user(ofLane: lane) ?? 0,
+                path: program.path)
+            : landlocked(to: program.folder + "/program", in: program.root, lane: lane, path: program.path)
         // Each client has a process too, with a few threads and five descriptors here.
         let threads: Int = 8192 + (isRoot ? 0 : Self.threads(of: getuid()))
         var (files, processes): (rlimit, rlimit) = (rlimit(), rlimit())
@@ -38,17 +48,22 @@ extension Sandbox {
             ]
     }
 
-    /// The command that builds a program. It can write only to `folder`, and has no network.
+    /// What the command of a build must be started with; nil if namespaces confine it.
+    func confinement(ofBuildIn root: ProgramRoot, folder: String) -> Confinement? {
+        guard !hasNamespaces else { return nil }
+        var confinement: Confinement = landlocked(to: folder, in: root, lane: Self.buildLane, path: "")
+        confinement.isBuild = true
+        return confinement
+    }
+
+    /// The command that builds a program. With its confinement, it can write only to `folder`, and has no network.
     func words(building command: [String], in root: ProgramRoot, folder: String, seconds: Int) -> [String] {
         let user: uid_t = Self.user(Self.buildLane)
         let limits: [String] =
             [
                 "prlimit", "--cpu=\(seconds)", "--data=8589934592", "--fsize=1073741824", "--core=0",
             ] + (isRoot ? ["--nproc=1024"] : []) + ["setpriv", "--no-new-privs"]
-        guard hasNamespaces else {
-            let change: [String] = isRoot ? ["--reuid=\(user)", "--regid=\(user)", "--clear-groups"] : []
-            return limits + ["--pdeathsig", "KILL"] + change + command
-        }
+        guard hasNamespaces else { return ["/usr/bin/env"] + limits + ["--pdeathsig", "KILL"] + command }
         let change: [String] = isRoot ? ["chroot", "--userspec=\(user):\(user)"] : ["unshare", "--user", "--root"]
         return Self.namespaces + newUsers + root.words(with: folder, isBuilding: true) + limits + change + [root.path]
             + command

@@ -17,7 +17,7 @@ enum Tool {
     /// - Throws: `Problem` if the program is missing.
     static func run(
         _ command: [String], environment: [String: String] = [:], in directory: String = "/",
-        timeout: Duration = .seconds(120), isGivenUp: () -> Bool = { false },
+        confinement: Confinement? = nil, timeout: Duration = .seconds(120), isGivenUp: () -> Bool = { false },
         exceedsLimits: (ChildProcess) -> Bool = { _ in false }, watch: ((_ output: String) -> Void)? = nil
     ) throws -> Output {
         let devNull = try Descriptor.devNull()
@@ -29,7 +29,7 @@ enum Tool {
         }
         let child = try ChildProcess(
             command, environment: inherited.merging(environment) { $1 }, in: directory,
-            descriptors: [devNull.number, output.write.number, output.write.number])
+            descriptors: [devNull.number, output.write.number, output.write.number], confinement: confinement)
         var text: [UInt8] = []
         var clock = WorkClock()
         var isOver = false

@@ -65,14 +65,14 @@ jobs:
           score=$(sed -nE '/Test run started/q; /^(Failures, |Not started yet|Warnings, |Score)/,$p' labs.txt)
           printf '%s\n' '```' "$score" '```' >>"$GITHUB_STEP_SUMMARY"
           exit "$status"
-      # The status of labs pack says only whether it wrote the archive.
       - name: Check that grading accepts the code
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: |
           read -ra labs <<<"${LAB_ONLY//,/ }"
-          swift run --skip-build labs pack "${labs[@]}" 2>&1 | tee pack.txt || true
+          status=0
+          swift run --skip-build labs pack "${labs[@]}" 2>&1 | tee pack.txt || status=$?
           { echo '```'; cat pack.txt; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
-          grep -qF 'Submit this file' pack.txt
+          exit "$status"
       # A step of its own, because most runs fail until the lab is done.
       - uses: actions/cache/save@v5
         if: ${{ !cancelled() && steps.build.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}
@@ -126,7 +126,8 @@ jobs:
             <(sed -nE '/"seed":1,/s/.*"digest":"([0-9a-f]+)".*"test":"([^"]+)".*/\2 \1/p' runs.jsonl | sort -u)
       - run: swift run labs replay testInitialElection --last 20
       - run: swift run labs soak testReElection --seeds 50
-      - run: swift run labs pack Lab2
+      # 4 means that the static check cannot run here, as on macOS.
+      - run: swift run labs pack Lab2 || test $? -eq 4
       - name: Report the skeleton, and a Raft that elects nobody
         shell: bash
         run: |

@@ -6,7 +6,7 @@ import Puzzling
 
 /// `labs pack`: writes a student's archive, with exactly the files that `labs grade` reads, and then
 /// checks them as it will.
-/// - Returns: the exit status, which is 0 whenever the archive was written.
+/// - Returns: the exit status, which is 0 only after a clean check.
 func pack(_ arguments: inout Arguments) throws -> Int32 {
     let out = try arguments.option("--to") ?? "submission.zip"
     let solution = try arguments.option("--solution") ?? Kit.path("Labs")
@@ -24,10 +24,11 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
         throw CommandError("\(path) has no solution, so \(out) was not written. Run labs puzzles.", status: 5)
     }
     var submission: Submission
+    var folders: LabFolders
     do {
         let all = try CourseLab.all()
         let labs: [String] = asked.isEmpty ? unnamedLabs(of: all, in: solution) : asked
-        var folders = LabFolders(grading: labs, of: all, taking: Course.current.forms(for: labs))
+        folders = LabFolders(grading: labs, of: all, taking: Course.current.forms(for: labs))
         folders.programs?.edited = Skeleton.editedInKit
         submission = namesPuzzles && asked.isEmpty ? Submission() : try Submission(at: solution, labs: folders)
     } catch let refusal as Refusal {
@@ -65,14 +66,15 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
         throw CommandError("--to \(out) can't be written: name a file in a folder that you can write to.", status: 2)
     }
     // The archive comes first, so that a slow or interrupted check cannot cost a deadline.
-    let objection: String? =
+    let objection: Objection? =
         code.form == .swift
         ? try PackCheck(solution: solution).objection(to: code)
-        : try ProgramCheck(labs: asked.isEmpty ? Course.current.labs : asked).objection(to: code)
-    let verdict: String = objection ?? "Submit this file."
+        : try ProgramCheck(solution: solution, folders: folders, labs: asked.isEmpty ? Course.current.labs : asked)
+            .objection(toArchive: out)
+    let verdict: String = objection?.text ?? "Submit this file."
     for text in try puzzles?.objections(in: .current) ?? [] { note("warning: \(text.capped)") }
     print("\(out) holds \(contents.joined(separator: ", and ")). \(verdict)")
-    return 0
+    return objection?.status ?? 0
 }
 
 /// The labs to pack by default: all graded labs and, if the course lists no labs, any optional labs in the solution.

@@ -9,25 +9,27 @@ struct PackCheck {
 
     /// - Returns: why the student should not submit yet; nil after a clean check.
     /// - Throws: `Interruption.Notice`.
-    func objection(to submission: Submission) throws -> String? {
+    func objection(to submission: Submission) throws -> Objection? {
         guard !submission.labs.isEmpty else { return nil }
         do {
             let findings: [ForbiddenUse] = try findings(in: submission)
             for finding in findings { note("\(shown(finding.location)): error: \(finding.complaint)".capped) }
             guard !findings.isEmpty else { return nil }
-            return "Grading would refuse it, and give 0 points. Fix the \(findings.count == 1 ? "line" : "lines") "
-                + "above, and pack again."
+            return Objection(
+                "Grading would refuse it, and give 0 points. Fix the \(findings.count == 1 ? "line" : "lines") "
+                    + "above, and pack again.")
         } catch let failure as SubmissionBuilder.BuildFailure {
             for error in failure.errors { note(shown(error)) }
             let others: String =
                 submission.labs.count > 1 ? " To leave out unfinished labs, name the one that is due." : ""
-            return "It does not build, so grading would give 0 points. Fix the errors above, and pack again.\(others)"
+            return Objection(
+                "It does not build, so grading would give 0 points. Fix the errors above, and pack again.\(others)")
         } catch let refusal as Refusal {
-            for sentence in refusal.sentences { note("error: \(sentence.capped)") }
-            return "Grading would refuse it, and give 0 points."
+            return .report(refusal)
         } catch {
             try Interruption.check()
-            return "The static check could not run, so grading may still refuse it: \(Self.cause(of: error))"
+            return Objection(
+                unchecked: "The static check could not run, so grading may still refuse it", because: error)
         }
     }
 
@@ -50,9 +52,5 @@ struct PackCheck {
     private func shown(_ line: String) -> String {
         let folder: String = solution.hasSuffix("/") ? solution : solution + "/"
         return FileManager.default.fileExists(atPath: folder + line.prefix { $0 != ":" }) ? folder + line : line
-    }
-
-    private static func cause(of error: any Error) -> String {
-        (error as? CommandError)?.message ?? error.localizedDescription
     }
 }

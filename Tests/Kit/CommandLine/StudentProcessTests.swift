@@ -43,16 +43,16 @@ final class StudentProcessTests: ProcessTestCase {
     func testPackLeavesOutOnlyTheLabsThatACourseLacks() throws {
         // Without a compiler, the archive is written but not checked. pack.sh tries the check.
         let pack = ["env", "PATH=\(folder)", labs, "pack", "--solution", "\(repository)/Labs"]
-        try expect(pack, 0, "Lab8Curp, Lab9Transactions, MIT1MapReduce")
+        try expect(pack, 4, "Lab8Curp, Lab9Transactions, MIT1MapReduce")
         try write("labs = Lab2\n", to: "course.ini")
         try expect(
-            pack, 0, "files of Lab2Raft. The static check could not run",
+            pack, 4, "files of Lab2Raft. The static check could not run",
             environment: ["LAB_COURSE": "\(folder)/course.ini"])
     }
 
     func testPackWarnsIfTheTestsGradeAnotherFolder() throws {
         for (solution, warns) in [("Old", true), ("reference", true), ("./Labs/", false), ("", false)] {
-            let output: String = try expect(["PATH=\(folder)", "LAB_SOLUTION=\(solution)", labs, "pack", "Lab2"], 0)
+            let output: String = try expect(["PATH=\(folder)", "LAB_SOLUTION=\(solution)", labs, "pack", "Lab2"], 4)
             XCTAssertEqual(output.contains("warning: swift test grades"), warns, output)
         }
     }

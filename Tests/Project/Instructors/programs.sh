@@ -41,7 +41,7 @@ expect 0 "in Go for MIT's labs. Submit this file." \
 # One loose file, which votes for every candidate.
 sed 's/is_free = .*/is_free = True/' "$raft" >"$class/ed/raft.py"
 echo "def broken(:" >"$class/flo/raft.py"
-expect 0 "It does not build here" labs pack Lab2 --solution "$class/flo" --to "$work/flo.zip"
+expect 1 "It does not build, so" labs pack Lab2 --solution "$class/flo" --to "$work/flo.zip"
 # This form builds only if its build cannot read another submission.
 cp "$raft" "$class/gus/main.pyw"
 cp Labs/Python/quorum.py "$class/gus"

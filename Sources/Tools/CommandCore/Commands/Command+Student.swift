@@ -188,15 +188,16 @@ extension Command {
             Packs the Swift files of your labs into an archive. It then builds them, runs grading's static check, and \
             names each line that grading would refuse. It says "Submit this file" only after a clean check. \
             It adds your solutions of puzzles if you name no lab, or name Puzzles.
-            If the folder holds a program in a form that the course takes, it packs and builds that instead.
+            If the folder holds a program in a form that the course takes, it packs that instead, and then builds and \
+            starts the packed copy.
             """,
         options: [
             Option("--to FILE", "Write this zip file (default submission.zip)."),
             Option("--solution DIR", "Pack this folder instead of Labs."),
         ],
         statuses: """
-            0 the archive was written, whatever the check found, 2 wrong usage, 5 grading could not read these files, \
-            so nothing was written.
+            0 the archive is ready, 1 it was written but fails the check, 2 wrong usage, 4 it was written but this \
+            machine cannot check it, 5 grading could not read these files, so nothing was written.
             """)
 
     private static let check: Command = Command(

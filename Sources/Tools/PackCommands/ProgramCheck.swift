@@ -63,7 +63,7 @@ struct ProgramCheck {
 
     /// Why a program that works in its own folder can fail with this output.
     private static func difference(shownBy output: String, in form: Form) -> String? {
-        if output.contains(/No module named|GOPROXY=off|[Cc]annot find (module|package)|no matching package/) {
+        if output.contains(/No module named|GOPROXY=off|go mod download|[Cc]annot find module|no matching package/) {
             return "Grading has only the standard library, and no package that you have installed."
         }
         if output.contains(/[Rr]ead-only file system/) { return "In grading, a program cannot write a file." }

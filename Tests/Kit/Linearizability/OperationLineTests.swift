@@ -44,6 +44,21 @@ final class OperationLineTests: XCTestCase {
         XCTAssertEqual(try ParsedHistory(text: put + #","end":null}"#).intervals, [[1, nil]])
     }
 
+    func testAnOperationThatFailedNeverCountsAsDone() throws {
+        let put = #"{"client":1,"op":"put","key":"x","value":"error","call":1,"#
+        let signs = [
+            #""ok":false"#, #""Success":0"#, #""error":"ErrWrongLeader""#, #""timed_out":true"#, #""status":"FAILED""#,
+            #""type":"info""#, #""output":false"#,
+        ]
+        for sign in signs {
+            assertRefused(put + sign + #","end":2}"#, at: 1, "an operation with an 'end' counts as done")
+        }
+        XCTAssertEqual(try ParsedHistory(text: put + #""ok":false}"#).intervals, [[1, nil]])
+        let harmless = #""ok":true,"error":null,"err":"OK","timeout":500,"status":"ok","end":2}"#
+        let get = #"{"client":1,"op":"get","key":"x","output":"error","call":3,"end":4}"#
+        XCTAssertEqual(try ParsedHistory(text: put + harmless + "\n" + get).isLinearizable(), true)
+    }
+
     func testErrorNamesTheTruncatedLine() {
         assertRefused("\n{\"client\":1,\n{\"client\":2}", at: 2, "this is not a complete JSON object: on line 3")
     }

@@ -28,6 +28,7 @@ struct OperationLines {
             case .versionedPut: .sequence([try record.required("value"), try record.required("version")])
             }
         try noteIgnoredFields(of: record, function)
+        if !end.isNull { try checkSuccess(of: record, function) }
         var operation = FileOperation(
             line: record.line, client: client, function: function, key: key?.isNull == false ? key : nil,
             argument: argument, result: try result(of: record, function, hasReturned: !end.isNull), call: 0)
@@ -42,6 +43,18 @@ struct OperationLines {
             )
         }
         try file.append(operation)
+    }
+
+    /// A failure may mean that nothing happened, or that nobody knows. Either guess could give a wrong verdict.
+    private func checkSuccess(of record: Record, _ function: FileOperation.Function) throws(HistoryFileError) {
+        // The outcome of a versioned put is explicit.
+        guard function != .versionedPut,
+            let sign = record.signOfFailure(hasOutput: function.isRead || function == .cas || function.model == .lock)
+        else { return }
+        throw record.error(
+            "\(quoted(sign.name)) is \(quoted(sign.value.edn)), but an operation with an 'end' counts as done; leave "
+                + "the operation out if it had no effect, or remove its 'end' if it may have had one. If it did "
+                + "succeed, remove \(quoted(sign.name)).")
     }
 
     private func result(

@@ -5,6 +5,8 @@ import LiveSupport
 /// It is locked for the lifetime of this object.
 final class ClusterDirectory {
     let name: String
+    /// Whether no server had stored anything here.
+    let isNew: Bool
     private let lock: FileLock
 
     /// Opens the directory, or creates it.
@@ -20,7 +22,8 @@ final class ClusterDirectory {
         guard lock.attempt() != EWOULDBLOCK else {
             throw CommandError("\(path) is in use by another server. Stop that one, or choose another with --data.")
         }
-        name = try Self.isUnused(path) ? Self.create(path, servers: servers) : Self.readName(path, servers: servers)
+        isNew = Self.isUnused(path)
+        name = try isNew ? Self.create(path, servers: servers) : Self.readName(path, servers: servers)
     }
 
     /// Runs `body` with a temporary directory in the kit's build folder.

@@ -46,6 +46,7 @@ final class LocalCluster {
     }
 
     var addresses: [Address] { settings.addresses }
+    var isNew: Bool { directory.isNew }
 
     func stop() {
         for server in servers { server.kill() }

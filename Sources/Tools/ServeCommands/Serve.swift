@@ -38,7 +38,8 @@ func report(_ text: String) {
 private func becomeServer(_ program: String, _ settings: ServerSettings) throws -> Never {
     let address = settings.addresses[settings.id]
     report("Starting S\(settings.id) of \(settings.addresses.count) on \(address), pid \(getpid())")
-    report("Data: \(settings.dataDirectory)")
+    let hasState: Bool = DataFiles.haveState(in: settings.dataDirectory)
+    report("Data: \(settings.dataDirectory) (\(hasState ? "resumed" : "empty"))")
     if !address.isLoopback {
         note(
             "warning: traffic is not encrypted. Anyone on the network path can read or alter it, and see the password.")

@@ -51,8 +51,9 @@ struct Supervisor {
             "  S\(id)  \(settings.addresses[id])  "
                 + (running.contains(id) ? "pid \(cluster.servers[id].pid)" : "down; see its message above")
         }
-        let lines =
-            ["\(settings.lab) is running, with its data in \(Self.shown(settings.dataDirectory)). Ctrl-C stops it."]
+        let state: String = cluster.isNew ? "is running, with a new, empty store in" : "has resumed, with the data in"
+        let lines: [String] =
+            ["\(settings.lab) \(state) \(Self.shown(settings.dataDirectory)). Ctrl-C stops it."]
             + servers + ["Try: redis-cli -p \(settings.addresses[running[0]].port) SET greeting hello"]
         report(lines.joined(separator: "\n"))
     }

@@ -183,6 +183,7 @@ stop
 # --- Clients that never read, under a cap on memory
 
 start Lab3 --data "$work/capped" --servers 1 --timeout 60s
+holds "it says that the store is new" grep -q "^Lab3 is running, with a new, empty store in" "$work/cluster.log"
 prlimit --pid "${started[0]}" --as=$((768 << 20))
 holds "a large write" set_large k 262144
 has_few_sockets() { [ "$(find "/proc/${started[0]}/fd" -lname 'socket:*' | wc -l)" -lt 5 ]; }
@@ -249,6 +250,7 @@ stop
 # The start of a record, in place of the zeros at the end of the file.
 LC_ALL=C sed -i '$s/\x00*$/\xa5\x00\x01/' "$data/S0/journal"
 start Lab3 --data "$data" --no-restart
+holds "it says that it has resumed" grep -q "^Lab3 has resumed, with the data in" "$work/cluster.log"
 holds "a torn tail is dropped" grep -q "S0 dropped 3 bytes" "$work/cluster.log"
 eventually "the next start has the data" says hello-world ask 0 "GET greeting"
 kill -9 "${started[1]}" "${started[2]}"
@@ -351,10 +353,12 @@ if ip netns add "quorum-$$-switch" 2>/dev/null; then
     start_member 2 "$work/wrong" --first-start
     eventually "a member with another secret is refused" grep "the secrets differ" "$work/member2.log"
     holds "it warns that traffic is not encrypted" grep -q "traffic is not encrypted" "$work/member2.log"
+    holds "a member says that it has no data yet" grep -q "^Data: .* (empty)" "$work/member2.log"
     kill "${started[2]}"
     wait "${started[2]}" 2>/dev/null || true
     start_member 2 "$work/secret"
     eventually "three members take a write" says +OK trusted 2 "SET side before"
+    holds "a member says that it has resumed" grep -q "^Data: .* (resumed)" "$work/member2.log"
     expect 0 "-NOAUTH" member 2 "GET side"
     eventually "there is a leader" find_member
     ip -n "$switch" link set "port$leader" nomaster

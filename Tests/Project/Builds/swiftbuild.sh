@@ -117,6 +117,7 @@ holds "that command names the solution too" grep -q '^LAB_SOLUTION=Solution .* l
 holds "labs starts no second build" test ! -e .build/build.db
 PATH=$real_path expect 0 "--build-system swiftbuild" make --dry-run --file "$top/Makefile" grade
 PATH=$real_path expect 0 "--build-system swiftbuild --scratch-path '.build' " make --dry-run --file "$top/Makefile" grade SOLUTION=Other
+expect 1 "selects no test" patiently swift test --skip-build --filter testThatIsMisspelt
 expect 1 "last built with LAB_SOLUTION=Solution" patiently env -u LAB_SOLUTION swift test --skip-build --filter Lab2A
 expect 1 "export LAB_ONLY=Lab2" env -u LAB_ONLY "${labs%/*}/Lab2ATests-test-runner" Lab2ATests.ElectionTests
 unset IDLE
@@ -141,7 +142,7 @@ git clone --quiet . "$work/kit"
 git diff HEAD --binary | git -C "$work/kit" apply --allow-empty --index
 cd "$work"
 echo 'func warns() { var unused = 0 }' >kit/Labs/Lab1Warmup/Warns.swift
-echo 'release-also = Labs/Lab1Warmup/Warns.swift' >kit/course.ini
+printf '%s\n' 'format = 3' 'release-also = Labs/Lab1Warmup/Warns.swift' >kit/course.ini
 git -C kit add .
 git -C kit -c user.name=test -c user.email=test@localhost commit --quiet --message Test
 echo '{"client":1,"op":"read","output":5,"call":1,"end":2}' >history.jsonl

@@ -44,6 +44,8 @@ expect 1 "LAB_ONLY=$LAB_ONLY ${LAB_COURSE:+LAB_COURSE=$LAB_COURSE }swift test --
 for filter in MIT2A mit2a MIT 'MIT[0-9]'; do
     expect 1 "LAB_SOLUTION=reference LAB_ONLY=$LAB_ONLY,MIT" "${swift_test[@]}" --filter "$filter"
 done
+expect 1 "the filter testReElektion selects no test" "${swift_test[@]}" --filter testReElektion
+expect 1 "that --skip leaves" "${swift_test[@]}" --disable-swift-testing --filter Lab2A --skip Lab2
 expect 0 "1 of 1 test" "${swift_test[@]}" --filter '(Lab|MIT)[0-9].*/testReElection$'
 expect 0 "1 of 1 test" "${swift_test[@]}" --filter 'Lab[0-9].*/testReElection$' --skip Lab3A
 expect 0 "Lab2A: " "${swift_test[@]}"

@@ -3,6 +3,8 @@
 // the program is asked, it reads the filter from the command line of its parent. It also rejects `--filter lab3a`,
 // which matches nothing either.
 
+#include "CTestRunner.h"
+
 #if defined(__linux__) && !defined(QUORUM_PORTABLE)
 
 #include <ctype.h>
@@ -156,6 +158,16 @@ static void for_each_value(FILE *file, const char *option, void (*use)(const cha
     free(argument);
 }
 
+static bool has_flag(FILE *file, const char *flag) {
+    rewind(file);
+    char *argument = NULL;
+    size_t capacity = 0;
+    bool is_found = false;
+    while (!is_found && getdelim(&argument, &capacity, '\0', file) > 0) is_found = strcmp(argument, flag) == 0;
+    free(argument);
+    return is_found;
+}
+
 __attribute__((constructor)) static void check_filters_of_swift_test(int argc, char **argv) {
     if (argc != 2 || strcmp(argv[1], "--dump-tests-json") != 0) return;
     char path[64];
@@ -165,6 +177,9 @@ __attribute__((constructor)) static void check_filters_of_swift_test(int argc, c
     for_each_value(file, "--build-system", keep_build_system);
     for_each_value(file, "--scratch-path", keep_scratch_path);
     for_each_value(file, "--filter", check_filter);
+    for_each_value(file, "--filter", quorum_note_filter);
+    for_each_value(file, "--skip", quorum_note_skip);
+    quorum_exit_if_nothing_is_selected(!has_flag(file, "--disable-swift-testing"));
     fclose(file);
 }
 

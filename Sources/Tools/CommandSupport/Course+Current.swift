@@ -13,6 +13,13 @@ extension Course {
         return "course: \(named.isEmpty ? Kit.path(fileName) : named)"
     }
 
+    /// Call this before the course's safety cap goes into new grades or to students.
+    /// - Throws: `CommandError` if the profile has a cap, and the course file could mean either of two.
+    package func checkSafetyCap(in profile: Profile? = nil) throws {
+        guard let safetyCapDoubt, profile ?? effectiveProfile == .standard else { return }
+        throw CommandError(safetyCapDoubt, status: 2)
+    }
+
     /// Reads the kit's course file, never a submission's.
     /// - Parameter hidden: folders of hidden tests outside the kit, to which it may give points.
     /// - Throws: `CommandError` if it has a mistake.

@@ -92,16 +92,16 @@ package struct Puzzle {
         return try CourseLab.references(for: labs.map(\.number)).filter { labs.map(\.name).contains($0.key) }
     }
 
-    /// The last of `parts` whose solution the puzzle's code reveals. An extended version of a lab reveals every lab
+    /// Those of `parts` whose solution the puzzle's code reveals. An extended version of a lab reveals every lab
     /// that contributes to it.
-    package func lastSolved(of parts: [String], in catalogue: TestCatalogue) throws -> String? {
+    package func solved(of parts: [String], in catalogue: TestCatalogue) throws -> [String] {
         let shown: [CourseLab] = try Self.labs(of: [self])
         let extended: [String] = shown.flatMap(\.replacements.values)
         let solved: [CourseLab] = try CourseLab.all().filter { lab in
             shown.contains { lab.codeFolders.contains($0.name) }
                 || lab.replacements.values.contains(where: extended.contains)
         }
-        return parts.last { part in
+        return parts.filter { part in
             solved.contains { $0.name == catalogue.folders[part] || $0.alsoSolves.contains(part) }
         }
     }

@@ -51,8 +51,9 @@ extension Course {
             line("# testBackup", "12", "set a test's points"),
             line("# testCount", "off", "switch a test off"),
         ]
-        let puzzleLines =
+        let puzzleLines: [String] =
             puzzles.sorted { $0.key < $1.key }.map { "\($0) = \($1)" }
+            + line("reveal", revealedParts.isEmpty ? nil : revealedParts.joined(separator: ", "))
             + lines(of: latePolicies[TestName.puzzlePart] ?? LatePolicy())
         var all: [[String]] = [[heading]] + settings + [puzzles.isEmpty ? [] : ["", "[puzzles]"] + puzzleLines]
         all += [["", "[points]"], points.sorted()] + (reader == .instructor ? examples : [])
@@ -73,6 +74,7 @@ extension Course {
         course.testPoints = testPoints.filter { visible.contains($0.key) }
         course.testsOff = testsOff.intersection(visible)
         course.extraFiles = []
+        course.revealedParts = []
         course.absentTests = []
         course.latePolicies = latePolicies.filter { name, _ in
             parts.contains { LabName.part($0, isIn: name) } || name == TestName.puzzlePart && !numbers.isEmpty

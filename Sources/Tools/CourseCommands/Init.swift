@@ -24,6 +24,7 @@ func initialise(_ arguments: inout Arguments) throws {
         guard name == nil, track == nil, labs.isEmpty else {
             throw CommandError("\(path) already exists. Edit it, or delete it to start again.", status: 2)
         }
+        try Course.current.checkSafetyCap()
         return print("\(path) is valid. \(try Course.current.overview(in: catalogue))")
     }
     guard name?.contains(where: \.isNewline) != true, name?.allSatisfy(\.isWhitespace) != true else {
@@ -52,19 +53,6 @@ func initialise(_ arguments: inout Arguments) throws {
 }
 
 extension Course {
-    /// A note for each part that must be released before some of the puzzles can be.
-    func puzzleNotes(in catalogue: TestCatalogue) throws -> [String] {
-        var waiting: [String: [String]] = [:]
-        for puzzle in puzzles.isEmpty ? [] : try Puzzle.all() where puzzles[puzzle.number] != nil {
-            guard let part = try puzzle.lastSolved(of: parts(of: catalogue.parts), in: catalogue) else { continue }
-            waiting[part, default: []].append("\(puzzle.number)")
-        }
-        return waiting.sorted { $0.key < $1.key }.map { part, numbers in
-            "these puzzles are held back until \(part) is released, because their code solves it: "
-                + "\(numbers.joined(separator: ", ")). Students then get that code, so set them after its deadline."
-        }
-    }
-
     fileprivate func overview(in catalogue: TestCatalogue) throws -> String {
         let parts = parts(of: catalogue.parts).map { part in partPoints[part].map { "\(part) (\($0) points)" } ?? part }
         var notes: [String] = try unusedHiddenTests(in: catalogue) + puzzleNotes(in: catalogue)

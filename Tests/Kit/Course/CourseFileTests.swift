@@ -176,7 +176,7 @@ final class CourseFileTests: XCTestCase {
                 "LABS = lab2a LAB3B", "labs = Lab 2A, Lab 3B", "labs = 2A, 3b", "labs = \"Lab2A\", \"Lab3B\"",
                 "labs = 'Lab2A, Lab3B' # so far", "labs = Lab2A, Lab3B ; Lab4 next year", "labs = Lab_2A and Lab-3B",
             ],
-            "format = 1": ["format = 1.0", "labs = all", "Labs = “All”"],
+            "format = 1": ["format = 1.0", "format = 1\nlabs = all", "Labs = “All”\nformat = 1"],
             "name = Systems": ["name = Systems   # ask Kim", "Name = \"Systems\" ; later", "name = Systems #todo"],
             "profile = mit 2": ["Profile = MIT 2", "profile = mit2"],
             "safety-cap = 50": ["Safety Cap = 50.0%", "safety_cap = '50';half"],

@@ -113,6 +113,35 @@ final class LeakTests: XCTestCase {
         XCTAssert(try install().contains(skeleton))
     }
 
+    func testAnInstallationFromAStudentsCloneHoldsOnlyTheSkeleton() throws {
+        let (page, removed) = ("Labs/Lab2Raft/README.md", "Labs/Lab2Raft/Log.swift")
+        for file in [page, removed] { try put(given, at: file) }
+        let release = try ReleaseFolder(students)
+        _ = try release.write(source(), keepsSkeleton: false)
+        try StudentPages(source: source(), release: release, course: Course()).stampManifest()
+        try release.commit("Release")
+        (kit, students) = (students, try folder(with: [:]))
+        for file in [skeleton, page, "Labs/Lab2Raft/Mine.swift"] { try put(answer, at: file) }
+        try Git(folder: kit).run("rm", "--quiet", removed)
+        try commit()
+        try put(answer + answer, at: skeleton)
+        let installed = try install().filter { $0.hasPrefix("Labs/Lab2Raft/") }
+        XCTAssertEqual(installed.sorted(), [skeleton, removed, page])
+        for file in installed {
+            XCTAssertEqual(try String(contentsOfFile: "\(students)/\(file)", encoding: .utf8), given, file)
+        }
+
+        students = try folder(with: [:])
+        try FileManager.default.removeItem(atPath: "\(kit)/.git")
+        XCTAssertThrowsError(try install()) { XCTAssert("\($0)".contains("in a fresh clone"), "\($0)") }
+        XCTAssertEqual(FileManager.default.subpaths(atPath: students), [])
+    }
+
+    func testACourseFileWithoutAFormatIsNotInstalled() throws {
+        let course = try CourseReader.read(Data("seeds = 2".utf8), named: "", against: TestCatalogue(kit: kit))
+        XCTAssertThrowsError(try install(course)) { XCTAssert("\($0)".contains("names no format"), "\($0)") }
+    }
+
     // MARK: - What ships
 
     func testUnmodifiedKitPassesLeakCheck() throws {

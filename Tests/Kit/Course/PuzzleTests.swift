@@ -10,9 +10,16 @@ import XCTest
 
 /// Tests/Project/Students/puzzles.sh plays and grades the puzzles.
 final class PuzzleTests: XCTestCase {
+    /// By the released and the later parts, because unpacking the kit takes seconds.
+    private var sources: [[[String]]: ReleaseSource] = [:]
+
     private func course(_ lines: String...) throws -> Course {
         let text = (["format = 2", "labs = Lab2, Lab3", "[puzzles]"] + lines).joined(separator: "\n")
         return try CourseReader.read(Data(text.utf8), named: "course.ini", against: TestCatalogue(kit: repository))
+    }
+
+    private func date(_ text: String) throws -> Date {
+        try XCTUnwrap(ISO8601DateFormatter().date(from: text.replacing(" ", with: "T") + ":00Z"))
     }
 
     /// Returns the files in a course's release, and the messages about its puzzles.
@@ -22,9 +29,12 @@ final class PuzzleTests: XCTestCase {
         let scope = try ReleaseScope(
             course: course, through: last, catalogue: TestCatalogue(kit: repository),
             labs: CourseLab.all(in: repository))
-        let source = try ReleaseSource(
-            kit: repository, scope: scope, course: course, earlier: [], unpackingInto: folder(with: [:]))
-        let puzzles = try ReleasedPuzzles(course, from: source, earlier: earlier)
+        let source =
+            try sources[[scope.parts, scope.laterParts]]
+            ?? ReleaseSource(
+                kit: repository, scope: scope, course: course, earlier: [], unpackingInto: folder(with: [:]))
+        sources[[scope.parts, scope.laterParts]] = source
+        let puzzles = try ReleasedPuzzles(course, from: source, earlier: earlier, at: date("2027-03-10 12:00"))
         let students = try ReleaseFolder(folder(with: [:]))
         try puzzles.write(to: students)
         return ((source.files + students.files).filter { $0.contains("Puzzles/") }, puzzles.notes)
@@ -48,7 +58,7 @@ final class PuzzleTests: XCTestCase {
     func testReleaseContainsOnlyAssignedPuzzlesAndTheirCode() throws {
         try XCTSkipUnless(Git(folder: repository).hasCommittedKit, "needs git's history")
         XCTAssertEqual(try release(course()).files, [])
-        var withoutSnapshots = try course("1 = 2", "10 = 5")
+        var withoutSnapshots = try course("1 = 2", "10 = 5", "reveal = Lab2")
         withoutSnapshots.labs = ["Lab2", "Lab3A"]
         let (files, notes) = try release(withoutSnapshots, through: "Lab2")
         let code = "Sources/Puzzles/Code/Lab2Raft/"
@@ -65,9 +75,54 @@ final class PuzzleTests: XCTestCase {
         let course = try course("1 = 2")
         let (files, notes) = try release(course, through: "Lab2A")
         XCTAssertEqual(files, [])
-        XCTAssertEqual(notes, ["note: puzzle 1 is held back, because its code solves Lab3B, which is not released."])
-        let file = "Sources/Puzzles/01.edit"
-        XCTAssert(try release(course, through: "Lab2B", earlier: [file]).files.contains(file), "Students have it.")
+        XCTAssertEqual(notes, ["note: puzzle 1 is held back, because the code solves Lab3B, which is not released."])
+        let released = try release(self.course("1 = 2", "reveal = all")).files
+        XCTAssert(released.contains("Sources/Puzzles/01.edit"))
+        XCTAssertEqual(try release(course, through: "Lab2B", earlier: released).files, released, "Students have it.")
+        let other = try release(course, earlier: ["Sources/Puzzles/01.edit"]).files
+        XCTAssertEqual(other, [], "Students had a puzzle of this number, but not this code.")
+    }
+
+    func testNoPuzzleRevealsTheCodeOfAnOpenPart() throws {
+        try XCTSkipUnless(Git(folder: repository).hasCommittedKit, "needs git's history")
+        let all = try Puzzle.all(in: repository).map { "\($0.number) = 1" }.joined(separator: "\n")
+        func labs(whileOpen open: String) throws -> Set<String> {
+            let sections = ["Lab2", "Lab3", "Lab5", "Lab6", "Lab7", "Lab8"].map {
+                "[\($0)]\ndeadline = 2027-03-0\($0 == open ? 9 : 1)\nlate-limit = 2 days\n"
+            }
+            let text = "format = 3\nlabs = Lab2 Lab3 Lab5 Lab6 Lab7 Lab8\n[puzzles]\n\(all)\n" + sections.joined()
+            let course = try CourseReader.read(Data(text.utf8), named: "", against: TestCatalogue(kit: repository))
+            let code = try release(course).files.filter { $0.hasPrefix(Puzzle.releasedCode) }
+            return Set(code.map { $0.hasSuffix("+Lease.swift") ? "extended" : String($0.split(separator: "/")[3]) })
+        }
+        let paxos: Set = ["Lab5PaxosKV"]
+        XCTAssert(try labs(whileOpen: "").isSuperset(of: paxos.union(["Lab2Raft", "Lab3KVRaft", "extended"])))
+        XCTAssertEqual(try labs(whileOpen: "Lab2"), paxos)
+        XCTAssertEqual(try labs(whileOpen: "Lab3"), paxos)
+        XCTAssertEqual(try labs(whileOpen: "Lab8"), paxos.union(["Lab2Raft", "Lab3KVRaft"]))
+        XCTAssertFalse(try labs(whileOpen: "Lab5").contains { $0.hasPrefix("Lab5") })
+    }
+
+    func testAPartIsOpenUntilItsLastLimitHasPassed() throws {
+        let due = "[Lab2]\ndeadline = 2027-03-08 12:00 UTC\n"
+        let cases: [(settings: String, objection: String?)] = [
+            ("", "write 'reveal = Lab2A' below [puzzles]"), ("reveal = Lab2", nil), ("reveal = Lab2B", "lacks"),
+            (due, "lacks a deadline or a late-limit"), ("reveal = 2a\n" + due, nil),
+            (due + "late-limit = 0", nil), (due + "late-limit = 47 hours", nil),
+            (due + "late-limit = 2 days", "Lab2A, which is open until 2 days after 2027-03-08 12:00 +00:00."),
+            (due + "late-limit = 0\ngrace = 3 days", "3 days after"),
+            ("reveal = all\n[Lab2A]\ndeadline = 2027-04-01", "open until 2027-04-01"),
+            (due + "late-limit = 3 days\n[Lab2A]\ndeadline = 2027-02-01\nlate-limit = 0", "after 2027-03-08"),
+            ("[Lab2A]\ndeadline = 2027-03-10 00:00\nlate-limit = 0", "in any time zone"),
+            ("[Lab2A]\ndeadline = 2027-03-09 23:59\nlate-limit = 0", nil),
+        ]
+        for (settings, expected) in cases {
+            let found = try course("1 = 1", settings).objection(toRevealing: ["Lab2A"], at: date("2027-03-10 12:00"))
+            XCTAssert(expected.map { found?.contains($0) == true } ?? (found == nil), "\(settings): \(found ?? "none")")
+        }
+        let asking = try course("1 = 1", "reveal = Lab2")
+        XCTAssert(asking.text(for: .instructor).contains("reveal = Lab2"))
+        XCTAssertThrowsError(try course("reveal = yes"))
     }
 
     func testInitReportsWhichPartDelaysPuzzleRelease() throws {
@@ -78,6 +133,8 @@ final class PuzzleTests: XCTestCase {
         for (puzzle, labs, part) in cases {
             var course = try course("\(puzzle) = 1")
             course.labs = labs
+            XCTAssert(try course.puzzleNotes(in: TestCatalogue(kit: repository))[0].contains("write 'reveal = "))
+            course.revealedParts = labs
             let notes = try course.puzzleNotes(in: TestCatalogue(kit: repository))
             XCTAssert(notes.count == 1 && notes[0].contains("until \(part) is released"), "\(notes)")
         }

@@ -57,6 +57,10 @@ echo private | tee exam.seeds Grades/scores.csv Sources/Docs/answers.md Tests/La
 sed -i '/^forms = /d; /^seeds = /a forms = swift, python' course.ini
 git add --force Tests/Hidden/Exam
 commit "Set up the course"
+sed -i '/^format = /d; /^safety-cap = /d' course.ini
+expect 2 "names no format" "$labs" init
+expect 2 "names no format" "$labs" release --to ../leaky
+git checkout --quiet course.ini
 
 # The reference, a hidden test, an added file and a dead link each stop a release before it is built.
 tail -n 20 Sources/Lab2Raft/Reference/RaftCore.swift >>Sources/Lab2Raft/Grading/Exports.swift
@@ -105,7 +109,11 @@ trade_places
 
 cd "$work/course"
 sed -i '1i // Corrected.' Labs/Lab1Warmup/*.swift
+printf '%s\n' '[puzzles]' '1 = 2' >>course.ini
 shown 0 "Labs/Lab1Warmup/ stays as it was released" "$labs" release --through Lab2 --to ../students
+holds "a puzzle that solves the lab is held back" grep -q "puzzle 1 is held back" "$work/output"
+holds "neither it nor its code ships" test ! -e ../students/Sources/Puzzles
+git checkout --quiet course.ini
 git clone --quiet ../students ../public
 holds "a release is fit for a public image" env -C ../public sh Sources/Kit/Grading/Examples/is-public.sh
 holds "the release holds only the course's starter" test ! -e ../public/Labs/Go -a -e ../public/Labs/Python

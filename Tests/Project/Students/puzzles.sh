@@ -54,6 +54,7 @@ expect 2 "this course sets no puzzles" "$labs" grade Puzzles --solution alice
 course() { printf '%s\n' 'format = 3' 'labs = Lab2' '[puzzles]' "$@" >course.ini; }
 export LAB_COURSE=$work/course.ini
 course '1 = 2' '2 = 3' '3 = 5'
+expect 0 "write 'reveal = Lab2A, Lab2B, Lab2C' below [puzzles]" "$labs" init
 expect 0 "the moves for 2 puzzles (1, 3)" "$labs" pack Puzzles --solution alice --to Class/alice.zip
 holds "labs pack names what is missing" grep -q "puzzle 2 is not solved" output
 expect 0 "alice.zip: 7 of 10 points" "$labs" grade Puzzles --solution Class/alice.zip

@@ -7,6 +7,8 @@ extension Course {
     ///   - file: the file's name in the note.
     ///   - otherSteps: what else the instructor must change to update the file.
     mutating func migrate(named: StoredProfile?, file: String, otherSteps: [String]) {
+        let hasFormat: Bool = format != nil
+        format = format ?? 1
         let old = StoredProfile(effectiveProfile, version: named?.version ?? format)
         var settings: [String] = ["format = \(CourseReader.format)"]
         if named?.version != nil { settings.append("profile = \(old.profile.rawValue)") }
@@ -14,8 +16,14 @@ extension Course {
             safetyCap = old.defaultSafetyCap
             impliesSafetyCap = true
         }
+        if impliesSafetyCap, !hasFormat, named?.version == nil {
+            safetyCapDoubt =
+                "\(file) names no format, so its safety cap is unclear. Begin the file with 'format = "
+                + "\(CourseReader.format)' for the usual \(Profile.defaultSafetyCap) %, or with 'format = 1' for the "
+                + "\(old.defaultSafetyCap) % of older kits."
+        }
         let steps: [String] = ["write " + settings.map { "'\($0)'" }.joined(separator: " and ")] + otherSteps
-        var sentences: [String] = ["\(file) has format \(format ?? 1)."]
+        var sentences: [String] = [hasFormat ? "\(file) has format \(format ?? 1)." : "\(file) names no format."]
         if old.isRetired {
             sentences.append(
                 "Until commit 2e2deecd, it chose older tests (\(old.label)). It now gets this kit's tests.")

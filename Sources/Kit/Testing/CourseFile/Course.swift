@@ -17,6 +17,9 @@ package struct Course: Equatable, Sendable {
     package var impliesSafetyCap: Bool = false
     /// Says how to update a file of format 1 or 2.
     package var upgradeNote: String?
+    /// Says how to choose the cap, if the file names no format and may just as well be new. Only work that is already
+    /// graded can do without that choice, because it keeps the cap that it has.
+    package var safetyCapDoubt: String?
     package var seeds: Int?
     /// The point total to which a part is scaled, keyed by the part's name.
     package var partPoints: [String: Int] = [:]
@@ -28,6 +31,8 @@ package struct Course: Equatable, Sendable {
     package var extraFiles: [String] = []
     /// The points of each assigned puzzle, by its number.
     package var puzzles: [Int: Int] = [:]
+    /// The labs and parts that a puzzle may solve although they lack a deadline or a late limit.
+    package var revealedParts: [String] = []
 
     /// The lines below `[hidden points]` that match no available test.
     package var absentTests: [AbsentTest] = []

@@ -83,7 +83,6 @@ package struct CourseReader {
             throw Problem("\(file) has no settings. Restore it, or delete it to use the defaults.")
         }
         var course = reader.course
-        course.format = course.format ?? 1
         course.profile = reader.profile?.profile
         if reader.isOld { course.migrate(named: reader.profile, file: file, otherSteps: reader.upgradeSteps) }
         return course
@@ -128,9 +127,14 @@ package struct CourseReader {
             try noteOnce("\(setting) of the puzzles")
             let policy = course.latePolicies[TestName.puzzlePart] ?? LatePolicy()
             course.latePolicies[TestName.puzzlePart] = try changing(policy, setting, to: value.text)
+        case (.puzzles, nil) where Self.folded(name) == "reveal":
+            try noteOnce("reveal")
+            course.revealedParts = try labs(value, of: "reveal") ?? catalogue.parts
         case (.puzzles, nil): try setPuzzle(name, to: value.text)
         case (_, let setting?):
             throw problem("'\(setting)' is a setting. Move this line above [points] and every other section.")
+        case (_, nil) where Self.folded(name) == "reveal":
+            throw problem("'reveal' is about puzzles. Move this line below a line [puzzles].")
         case (.points, nil), (.hiddenPoints, nil): try setPoints(of: name, to: value.text)
         case (_, nil) where name.lowercased().hasPrefix("test") || name.contains("/") || lab(name) != nil:
             throw problem("'\(name.prefix(60))' sets points. Move this line below a line [points].")
@@ -181,7 +185,7 @@ package struct CourseReader {
                 throw problem("this version of Quorum reads formats 1 to \(Self.format), not \(text). Update the kit.")
             }
         case "name": course.name = text
-        case "labs": course.labs = try labs(value)
+        case "labs": course.labs = try labs(value, of: key)
         case "forms":
             let words: [Substring] = text.lowercased().split { $0 == "," || $0.isWhitespace }
             forms.listed = (words.map { CourseValue.unquoted(String($0)) }.filter { $0 != "and" }, lineNumber)
@@ -207,7 +211,7 @@ package struct CourseReader {
     }
 
     /// - Returns: nil for all labs.
-    private mutating func labs(_ value: CourseValue) throws(Problem) -> [String]? {
+    private mutating func labs(_ value: CourseValue, of key: String) throws(Problem) -> [String]? {
         func words(_ text: String) -> [String] {
             text.replacing(/\b(?i:labs?)\s+(?=[0-9])/, with: "Lab").replacing(/\b(?i:mit)\s+(?=[0-9])/, with: "MIT")
                 .split { ",;".contains($0) || $0.isWhitespace }
@@ -218,7 +222,7 @@ package struct CourseReader {
             throw problem("';' begins a comment. Separate the labs with commas, or begin the comment with '#'.")
         }
         let words = words(value.text)
-        guard !words.isEmpty else { throw problem("'labs' names no lab. Add one, or delete the line.") }
+        guard !words.isEmpty else { throw problem("'\(key)' names no lab. Add one, or delete the line.") }
         if [["all"], ["all", "labs"]].contains(words.map { $0.lowercased() }) { return nil }
         var names: [String] = []
         let count: Int = mistakes.count

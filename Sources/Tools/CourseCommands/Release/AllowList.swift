@@ -32,6 +32,7 @@ struct AllowList {
             "Sources/Docs/untested.md", "Sources/Kit/Servers/README.md",
             // A public image is built in a release.
             "Sources/Kit/Grading/Examples/Dockerfile", "Sources/Kit/Grading/Examples/is-public.sh",
+            "Sources/Kit/Grading/Examples/prepare-image.sh",
         ]
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [

@@ -13,13 +13,14 @@ func copyKit(_ arguments: inout Arguments) throws {
 
 /// - Throws: `CommandError` if a file may show a solution or a hidden test. Nothing is written then.
 func copy(kit: String, of course: Course, to folder: String) throws {
+    try course.checkSafetyCap()
     let files = FileManager.default
     let temporary: TemporaryFolder = try TemporaryFolder()
     defer { temporary.remove() }
     let catalogue = TestCatalogue(kit: kit)
     var everything = Course()
     everything.labs = catalogue.parts
-    let source = try ReleaseSource(
+    var source = try ReleaseSource(
         kit: Git(folder: kit).hasCommittedKit ? kit : commit(kit, in: "\(temporary.path)/repository"),
         scope: ReleaseScope(course: everything, through: nil, catalogue: catalogue, labs: CourseLab.all(in: kit)),
         course: course, earlier: [], isInstalled: true, unpackingInto: "\(temporary.path)/files")
@@ -28,7 +29,7 @@ func copy(kit: String, of course: Course, to folder: String) throws {
         for line in leaks.listing { print(line) }
         guard pass(leaks.proof) else { throw CommandError("a check failed, so nothing was installed.") }
     } else {
-        note("note: this kit is a release, so Labs is installed as it is now, with any code that you have written.")
+        try source.restore(ReleasedSkeleton(in: source.git))
     }
     let copy = try ReleaseFolder(folder)
     _ = try copy.write(source, keepsSkeleton: false)

@@ -28,7 +28,8 @@ struct PublishedFiles {
         for (path, blob) in entries + listed { versions[path, default: []].insert(blob) }
     }
 
-    private static func entry(_ line: Substring) -> (String, String)? {
+    /// The path and the blob ID on a line of the list.
+    static func entry(_ line: Substring) -> (String, String)? {
         let fields = line.split(separator: " ", maxSplits: 1)
         guard fields.count == 2, fields[0].utf8.count >= 40 else { return nil }
         return (String(fields[1]), String(fields[0]))

@@ -12,6 +12,7 @@ func release(_ arguments: inout Arguments) throws {
     try arguments.finish()
     try Programs.require(["git", "tar", "swift"])
     let course = Course.current
+    try course.checkSafetyCap()
     let scope = try ReleaseScope(
         course: course, through: last, catalogue: TestCatalogue(kit: Kit.root), labs: CourseLab.all())
     let release = try ReleaseFolder(absolute(folder))
@@ -30,7 +31,7 @@ func release(_ arguments: inout Arguments) throws {
         print("Releasing \(scope.parts.joined(separator: ", ")). These tracked files and folders are left out:")
         for line in TextLayout.wrap(source.leftOutSummary, to: 100, separator: "  ") { print("  " + line) }
         let leaks = try LeakCheck(source, keeping: keepsSkeleton ? release.releasedLabs : [])
-        let puzzles = try ReleasedPuzzles(course, from: source, earlier: history.map(\.path))
+        let puzzles = try ReleasedPuzzles(course, from: source, earlier: history.map(\.path), at: Date())
         let past = try HistoryCheck(history, of: release, leaks: leaks, addsPuzzles: !puzzles.numbers.isEmpty)
         for line in leaks.listing + past.notes { print(line) }
         // Nothing is written before these pass, so a leak never reaches the folder.

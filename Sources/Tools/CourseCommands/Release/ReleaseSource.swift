@@ -10,7 +10,8 @@ struct ReleaseSource {
     /// The course's clone.
     let git: Git
     /// Relative to the kit.
-    let files, leftOut: [String]
+    private(set) var files: [String]
+    let leftOut: [String]
     /// The blob ID of each tracked file.
     let blobs: [String: String]
     let uncommitted: Set<String>
@@ -73,6 +74,19 @@ struct ReleaseSource {
             })
         files = tracked.filter(shipped.contains)
         leftOut = tracked.filter { !shipped.contains($0) }
+    }
+
+    /// Puts the skeleton in the place of a student's work.
+    mutating func restore(_ skeleton: ReleasedSkeleton) throws {
+        let restored: [String: Data] = skeleton.files.filter { allowList.allows($0.key) }
+        for (file, data) in restored {
+            let target = URL(fileURLWithPath: "\(folder)/\(file)")
+            try? FileManager.default.removeItem(at: target)
+            try FileManager.default.createDirectory(
+                at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try data.write(to: target)
+        }
+        files = (files.filter { !AllowList.isSkeleton($0) } + restored.keys).sorted()
     }
 
     /// The paths in `.releaseignore`, as git's pathspecs. They are left out even if the allow-list has them.

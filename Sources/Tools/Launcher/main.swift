@@ -16,7 +16,7 @@ exit {
         let hasProgram: Bool = try ProgramChoice.take(from: &arguments, for: command) {
             try KitSearch(option: option, needsNoSwift: true).kit()
         }
-        let isGrading: Bool = ["grade", "checkoff"].contains(command.name)
+        let isGrading: Bool = ["grade", "checkoff"].contains(command.name) && !arguments.asksForSeedsFile
         let search = KitSearch(
             option: option, submissions: isGrading ? submissions(arguments) : [],
             needsNoSwift: hasProgram || command.name == "pack")

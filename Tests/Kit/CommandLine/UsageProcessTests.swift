@@ -22,6 +22,16 @@ final class UsageProcessTests: ProcessTestCase {
             ])
     }
 
+    func testGradeMakesASeedsFileInAnyKitButNeverReplacesOne() throws {
+        try expect(["sh", "-c", "mkdir -p Sources/Tools/Launcher && touch Package.swift"], 0)
+        try expect(
+            labs: "grade",
+            [
+                (["--seeds-file", "exam.seeds"], 0, "Wrote 10 seeds to exam.seeds"),
+                (["--seeds", "3", "--seeds-file", "exam.seeds"], 2, "already exists"),
+            ])
+    }
+
     func testAKitThatOverlapsASubmissionMustBeNamed() throws {
         try write("#error(\"compiled\")", to: "Class/ada/Package.swift")
         try write("", to: "Class/ada/Sources/Tools/Launcher/main.swift")

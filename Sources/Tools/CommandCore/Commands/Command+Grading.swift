@@ -3,7 +3,7 @@ extension Command {
 
     private static let grade: Command = Command(
         name: "grade", tool: .instructor, summary: "Grade a submission or a class in a sandbox",
-        forms: ["[LAB...] --solution DIR", "[LAB...] --class DIR --to OUT"],
+        forms: ["[LAB...] --solution DIR", "[LAB...] --class DIR --to OUT", "--seeds-file FILE [--seeds N]"],
         details: """
             Grades one submission or a whole class. Without LAB, it grades all labs of the course. Submitted code runs \
             in a sandbox, and a separate process computes the score. Grading a class runs only what may have changed, \
@@ -23,7 +23,12 @@ extension Command {
                 "--format FORMAT",
                 "text (the default), json, junit, gradescope, classroom50, prairielearn or autolab."),
             Option("--seeds N", "Run each test with this many new random seeds (default 10)."),
-            Option("--seeds-file FILE", "Use the seeds in this file. Without --shard, a missing file is created."),
+            Option(
+                "--seeds-file FILE",
+                """
+                Use the seeds in this file or, for an appeal, in this folder of grades. Without --shard, a missing \
+                file is created. With nothing to grade, only create it.
+                """),
             Option("--hidden DIR", "Also run the hidden tests in this folder. May be repeated."),
             Option(
                 "--hidden-tells rule|name|points",

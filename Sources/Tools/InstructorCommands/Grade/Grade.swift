@@ -9,6 +9,7 @@ import Grading
 ///   was refused.
 func grade(_ arguments: inout Arguments) throws -> Int32 {
     try withCommandErrors {
+        if arguments.asksForSeedsFile { return try makeSeedsFile(&arguments) }
         let request = try GradeRequest(&arguments)
         if let folder = request.folder, request.changesFolder {
             // Taking the lock creates its file, and a command whose plan fails must write nothing.

@@ -66,8 +66,6 @@ struct GradeOptions: BuildOptions {
         allowed = Set(given.values["--allow"] ?? [])
         var words: Arguments = given.arguments
         scoring = words.flag("--points-by-rate") ? .byRate : .allOrNothing
-        safetyCap =
-            try words.number("--safety-cap", in: 0...100) ?? Course.current.safetyCap ?? Profile.defaultSafetyCap
         showsReplay = words.flag("--replay-commands")
         format = try words.choice("--format") ?? .text
         hiddenTests = try words.choice("--hidden-tells") ?? .rule
@@ -93,8 +91,16 @@ struct GradeOptions: BuildOptions {
         // Scoring by pass rate needs many seeds.
         let wish = SeedChoice.Wish(
             count: try words.number("--seeds", in: 1...10_000), file: try words.option("--seeds-file"),
-            usual: scoring == .byRate ? 200 : Course.current.seeds, earlier: grades.latestSheet(of: assignment)?.seeds)
-        seedChoice = labs == [TestName.puzzlePart] ? SeedChoice() : try SeedChoice(wish, for: request, in: grades)
+            usual: scoring == .byRate ? 200 : Course.current.seeds)
+        let hasSeeds: Bool = labs != [TestName.puzzlePart]
+        let earlier: EarlierGrading? =
+            hasSeeds ? try EarlierGrading.find(assignment, for: request, in: grades, seeds: wish.file) : nil
+        seedChoice = hasSeeds ? try SeedChoice(wish, for: request, in: grades, after: earlier) : SeedChoice()
+        let namedCap: Int? = try words.number("--safety-cap", in: 0...100)
+        if namedCap == nil, earlier == nil, hasSeeds { try Course.current.checkSafetyCap(in: chosen.profile) }
+        let keepsDefault: Bool =
+            Course.current.safetyCapDoubt != nil && earlier?.sheet.safetyCap == Profile.defaultSafetyCap
+        safetyCap = namedCap ?? (keepsDefault ? nil : Course.current.safetyCap) ?? Profile.defaultSafetyCap
         notes = [kept, chosen.note, seedChoice.note].compactMap(\.self)
     }
 

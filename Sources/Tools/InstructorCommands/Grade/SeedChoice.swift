@@ -12,8 +12,6 @@ struct SeedChoice {
         let file: String?
         /// The default number of seeds for the course or the scoring method.
         let usual: Int?
-        /// The number of seeds with which the assignment was last graded.
-        let earlier: Int?
     }
 
     private(set) var seeds: [UInt64] = []
@@ -26,39 +24,40 @@ struct SeedChoice {
     init() {}
 
     /// Reads the seeds file if it exists, and otherwise draws new seeds.
-    init(_ wish: Wish, for request: GradeRequest, in folder: GradesFolder) throws {
+    /// - Parameter earlier: nil for a new assignment, whose seeds must cover every kind of fault.
+    init(_ wish: Wish, for request: GradeRequest, in folder: GradesFolder, after earlier: EarlierGrading?) throws {
+        let wanted: Int = wish.count ?? wish.usual ?? Course.defaultSeeds
         if case .all(_, _?, let shard) = request.subject, shard.count > 1,
             wish.file.map(FileManager.default.fileExists) != true
         {
             throw CommandError(
-                "--shard needs --seeds-file FILE, the same for all shards: create it first, one seed per line.",
-                status: 2)
+                "--shard needs --seeds-file FILE, the same for all shards. Make it first with: "
+                    + Self.command(making: wanted, in: wish.file ?? "exam.seeds"), status: 2)
         }
         // A class's seeds are stored, so that resumed grading uses the same ones.
-        let file: String? = wish.file ?? request.folder.map { "\($0)/seeds" }
-        guard let path = file, FileManager.default.fileExists(atPath: path) else {
-            seeds = SeedList.drawn(wish.count ?? wish.usual ?? Course.defaultSeeds)
+        let file: String? = earlier?.seeds?.path ?? wish.file ?? request.folder.map { "\($0)/seeds" }
+        guard let path = file, earlier?.seeds != nil || FileManager.default.fileExists(atPath: path) else {
+            seeds = SeedList.drawn(wanted)
             unsaved = file.map { ($0, nil, 0) }
             return
         }
-        // An appeal grades one submission with the seeds file of a class's folder, which may have been migrated.
-        var owner: GradesFolder = folder
-        if case .solution = request.subject {
-            owner = (try? GradesFolder(URL(filePath: path).deletingLastPathComponent().path)) ?? folder
-        }
-        let data: Data? = owner.contents(of: path)
+        let data: Data? = earlier?.seeds?.data ?? folder.contents(of: path)
         let stored: [UInt64] = try SeedList.read(path, data: data)
+        let isOwn: Bool = wish.file == nil
         // Use only as many seeds as last time: another assignment may have appended more to the shared file.
-        seeds = Array(stored.prefix(wish.count ?? (wish.file == nil ? wish.earlier : nil) ?? .max))
-        let wanted: Int = wish.usual ?? (wish.earlier == nil ? Course.defaultSeeds : stored.count)
-        if let count = wish.count, count > stored.count, wish.file == nil {
-            note = "\(path) had \(counted(stored.count, "seed")), and now gets \(count - stored.count) more."
-            seeds = SeedList.drawn(count, keeping: stored)
+        let lastCount: Int? = isOwn || earlier?.seeds != nil ? earlier?.sheet.seeds : nil
+        seeds = Array(stored.prefix(wish.count ?? lastCount ?? .max))
+        if earlier == nil { try check(path, atLeast: isOwn ? 0 : wanted, wanted: wanted) }
+        if wanted > stored.count, isOwn, wish.count != nil || earlier == nil {
+            note = "\(path) had \(counted(stored.count, "seed")), and now gets \(wanted - stored.count) more."
+            seeds = SeedList.drawn(wanted, keeping: stored)
             unsaved = (path, data, stored.count)
         } else if let count = wish.count, count > stored.count {
             note = "\(path) has only \(counted(stored.count, "seed")), not \(count). Add more lines to it."
-        } else if wish.file == nil, wish.count == nil, wanted != seeds.count {
-            note = "the class keeps its \(counted(seeds.count, "seed")). To use \(wanted), pass --seeds \(wanted)."
+        } else if isOwn, wish.count == nil {
+            let usual: Int = wish.usual ?? (earlier == nil ? Course.defaultSeeds : stored.count)
+            guard usual != seeds.count else { return }
+            note = "the class keeps its \(counted(seeds.count, "seed")). To use \(usual), pass --seeds \(usual)."
         }
     }
 
@@ -67,4 +66,34 @@ struct SeedChoice {
         guard let data = unsaved.data else { return try SeedList.write(seeds, to: unsaved.path) }
         try SeedList.append(Array(seeds[unsaved.count...]), to: unsaved.path, holding: data)
     }
+
+    private func check(_ path: String, atLeast least: Int, wanted: Int) throws {
+        let shortage: String? =
+            seeds.count < least ? "it has \(counted(seeds.count, "seed")), and each test needs \(least)" : nil
+        guard let fault = SeedList.gap(in: seeds) ?? shortage else { return }
+        throw CommandError(
+            "\(path) cannot grade a new assignment, because \(fault). Make a new file with this command, and pass "
+                + "that file as --seeds-file:\n    \(Self.command(making: wanted, in: "new.seeds"))\n"
+                + "For an appeal, pass --solution, and name the class's folder of grades as --seeds-file.", status: 2)
+    }
+
+    private static func command(making count: Int, in file: String) -> String {
+        "labs grade --seeds-file \(file.shellQuoted) --seeds \(count)"
+    }
+}
+
+/// `labs grade --seeds-file FILE`, without anything to grade: writes a new seeds file.
+func makeSeedsFile(_ arguments: inout Arguments) throws -> Int32 {
+    let path: String = try arguments.option("--seeds-file") ?? ""
+    let count: Int = try arguments.number("--seeds", in: 1...10_000) ?? Course.current.seeds ?? Course.defaultSeeds
+    try arguments.finish()
+    // `attributesOfItem` also sees a dangling link.
+    guard (try? FileManager.default.attributesOfItem(atPath: path)) == nil else {
+        throw CommandError(
+            "\(path) already exists, and grades may depend on it. To make new seeds, name another file. To grade with "
+                + "these, add --solution DIR, or --class DIR with --to OUT.", status: 2)
+    }
+    try SeedList.write(SeedList.drawn(count), to: path)
+    print("Wrote \(counted(count, "seed")) to \(path). Keep the file secret until the deadline.")
+    return 0
 }

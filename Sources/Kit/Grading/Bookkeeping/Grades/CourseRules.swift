@@ -25,9 +25,11 @@ struct CourseRules: Codable, Equatable {
     init(_ course: Course, for assignment: Assignment, records: [GradeRecord], cap: Int?, last: CourseRules?) {
         // An old sheet got its default cap from its own version of the tests, which need not be the course's.
         let keepsOwnCap: Bool = course.impliesSafetyCap && records.contains(where: \.sheet.isFromBeforeVersion2)
+        // A file without a format may be new, so it does not lower the default cap that the grades have.
+        let isKept: Bool = course.safetyCapDoubt != nil && [nil, Profile.defaultSafetyCap].contains(last?.safetyCap)
         // If a safety cap was removed, restore the default, because the sheets may still store the old cap.
         safetyCap =
-            cap ?? (keepsOwnCap ? nil : course.safetyCap)
+            cap ?? (isKept ? last?.safetyCap : keepsOwnCap ? nil : course.safetyCap)
             ?? (last?.safetyCap == nil ? nil : records.first?.sheet.storedProfile.defaultSafetyCap)
         policy = (assignment.sections.compactMap { course.latePolicies[$0] } + [course.latePolicy])
             .reduce(LatePolicy()) { $0.completed(by: $1) }

@@ -19,6 +19,13 @@ package enum SeedList {
         return seeds
     }
 
+    /// Why these seeds do not cover the same cases as `swift test`; nil if they do.
+    package static func gap(in seeds: [UInt64]) -> String? {
+        zip(UInt64(1)..., seeds).first { $0 % period != $1 % period }.map { number, _ in
+            "its seed number \(number) is not \(number % period) modulo \(period), so some faults may never be tested"
+        }
+    }
+
     /// Reads one seed per line, in decimal or with `0x` in hexadecimal. A `#` begins a comment.
     /// - Parameter data: the file's contents, if they have been read.
     /// - Throws: `Problem` if a line is not a seed, or a seed is listed twice.

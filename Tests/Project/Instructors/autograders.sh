@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # autograders.sh LABS: runs each autograder of Sources/Kit/Grading/Examples with the real labs, inside a stub of its
 # system: the same folders, variables and working directory, and the same checks of the result. Only the paths, the
-# home and the lab's name are changed in the examples.
+# home and the lab's name are changed in the examples, and the course has one seed.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Runner/expect.sh
@@ -20,7 +20,9 @@ find "$work/examples" -type f -exec sed -i -E "s#\bLab2\b#Lab2A#; s#\"--solution
     s#(/opt/quorum|/autograder/quorum|\{KIT\})/\.build/debug/labs#@LABS@#; s#/autograder/quorum/exam#@WORK@/exam#
     s#/opt/quorum|/autograder/quorum#@KIT@#; s#--kit \. #--kit @KIT@ #; s#/(autograder|grade)/#@WORK@/\1/#g; s#.HOME/.cache/quorum-grade/.HOSTNAME#@HOME@#
     s#@LABS@#$labs#; s#@KIT@#$kit#; s#@WORK@#$work#g; s#@HOME@#${GRADE_HOME:-$kit/.build/grade}#" {} +
-echo 42 >"$work/exam.seeds"
+printf '%s\n' 'format = 3' 'seeds = 1' >"$work/course.ini"
+export LAB_COURSE=$work/course.ini
+expect 0 "Wrote 1 seed" "$labs" grade --seeds-file "$work/exam.seeds"
 mkdir -p "$work"/{correct,refused,broken}/Labs/Lab2Raft
 cp Sources/Lab2Raft/Reference/*.swift "$work/correct/Labs/Lab2Raft"
 echo 'let a = 1' >"$work/refused/Labs/Lab2Raft/main.swift"
@@ -101,6 +103,24 @@ cp "$work/exam.seeds" "$work/cluster"
 for name in alice bob; do cp -R "$work/refused" "$work/cluster/Submissions/$name"; done
 PATH=$(dirname "$labs"):$PATH expect 0 "1 of 1: bob" env -C "$work/cluster" SLURM_ARRAY_TASK_ID=2 SLURM_ARRAY_TASK_COUNT=1 \
     "$work/examples/slurm.sh"
+
+# An image is ready for each form of its course, or is not built.
+prepare() {
+    printf '%s\n' 'format = 3' 'labs = Lab2' "forms = $1" >"$work/forms.ini"
+    LAB_COURSE=$work/forms.ini LABS=$labs Sources/Kit/Grading/Examples/prepare-image.sh Lab2A "$2"
+}
+expect 2 "At most 6 seeds fit" prepare 'swift, python' 540
+expect 2 "a submission in mit-go may need" prepare 'swift, mit-go' 1440
+if command -v go >/dev/null; then
+    cache=${GRADE_HOME:-$kit/.build/grade}/programs
+    rm -f "$cache/go-builder"
+    expect 0 "Ready for submissions in mit-go" prepare 'go, mit-go' 4560
+    holds "the other form is ready too" grep -q "Ready for submissions in go" "$work/output"
+    holds "a form that the course lacks is left out" lacks "in python"
+    holds "Go's cache is filled" test -x "$cache/go-builder" -a -n "$(ls "$cache/go-cache")"
+else
+    echo "skipped: Go is not installed"
+fi
 
 # A public image takes only what students have.
 mkdir -p "$work/release/Labs/Lab2Raft"

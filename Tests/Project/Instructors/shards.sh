@@ -21,7 +21,9 @@ mkdir -p Submissions/alice Submissions/carol
 cp -R Labs Submissions/bob
 cp -R Sources/Lab2Raft/Reference Submissions/alice/Lab2Raft
 echo 'later' >Submissions/carol/Lab2Raft.txt
-shuf -i 1-9223372036854775807 -n 1 >exam.seeds
+printf '%s\n' 'format = 3' 'seeds = 1' >course.ini
+export LAB_COURSE=$PWD/course.ini
+labs grade --kit . --seeds-file exam.seeds || exit 1
 
 . Tests/Project/Runner/expect.sh
 read -r points _ < <(worth Lab2)

@@ -3,7 +3,11 @@
 #   docker build --platform linux/amd64 --tag course/labs --file Sources/Kit/Grading/Examples/Dockerfile .
 #
 # Classroom 50 needs a public image, so the build stops if the folder holds anything that students do not have. For an
-# image that stays private, and may hold hidden tests, add --build-arg PRIVATE=yes and build it in any kit.
+# image that stays private, and may hold hidden tests, add --build-arg PRIVATE=yes and build it in any kit. So must
+# a course that does not take Swift, because its release has no graders.
+#
+# BUDGET is the processor time in which a submission must be graded. The default is PrairieLearn's. Pass
+# --build-arg BUDGET=840 for Autolab, or 1440 for Classroom 50. The full kit's Examples/README.md explains it.
 FROM swift:6.3.1 AS kit
 ARG PRIVATE=no
 COPY . /opt/quorum
@@ -14,9 +18,14 @@ RUN if [ "$PRIVATE" != yes ]; then sh Sources/Kit/Grading/Examples/is-public.sh;
 FROM swift:6.3.1
 RUN apt-get update && apt-get install --yes --no-install-recommends bzip2 make python3 xz-utils zstd \
     && rm -rf /var/lib/apt/lists/*
+# Ubuntu's own Go can be older than MIT's skeletons need. Install the toolchain of a form of your own here too.
+COPY --from=golang:1.26 /usr/local/go /usr/local/go
+RUN ln -s /usr/local/go/bin/go /usr/local/bin/go
 COPY --from=kit /opt/quorum /opt/quorum
 WORKDIR /opt/quorum
-# The graders are built here, so that a submission waits only for its own code. Autolab grades as an ordinary user.
+ARG LAB=Lab2
+ARG BUDGET=540
+# Autolab grades as an ordinary user.
 RUN swift build --product labs \
-    && .build/debug/labs grade Lab2 --solution Labs --seeds 1 --allow-partial-sandbox \
+    && bash Sources/Kit/Grading/Examples/prepare-image.sh "$LAB" "$BUDGET" \
     && chmod -R a+rwX .build

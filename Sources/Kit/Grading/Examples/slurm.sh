@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 #SBATCH --array=1-2 --cpus-per-task=1 --mem=2G --time=02:00:00
 # Grades a class on a Slurm cluster, one shard in each task. Run it in the kit's top folder. Every machine must see that
-# folder, and have labs in PATH.
+# folder, and have labs and the toolchains of your forms in PATH. README.md says what a submission needs of time and
+# memory: choose --time for a whole shard, and --mem for all of its cores.
 #
-#   (umask 077; shuf -i 1-9223372036854775807 -n 10 >exam.seeds)  # once
+#   labs grade --seeds-file exam.seeds    # once
 #   sbatch --wait Sources/Kit/Grading/Examples/slurm.sh
 #   labs merge Grades-* --to Grades
 #
@@ -14,5 +15,5 @@
 shards=2
 # Slurm's log of this task will hold grades.
 if [ -f /dev/stdout ]; then chmod go= /dev/stdout; fi
-exec labs grade Lab2 --kit . --class Submissions --seeds-file exam.seeds \
+exec labs grade Lab2 --kit . --class Submissions --seeds-file exam.seeds --jobs "${SLURM_CPUS_PER_TASK:-1}" \
     --shard "$SLURM_ARRAY_TASK_ID/$shards" --to "Grades-$SLURM_ARRAY_TASK_ID" --home "$HOME/.cache/quorum-grade/$HOSTNAME"

@@ -14,6 +14,6 @@ import sys
 KIT = "/opt/quorum"
 
 command = [f"{KIT}/.build/debug/labs", "--kit", KIT, "grade", "Lab2", "--solution", "."]
-command += ["--real-seconds", "720", "--allow-partial-sandbox"]
+command += ["--jobs", "2", "--real-seconds", "720", "--allow-partial-sandbox"]
 command += ["--format", "classroom50", "--out", "result.json", "--exit-zero"]
 sys.exit(subprocess.run(command).returncode)

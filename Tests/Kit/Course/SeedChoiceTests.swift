@@ -107,6 +107,8 @@ final class SeedChoiceTests: XCTestCase {
             _ = try ClassGrades(folder, about: folder.assignments, options: options).publish()
             XCTAssertEqual(try self.options("\(appeal) --seeds-file @Old").seeds, [7])
             XCTAssertEqual(try self.options("Lab2A --class @Class --to @Old --seeds 1").seeds, [7])
+            let secrets = try self.options("\(appeal) --seeds-file @Old --out @Results/sheet").secrets
+            XCTAssert(Set(secrets).isSuperset(of: ["\(root)/\(file)", "\(root)/Results"]), "\(secrets)")
             guard file == "exam.seeds" else { continue }
             XCTAssertEqual(try self.options("\(appeal) --seeds-file @exam.seeds --seeds 1").seeds, [7])
         }

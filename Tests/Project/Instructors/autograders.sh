@@ -71,7 +71,7 @@ prairielearn() {
     mkdir -p "$work/grade/student"
     cp -R "$work/examples/prairielearn/tests" "$work/grade"
     cp "$work/exam.seeds" "$work/grade/tests"
-    "$labs" pack Lab2 --solution "$work/$1" --to "$work/grade/student/submission.zip"
+    "$labs" pack Lab2 --solution "$work/$1" --to "$work/grade/student/submission.zip" || [ "$1" = broken ]
     "$(python3 -c 'import json, sys; print(json.load(sys.stdin)["externalGradingOptions"]["entrypoint"])' \
         <"$work/examples/prairielearn/info.json")"
     json "$work/grade/results/results.json" "(r['score'] == 1 if $2 else r['gradable'] is False) and '$3' in r['message']"

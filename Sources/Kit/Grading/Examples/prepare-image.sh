@@ -57,7 +57,7 @@ done
 for sample in "${taken[@]}"; do
     status=0
     "${grade[@]}" --solution "$sample" --seeds 1 >/dev/null || status=$?
-    # A sample need not earn a score: 3 and 4 are about the sample, and not about the machine.
-    [[ $status == [034] ]] || fail "this image cannot grade a submission in ${sample#"$samples"/}; see above."
+    # A sample need not earn a score: 3 to 5 are about the sample, and not about the machine.
+    [[ $status == [0345] ]] || fail "this image cannot grade a submission in ${sample#"$samples"/}; see above."
     echo "Ready for submissions in ${sample#"$samples"/}."
 done

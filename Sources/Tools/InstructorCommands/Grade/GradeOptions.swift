@@ -112,14 +112,17 @@ struct GradeOptions: BuildOptions {
             * (form != .swift ? 12 : isolatedLab == nil ? 1 : 6)
     }
 
-    /// The folders that no submission may read.
+    /// The files and folders that no submission may read.
     var secrets: [String] {
         let submissions: String =
             switch request.subject {
             case .solution(let path): path
             case .all(let folder, _, _): folder
             }
-        return ([Kit.root, submissions] + hidden + request.ownPaths).map(absolute)
+        // The sheet is replaced by a rename, which would remove a mount over the file itself.
+        let results: String? = request.out.map { URL(fileURLWithPath: absolute($0)).deletingLastPathComponent().path }
+        let others: [String] = [seedChoice.file, results].compactMap(\.self)
+        return ([Kit.root, submissions] + hidden + request.ownPaths + others).map(absolute)
     }
 
     /// - Throws: `CommandError` if a folder is missing, or the kit has a copy of its tests.

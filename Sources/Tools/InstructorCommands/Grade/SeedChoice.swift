@@ -15,6 +15,8 @@ struct SeedChoice {
     }
 
     private(set) var seeds: [UInt64] = []
+    /// The file that holds them, or will.
+    private(set) var file: String?
     /// Says why their number differs from the requested or the stored one.
     private(set) var note: String?
     /// The file that lacks some of them, its contents if it exists, and how many seeds it has.
@@ -35,7 +37,7 @@ struct SeedChoice {
                     + Self.command(making: wanted, in: wish.file ?? "exam.seeds"), status: 2)
         }
         // A class's seeds are stored, so that resumed grading uses the same ones.
-        let file: String? = earlier?.seeds?.path ?? wish.file ?? request.folder.map { "\($0)/seeds" }
+        file = earlier?.seeds?.path ?? wish.file ?? request.folder.map { "\($0)/seeds" }
         guard let path = file, earlier?.seeds != nil || FileManager.default.fileExists(atPath: path) else {
             seeds = SeedList.drawn(wanted)
             unsaved = file.map { ($0, nil, 0) }

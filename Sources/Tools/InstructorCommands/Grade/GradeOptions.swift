@@ -66,8 +66,6 @@ struct GradeOptions: BuildOptions {
         allowed = Set(given.values["--allow"] ?? [])
         var words: Arguments = given.arguments
         scoring = words.flag("--points-by-rate") ? .byRate : .allOrNothing
-        safetyCap =
-            try words.number("--safety-cap", in: 0...100) ?? Course.current.safetyCap ?? Profile.defaultSafetyCap
         showsReplay = words.flag("--replay-commands")
         format = try words.choice("--format") ?? .text
         hiddenTests = try words.choice("--hidden-tells") ?? .rule
@@ -93,8 +91,16 @@ struct GradeOptions: BuildOptions {
         // Scoring by pass rate needs many seeds.
         let wish = SeedChoice.Wish(
             count: try words.number("--seeds", in: 1...10_000), file: try words.option("--seeds-file"),
-            usual: scoring == .byRate ? 200 : Course.current.seeds, earlier: grades.latestSheet(of: assignment)?.seeds)
-        seedChoice = labs == [TestName.puzzlePart] ? SeedChoice() : try SeedChoice(wish, for: request, in: grades)
+            usual: scoring == .byRate ? 200 : Course.current.seeds)
+        let hasSeeds: Bool = labs != [TestName.puzzlePart]
+        let earlier: EarlierGrading? =
+            hasSeeds ? try EarlierGrading.find(assignment, for: request, in: grades, seeds: wish.file) : nil
+        seedChoice = hasSeeds ? try SeedChoice(wish, for: request, in: grades, after: earlier) : SeedChoice()
+        let namedCap: Int? = try words.number("--safety-cap", in: 0...100)
+        if namedCap == nil, earlier == nil, hasSeeds { try Course.current.checkSafetyCap(in: chosen.profile) }
+        let keepsDefault: Bool =
+            Course.current.safetyCapDoubt != nil && earlier?.sheet.safetyCap == Profile.defaultSafetyCap
+        safetyCap = namedCap ?? (keepsDefault ? nil : Course.current.safetyCap) ?? Profile.defaultSafetyCap
         notes = [kept, chosen.note, seedChoice.note].compactMap(\.self)
     }
 
@@ -106,14 +112,17 @@ struct GradeOptions: BuildOptions {
             * (form != .swift ? 12 : isolatedLab == nil ? 1 : 6)
     }
 
-    /// The folders that no submission may read.
+    /// The files and folders that no submission may read.
     var secrets: [String] {
         let submissions: String =
             switch request.subject {
             case .solution(let path): path
             case .all(let folder, _, _): folder
             }
-        return ([Kit.root, submissions] + hidden + request.ownPaths).map(absolute)
+        // The sheet is replaced by a rename, which would remove a mount over the file itself.
+        let results: String? = request.out.map { URL(fileURLWithPath: absolute($0)).deletingLastPathComponent().path }
+        let others: [String] = [seedChoice.file, results].compactMap(\.self)
+        return ([Kit.root, submissions] + hidden + request.ownPaths + others).map(absolute)
     }
 
     /// - Throws: `CommandError` if a folder is missing, or the kit has a copy of its tests.

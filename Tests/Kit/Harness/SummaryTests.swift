@@ -18,6 +18,18 @@ final class SummaryTests: XCTestCase {
         XCTAssertEqual(summary().text?.contains("\nAlso, in testCrashes: oops\n"), true)
     }
 
+    func testAnUnclearCapIsNamedWhereItApplies() {
+        record("Lab2ATests.A/testGood", points: 99, failed: [])
+        func text() -> String? {
+            var summary = summary()
+            (summary.safetyCap, summary.course.safetyCap, summary.course.safetyCapDoubt) = (75, 75, "Name a format.")
+            return summary.text
+        }
+        XCTAssertEqual(text()?.contains("Name a format."), false)
+        record("Lab2ATests.A/testUnsafe", points: 1, failed: [1], kind: .votedTwice)
+        XCTAssertEqual(text()?.contains("Name a format."), true)
+    }
+
     func testEveryFailedSeedIsCounted() {
         var entry = Gradebook.Entry(test: "Lab2ATests.A/testMixed", points: 1)
         for kind in [LabFailure.Kind.votedTwice, .noLeader, .noLeader, nil] {

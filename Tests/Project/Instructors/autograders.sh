@@ -94,7 +94,7 @@ cat >"$work/slow/swift" <<END
 exec $(command -v swift) "\$@"
 END
 chmod +x "$work/slow/swift"
-sed -i 's/ 540 / 10 /' "$work/examples/gradescope/run_autograder"
+sed -i -E 's/--real-seconds [0-9]+/--real-seconds 10/' "$work/examples/gradescope/run_autograder"
 echo '{"score": 1}' >"$work/autograder/results/results.json"
 PATH=$work/slow:$PATH expect 4 "no score, because grading did not finish" "$work/examples/gradescope/run_autograder"
 holds "there are no results" test ! -e "$work/autograder/results/results.json"

@@ -49,17 +49,16 @@ final class ProgramProcess {
         defer { for end in [pipes[1].write, pipes[2].write, pipes[3].read] { close(end) } }
         for end in [input, output, errors] { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
         let given: [Int32] = [pipes[0].read, pipes[1].write, pipes[2].write, pipes[3].read]
-        // Otherwise the order of Python's sets would differ in each process.
-        let fixed: [String: String] = ["PYTHONHASHSEED": "0"]
         guard let confinement else {
+            // Otherwise the order of Python's sets would differ in each process.
+            let fixed: [String: String] = ["PYTHONHASHSEED": "0"]
             child = try ChildProcess(
                 ["/bin/sh", "-c", Self.script, "sh", command],
                 environment: fixed.merging(ProcessInfo.processInfo.environment) { $1 }, in: ".", descriptors: given)
             return
         }
         child = try ChildProcess(
-            ["/bin/sh", "-c", "exec " + command],
-            environment: fixed.merging(["PATH": confinement.path, "TZ": "UTC", "LANG": "C.UTF-8"]) { $1 },
+            ["/bin/sh", "-c", "exec " + command], environment: confinement.programEnvironment,
             descriptors: given.dropLast(), confinement: confinement)
     }
 

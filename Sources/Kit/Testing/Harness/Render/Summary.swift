@@ -231,6 +231,7 @@ struct Summary {
             ? (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
             : ((listsLosses && TestedProgram.go == nil ? totals.losses : []) + totals.scalings).map { ($0, false) }
                 + totals.briefCaps.map { ($0, true) }
+        if !totals.caps.isEmpty, safetyCap == course.safetyCap { lines.append((course.safetyCapDoubt, true)) }
         // A cap says more than this line, and seems to contradict it.
         if hasFailureWithoutPoints, totals.caps.isEmpty, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
             lines.append(("A test of 0 points failed. It costs no points itself, but it has found a bug.", true))

@@ -50,6 +50,7 @@ final class AdjustmentTests: ClassTestCase {
         try merge([], to: grades)
         assertSaid("check: \(grades)/Adjustments.csv is not read")
         options.adjustments = "\(grades)/Adjustments.csv"
+        try shell("rm Grades/adjustments.csv")
         try merge([], to: grades)
         XCTAssertFalse(output.contains { $0.hasPrefix("check:") }, "\(output)")
     }
@@ -73,7 +74,7 @@ final class AdjustmentTests: ClassTestCase {
         try grade()
         XCTAssertEqual(try results(), ["Jo": "30", "Al": "30", "Ed": "0"])
         XCTAssertEqual(ran, [])
-        assertSaid("30 of 30, adjusted to 27 -> 30 of 30 (the deadline or the late policy changed)")
+        assertSaid("30 of 30, adjusted to 27 -> 30 of 30, open (the deadline or the late policy changed)")
     }
 
     func testMoodleSubmissionTimesAreReadFromWorksheet() throws {

@@ -15,7 +15,7 @@ final class AttentionTests: ClassTestCase {
         for (rows, count) in absences {
             try useRoster(canvas() + "\n" + rows)
             try preview(["doejo_12_1_a.zip": "30", "roeal_13_2_a.zip": "30", "poeed_14_3_a.zip": "30"])
-            XCTAssertEqual(attention.dropFirst().count, count, rows)
+            XCTAssertEqual(output.count { $0.hasPrefix("no submission:") }, count, rows)
             assertSaid("3 of \(3 + count) students")
         }
     }
@@ -23,6 +23,7 @@ final class AttentionTests: ClassTestCase {
     func testWorkWithoutATimeOutsideCanvas() throws {
         try useCourse(course)
         try useRoster("Username\nalice\nbob\n")
+        try adjust("all,2A,matched,by name,checked")
         try grade(["lab_2_4711_alice.zip": "30", "bob/a": "30"])
         assertNeedsAttention("of alice; of bob: the time of the work is unknown")
         try useRoster("Username,submission_timestamp\nalice,2027-02-07\nbob,\n")
@@ -77,7 +78,7 @@ final class AttentionTests: ClassTestCase {
             try put("kit/Tests/Hidden/Lab2AExam/T.swift", "class T {\n    func testSecret() {}\n}")
             try useCourse("[hidden points]\ntestSecret = off")
             if runsTests { try grade() } else { try merge([], to: grades) }
-            assertNeedsAttention("1 grade of Lab2A fell because testSecret no longer earns points")
+            assertSaid("1 grade of Lab2A fell because testSecret no longer earns points")
         }
     }
 
@@ -94,7 +95,7 @@ final class AttentionTests: ClassTestCase {
         assertNeedsAttention("fell: Lab2A of ed from 30 of 30 to 28 of 30")
         try useRoster("Username,Team,submission_timestamp\njo,red,2027-02-10\nal,green,\ned,blue,2027-02-08\n")
         try merge([], to: grades, assignment: "Lab2A")
-        assertSaid("of jo from 30 of 30 to 21 of 30", "of ed from", "before you import")
+        assertSaid("of jo from 30 of 30 to 21 of 30", "of ed from", "without 3 open grades")
     }
 
     func testAHigherScoreDoesNotHideANewPenalty() throws {
@@ -118,7 +119,7 @@ final class AttentionTests: ClassTestCase {
     func testARowThatHasGoneOrComeBackExplainsNothing() throws {
         let late: String = "jo,2A,submitted,2027-02-09,mail"
         let histories: [[[String]]] = [
-            [[late, "al,2A,submitted,2027-02-07,mail"], [late]],
+            [["al,2A,submitted,2027-02-07,mail"], [late]],
             [["jo,2A,score,20,oral", "jo,2A,points,-5,copied"], ["jo,2A,score,21,oral"]],
             [["jo,2A,score,0,copied"], ["jo,2A,score,25,cleared"], ["jo,2A,score,0,copied"]],
         ]

@@ -36,6 +36,8 @@ class ClassTestCase: FolderTestCase {
     private(set) var ran: [String] = []
     /// The output of the last command.
     var output: [String] = []
+    /// The lines of the last dry run that stop the command.
+    private(set) var obstacles: [String] = []
 
     lazy var grades: String = "\(folder)/Grades"
 
@@ -122,7 +124,8 @@ class ClassTestCase: FolderTestCase {
         let list = try ClassList("\(folder)/Class", roster: options.roster ?? records.roster(of: assignment))
         let all = try list.entries.map { Submitted($0, source: try source(of: $0)) }
         try records.adopt(options, for: [assignment])
-        output = try list.skipped + ClassGrades(records, about: [assignment], options: options, download: all).preview()
+        let preview = try ClassGrades(records, about: [assignment], options: options, download: all).preview()
+        (output, obstacles) = (list.skipped + preview.lines, preview.obstacles)
     }
 
     private func source(of entry: ClassList.Entry) throws -> String {
@@ -140,6 +143,19 @@ class ClassTestCase: FolderTestCase {
         options.namesAssignment = assignment != nil
         try merged.adopt(options, for: chosen)
         output = try ClassGrades(merged, about: chosen, options: options).publish()
+    }
+
+    /// The codes that the last command's lines with these labels ask for; those of all lines if there is no label.
+    func codes(_ labels: String...) -> [String] {
+        attention.filter { line in labels.isEmpty || labels.contains { line.hasPrefix("\($0):") } }
+            .compactMap { $0.firstMatch(of: /--confirm ([0-9a-f]{8})/).map { String($0.1) } }
+    }
+
+    /// Runs a command with `--confirm` for each of these codes, or for all that the last command asked for.
+    func confirming(_ given: [String]? = nil, _ command: () throws -> Void) rethrows {
+        options.confirmed = given ?? codes()
+        defer { options.confirmed = [] }
+        try command()
     }
 
     private var referenceCheck: ReferenceCheck? {

@@ -128,6 +128,7 @@ final class ClassTests: ClassTestCase {
         try grade(["doejo_12_5_a.zip": "30"])
         XCTAssertEqual(try lines("Grades/gradebook.csv")[0].suffix(13), "Section,Lab2B")
         XCTAssertEqual(try lines("Grades/history/gradebook-Lab2A.1.csv").last?.suffix(3), ",22")
+        try useRoster(canvas())
         try merge([grades], to: "\(folder)/Merged")
         XCTAssertEqual(try lines("Merged/gradebook.csv").map { $0.suffix(6) }, [",Lab2B", ",30,30", ",22,30"])
         try useRoster(moodle())
@@ -162,7 +163,7 @@ final class ClassTests: ClassTestCase {
             rules: "1")
         try grade(["jo/a": "30"])
         try merge([grades], to: "\(folder)/A")
-        assertSaid("mixed: the submissions were not graded alike; they differ in the seeds")
+        assertSaid("mixed: the submissions of Lab2A were not graded alike; they differ in the seeds")
     }
 
     func testHandEditedScoreTableIsArchivedAndReported() throws {

@@ -24,12 +24,13 @@ final class ClassroomExportTests: ClassTestCase {
         for export in [web, commandLine].flatMap({ [$0, $0.replacing(/https:[^,]*/, with: "")] }) {
             try shell("rm -rf Grades")
             try useRoster(export)
+            if !export.contains("https") { try adjust("all,Lab2A,matched,by name,there are no links") }
             let heads = ["ds-raft-ann/.git/HEAD": "a1b2c3d", "ds-raft-cy/.git/HEAD": "c1b2c3d"]
                 .mapValues { $0 + String(repeating: "0", count: 33) }
             try grade(["ds-raft-ann/a": "30", "ds-raft-cy/a": "22"].merging(heads) { $1 })
             XCTAssertEqual(try results(), ["ann": "27", "bob": "27", "Cy": "22"], export)
             assertSaid("3 of 4 students have a grade", "no submission: Di Dunn (di)")
-            if export.contains("https") { XCTAssertEqual(attention.count, 3, "\(attention)") }
+            XCTAssertEqual(attention, [])
             // The class's own roster has neither teams nor times.
             try useRoster("username,first_name,last_name\nann,,\nbob,,\ncy,Cy,Cole\n")
             try merge([], to: grades)
@@ -72,7 +73,7 @@ final class ClassroomExportTests: ClassTestCase {
     func testAMemberOfAGroupWhoIsNotOnTheRoster() throws {
         try useRoster("Name,GitHub\nAnn,ann\nBob,bop\n")
         try grade(["ds-raft-ann/a": "22", "scores.csv": commandLine])
-        assertNeedsAttention("not on the roster: bob, who is in a group")
+        assertSaid("not on the roster: bob, who is in a group")
     }
 
     func testAGroupHasTheTimeOfTheGradedCommitInTheNewestList() throws {

@@ -12,9 +12,10 @@ final class ColumnTests: ClassTestCase {
 
     private func assertGoes(into title: String, isDoubted: Bool, line: UInt = #line) throws {
         try grade(["jo_12_1_a.zip": "30"])
-        XCTAssertEqual(try lines("Grades/gradebook.csv")[0], "Student,ID,Section,\(title)", line: line)
         XCTAssertEqual(attention.contains { $0.hasPrefix("column:") }, isDoubted, "\(output)", line: line)
-        XCTAssertEqual(output.last?.contains("; import "), !isDoubted, "\(output)", line: line)
+        XCTAssertEqual(output.last?.contains("is not ready"), isDoubted, "\(output)", line: line)
+        if !codes().isEmpty { try confirming { try grade() } }
+        XCTAssertEqual(try lines("Grades/gradebook.csv")[0], "Student,ID,Section,\(title)", line: line)
     }
 
     func testATitleMayHaveASubtitle() throws {
@@ -37,13 +38,14 @@ final class ColumnTests: ClassTestCase {
         for cells in ["", "60"] {
             try use("Lab 2A (6)", cells: cells)
             try assertGoes(into: "Lab 2A (5)", isDoubted: true)
-            assertSaid("is not ready; do what the line")
+            assertSaid("is not ready; settle the lines")
         }
         options.column = "Lab2A"
         try assertGoes(into: "Lab 2A (6)", isDoubted: false)
         try use("Lab 2A (6)", "Election (7)", cells: "60")
         options.column = "Election"
-        for isDoubted in [true, false] { try assertGoes(into: "Election (7)", isDoubted: isDoubted) }
+        try assertGoes(into: "Election (7)", isDoubted: false)
+        assertSaid("Clear that column")
     }
 
     func testAnOldExportDoesNotResetTheMaximumInSilence() throws {
@@ -52,7 +54,8 @@ final class ColumnTests: ClassTestCase {
         try use("Lab 2A (5)")
         try assertGoes(into: "Lab 2A (5)", isDoubted: false)
         options.roster = try Roster("\(folder)/old.csv")
-        for _ in 1...2 { try assertGoes(into: "Lab 2A (5)", isDoubted: true) }
+        try grade()
+        try assertGoes(into: "Lab 2A (5)", isDoubted: true)
     }
 
     func testAColumnThatTheFirstImportCreatedNeedsNoNewRoster() throws {
@@ -65,7 +68,7 @@ final class ColumnTests: ClassTestCase {
         try merge([], to: grades)
         options.roster = nil
         try merge([], to: grades, assignment: "Lab2A")
-        assertSaid("in the column \"Lab2A (5)\"; import")
+        assertSaid("in the column \"Lab2A (5)\"; \(grades)/gradebook.csv is empty")
     }
 
     func testEqualCellsSayNothingAboutAColumn() throws {
@@ -98,8 +101,8 @@ final class ColumnTests: ClassTestCase {
             try shell("rm -rf Grades")
             try useRoster("Student,ID,Section,\(title)\nPoints Possible,,,\(worth)\nJo,12,A,\(cell)\nAl,13,A,")
             try grade(["jo_12_1_a.zip": "30", "al_13_1_a.zip": "30"])
-            assertNeedsAttention(warning)
-            assertSaid("; check each line")
+            assertSaid(warning, cell.isEmpty ? "is not ready" : "; import")
+            try confirming { try grade() }
             XCTAssertEqual(try lines("Grades/gradebook.csv")[1], "Points Possible,,,\(worth.prefix { $0 != "." })")
         }
     }
@@ -116,7 +119,7 @@ final class ColumnTests: ClassTestCase {
                 options.column = titles == before ? chosen : nil
                 try grade(["jo/a": "30"])
             }
-            assertNeedsAttention("column:")
+            assertSaid(after.contains("Lab 2A") ? "column: " : "an earlier roster had that column")
             options.column = chosen ?? "Lab 2A"
             for _ in 1...2 { try grade() }
             XCTAssertEqual(attention, [], after)
@@ -177,6 +180,8 @@ final class ColumnTests: ClassTestCase {
             try assertGoes(into: "Lab 2A (5)", isDoubted: true)
             XCTAssertEqual(try lines("Grades/gradebook.csv").dropFirst(), ["Points Possible,,,60", "Jo,12,A,60"])
         }
+        try useRoster("Student,ID,Section,Quiz (4),Lab 2A (5)\nPoints Possible,,,,20\nJo,12,A,,")
+        try grade()
         assertSaid("put 0 into")
         try useRoster("Student,ID,Section,Quiz (4),Lab 2A (5)\nPoints Possible,,,0,10\nJo,12,A,,")
         try assertGoes(into: "Lab 2A (5)", isDoubted: false)

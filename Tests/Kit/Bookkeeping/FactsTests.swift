@@ -34,10 +34,10 @@ final class FactsTests: ClassTestCase {
         XCTAssertEqual(try [text("Grades/facts/Lab2A.json"), text("Grades/records/al.json")], [facts, record])
         try merge([], to: grades, assignment: "Lab2A")
         XCTAssertEqual(try cells(), rows)
-        assertNeedsAttention("the exports disagree about unchanged work")
+        assertSaid("the exports disagree about unchanged work")
         options.sharesWithTeams = true
         try merge([], to: grades, assignment: "Lab2A")
-        assertSaid("changed: Lab2A of ed: 22 of 30, adjusted to 19 -> 30 of 30 (the teams changed)")
+        assertSaid("changed: Lab2A of ed: 22 of 30, adjusted to 19 -> 30 of 30, open (the teams changed)")
         assertSaid("note: the work of jo has not changed since 2027-02-01 10:00")
     }
 
@@ -101,7 +101,7 @@ final class FactsTests: ClassTestCase {
         assertProblem("has moved") { _ = try current() }
         try shell("rm term.csv a/term.csv")
         XCTAssertEqual(try values(of: "Lab2A")["al"], "20 of 30")
-        XCTAssert(try current().generalNotices.contains { $0.kind == .missing })
+        XCTAssert(try current().generalNotices.contains { $0.line.hasPrefix("missing:") })
     }
 
     func testUnusedAdjustmentsAreReported() throws {

@@ -78,7 +78,7 @@ final class FeedbackTests: ClassTestCase {
         let isStale: [Bool] = try commands.map { command in
             (hiddenTests, options.writesFeedbackArchive) = command
             try grade(["roeal_13_2_Raft.swift": "22"])
-            return attention.contains { $0.contains("feedback.zip lacks") }
+            return output.contains { $0.contains("feedback.zip lacks") }
         }
         XCTAssertEqual(isStale, [false, false, true, false])
     }

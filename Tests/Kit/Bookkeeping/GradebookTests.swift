@@ -65,7 +65,7 @@ final class GradebookTests: ClassTestCase {
         assertSaid("kept: Doe, Jo (12) has EX", "kept: Roe, Al (13) has 26", "to enter 22, pass --overwrite")
         options.overwrites = true
         XCTAssertEqual(try export(roster, all).dropFirst(2).map { $0.suffix(9) }, ["aroe,A,22", "epoe,A,30"])
-        assertSaid("kept: Doe, Jo (12) has EX", "lowered: Roe, Al (13) has 26 in the gradebook, which will become 22")
+        assertSaid("kept: Doe, Jo (12) has EX", "replaced: Roe, Al (13): 26 will become 22")
     }
 
     func testAWaivedPenaltyIsNotImportedAgainInSilence() throws {
@@ -75,10 +75,11 @@ final class GradebookTests: ClassTestCase {
         assertSaid("; import ")
         // Either the instructor has restored the 30, or has forgotten that import.
         for _ in 1...2 {
-            _ = try export(canvas(["30.00", "22", "30"]), all)
-            assertNeedsAttention("lowered: Doe, Jo (12) has 30 in the gradebook, which will become 24")
-            assertDidNotSay("; import ")
+            XCTAssertFalse(try export(canvas(["30.00", "22", "30"]), all).joined().contains("Doe"))
+            assertNeedsAttention("lowered: Doe, Jo (12) has 30 in the gradebook (a score of 30), not 24")
         }
+        try confirming { try grade() }
+        XCTAssertEqual(try lines("Grades/gradebook.csv").last?.suffix(9), "jdoe,A,24")
     }
 
     func testPreviouslyExportedGradeIsReplaced() throws {
@@ -92,6 +93,7 @@ final class GradebookTests: ClassTestCase {
         _ = try export(canvas(["", "30.00", ""]), better)
         XCTAssertEqual(try export(canvas(["", "22.00", ""]), better).count, 2)
         _ = try export(canvas(["", "30.00", ""]), ["roeal_13_6_a.zip": "refused"])
+        try confirming(codes("old roster")) { try grade() }
         assertSaid("stale: Roe, Al (13) has 30")
     }
 
@@ -140,10 +142,10 @@ final class GradebookTests: ClassTestCase {
         try put("Grades/matching.csv", "submission,student\nx,Jo Doe (jo)")
         try put("Grades/adjustments.csv", "student,assignment,kind,value,reason\njo,all,points,-1,style")
         _ = try export("Name,Username,ID,Lab2A\nJo Doe,jo,7,\n", ["x/a": "22"])
-        XCTAssertEqual(try export("ID,Name,Username,Lab2A\n7,Jo Roe,jo,21\n", ["x/a": "30"]).last, "7,Jo Roe,jo,29")
+        XCTAssertEqual(try export("ID,Name,Username,Lab2A\n7,Jo Roe,jo,21\n", ["x/a": "30"]).last, "7,Jo Roe,jo,21")
         assertSaid("written for another submission")
         XCTAssertEqual(try lines("Grades/changes.csv").count, 2)
-        XCTAssertEqual(try export("Name,Username,Lab2A\nJo Poe,jo,29\n", ["x/a": "22"]).last, "Jo Poe,jo,21")
+        XCTAssertEqual(try export("Name,Username,Lab2A\nJo Poe,jo,21\n", ["x/a": "22"]).last, "Jo Poe,jo,21")
         XCTAssertEqual(try export("Name,Username,Lab2A\nJo Doe,jo,25\n", ["x/a": "22"]).last, "Jo Doe,jo,25")
         for rows in ["Jo Doe,jd\nAl Doe,jo", "Al Roe,jo"] {
             assertProblem("is not on the roster") { _ = try export("Name,Username\n" + rows, ["x/a": "22"]) }
@@ -178,7 +180,7 @@ final class GradebookTests: ClassTestCase {
         assertSaid("there is a new attempt", "written for another submission")
     }
 
-    func testWhateverIsNotAppliedNeedsAttention() throws {
+    func testWhateverIsNotAppliedIsNamed() throws {
         try useRoster("Username\nal\njo\n")
         for name in ["Lab2A", "Lab2B"] {
             part = name
@@ -188,7 +190,6 @@ final class GradebookTests: ClassTestCase {
         try useRoster("Username,Lab2A\nal,\ned,\njo,5\n")
         try put("Grades/adjustments.csv", header + "al,Lab2A,points,2,bonus")
         try merge([], to: grades)
-        output = Array(output.drop { $0 != "Needs attention:" })
         assertSaid("not applied without a score", "kept: jo has 5")
         try put("Grades/adjustments.csv", header + "jo,Lab2A,points,2,bonus")
         try grade()
@@ -204,7 +205,7 @@ final class GradebookTests: ClassTestCase {
             assertDidNotSay("; import")
             let end: String = option.isEmpty ? "--roster FILE" : "--assignment Lab2A --overwrite"
             XCTAssertEqual(output.last?.hasSuffix("--to \(grades) \(end)"), true, "\(output)")
-            assertNeedsAttention(option.isEmpty ? "by hand: the file cannot set Lab2A of Doe" : "to enter 30")
+            assertSaid(option.isEmpty ? "by hand: the file cannot set Lab2A of Doe" : "to enter 30")
             options.roster = nil
             try merge([], to: grades)
             assertDidNotSay("; import")
@@ -232,6 +233,7 @@ final class GradebookTests: ClassTestCase {
     func testARepeatedRosterDoesNotHideAWithdrawnGrade() throws {
         _ = try export(canvas(), all)
         try grade(["doejo_12_1_a.zip": "30"])
+        try confirming { try grade() }
         assertSaid("lacks 2 changed grades")
         try grade()
         assertSaid("lacks 2 changed grades", "Clear the cell there, or keep the grade with a score in adjustments.csv.")
@@ -240,7 +242,7 @@ final class GradebookTests: ClassTestCase {
     func testAClearedCellIsNotFilledUnannounced() throws {
         _ = try export(canvas(), all)
         _ = try export(canvas(["30", "", "30"]), all)
-        assertNeedsAttention("lacks 1 exported grade of Lab2A")
+        assertSaid("lacks 1 exported grade of Lab2A")
         _ = try export(canvas(["30", "22", "30"]), all)
         XCTAssertEqual(attention, [])
     }
@@ -248,11 +250,11 @@ final class GradebookTests: ClassTestCase {
     func testAnExcuseInMoodleIsRequestedOnce() throws {
         try adjust("Jo Doe,2A,excused,,ill", "Al Roe,2A,score,0,absent")
         _ = try export(moodle(), ["Ed Poe_9_assignsubmission_file/a": "22"])
-        assertNeedsAttention("Jo Doe (Participant 7) is excused")
+        assertSaid("excused: Jo Doe (Participant 7)")
         assertSaid("gradebook.csv, and enter each new excuse by hand")
         try merge([], to: grades, assignment: "Lab2A")
         XCTAssertEqual(attention, [])
-        assertSaid("\"Grade\" of Lab2A; import")
+        assertDidNotSay("by hand")
         try adjust("Ed Poe,2A,excused,,ill", "Al Roe,2A,score,0,absent")
         try merge([], to: grades, assignment: "Lab2A")
         assertNeedsAttention("Ed Poe (Participant 9) to excused")
@@ -261,16 +263,22 @@ final class GradebookTests: ClassTestCase {
 
     func testAPossibleCopyOfAnOldRosterNamesTheEditThatItLacks() throws {
         for cell in ["", "25", ""] { _ = try export(canvas([cell, "", ""]), all) }
+        try merge([], to: grades)
         assertNeedsAttention("may be an old export. It lacks the 25")
+        XCTAssertFalse(try text("Grades/gradebook.csv").contains("Doe"))
+        try confirming { try merge([], to: grades) }
+        XCTAssertEqual(try lines("Grades/gradebook.csv").last?.suffix(9), "jdoe,A,30")
     }
 
     /// A course system keeps a cell that the file omits, whereas the instructor's own table would get the old value.
     func testAnOlderFoldersRostersDisagreeAboutAnEdit() throws {
         for (header, expected) in [("Student,ID,Section", []), ("Name,ID,Room", ["jo,12,A,22,22"])] {
             try shell("rm -rf Grades")
+            try adjust("all,all,matched,by name,checked")
+            let points = header.hasPrefix("Student") ? "Points Possible,,,30,30\n" : ""
             for (lab, cell) in [("Lab2A", "5"), ("Lab2B", "")] {
                 part = lab
-                _ = try export("\(header),Lab2A\njo,12,A,\(cell)\n", ["jo/a": "22"])
+                _ = try export("\(header),Lab2A,Lab2B\n\(points)jo,12,A,\(cell),\n", ["jo/a": "22"])
             }
             for roster in [nil, options.roster] {
                 let old: GradesFolder = try GradesFolder(grades)

@@ -89,6 +89,8 @@ final class KitChangeTests: ClassTestCase {
             // The second merge reads what the first one has migrated.
             for _ in 1...2 {
                 try merge([], to: grades)
+                // The migration corrects one grade of that folder.
+                if name == "Overlaps", !codes("rose").isEmpty { try confirming { try merge([], to: grades) } }
                 XCTAssertEqual(
                     try text("\(name)/scores.csv"),
                     try String(contentsOfFile: "\(stored)/Scores/\(name).csv", encoding: .utf8), name)

@@ -16,7 +16,7 @@ final class KnownStudentTests: ClassTestCase {
             try merge(sources, to: out)
             XCTAssertEqual(attention, [])
             XCTAssertEqual(output.count { $0.hasPrefix("dropped: ") }, count)
-            assertSaid("2 of 2 students", "; import")
+            assertSaid("2 of 2 students have a grade")
         }
         try adjust("aro,Lab2A,points,-1,style")
         assertProblem("\"aro\" is not on the roster") { try grade() }
@@ -77,7 +77,7 @@ final class KnownStudentTests: ClassTestCase {
         options.roster = nil
         try adjust("al,Lab2A,excused,,joined late")
         try merge([], to: grades)
-        assertNeedsAttention("\"al\" is not on the roster of Lab2A")
+        assertSaid("\"al\" is not on the roster of Lab2A")
         try adjust("jo,Lab2B,points,1,bonus")
         assertProblem("\"jo\" is not on the roster") { try grade() }
         // This roster has nothing by which to tell who has left.
@@ -131,7 +131,7 @@ final class KnownStudentTests: ClassTestCase {
             try useRoster("Username\n" + rows)
             try grade(["jo+al/a": "30"])
         }
-        assertNeedsAttention("fell: Lab2A of al from 30 of 30 to no grade")
+        assertNeedsAttention("unclear: al may have a submission")
         assertDidNotSay("; import", "of jo from")
     }
 

@@ -79,7 +79,8 @@ final class LateHoursTests: ClassTestCase {
         try grade("Lab2B", at: ["jo": "24 12:00"])
         XCTAssertEqual(try table(), ["student,Lab2B,Lab2A,used,left", "jo,48,24,72,0"])
         assertSaid(
-            "changed: Lab2A of jo: 30 of 30 -> 30 of 30, adjusted to 27 (the late hours used on earlier assignments")
+            "changed: Lab2A of jo: 30 of 30, open -> 30 of 30, adjusted to 27 (the late hours used on earlier assignments"
+        )
         XCTAssertFalse(output.contains { $0.hasPrefix("check:") }, "\(output)")
         try adjust("jo,Lab2B,extension,1 day,illness")
         try merge([], to: grades)
@@ -162,7 +163,7 @@ final class LateHoursTests: ClassTestCase {
         XCTAssertEqual(try table().last, "jo,24,24,48")
         try useCourse("late-penalty = 10% per day\n" + deadlines)
         try merge([], to: grades)
-        assertSaid("30 of 30 -> 30 of 30, adjusted to 27 (the deadline or the late policy changed)")
+        assertSaid("30 of 30 -> 30 of 30, adjusted to 27, open (the deadline or the late policy changed)")
         XCTAssertThrowsError(try table())
         XCTAssertFalse(try text("Grades/reports/jo.txt").lowercased().contains("late hour"))
     }
@@ -195,6 +196,6 @@ final class LateHoursTests: ClassTestCase {
         try adjust("al,Lab2A,points,50,bonus")
         try merge([], to: grades)
         XCTAssertLessThanOrEqual(output.count, 16)
-        XCTAssertEqual(output.suffix(3).map { $0.prefix(6) }, ["Needs ", "check:", "5 of 5"])
+        XCTAssertEqual(output.suffix(4).map { $0.prefix(6) }, ["Needs ", "check:", "open: ", "4 of 5"])
     }
 }

@@ -13,7 +13,7 @@ final class MergeAgreementTests: FolderTestCase {
     /// A line for the top of the course file, or a section for its end. It replaces a setting of the same name.
     private let edits: [(text: String, effect: Effect)] = [
         ("format = 1", .none), ("name = Systems", .none), ("release-also = notes", .none),
-        ("forms = swift, python", .none),
+        ("forms = swift, python", .needsGrading),
         ("labs = Lab2", .needsGrading), ("profile = strict", .needsGrading),
         ("profile = standard 6", .none), ("seeds = 3", .needsGrading), ("safety-cap = 20", .applied),
         ("time-zone = Asia/Tokyo", .applied), ("late-hours = 72", .applied), ("late-penalty = 1 point", .applied),
@@ -88,11 +88,15 @@ final class MergeAgreementTests: FolderTestCase {
         return sheet
     }
 
-    private func merge(_ edit: String, in out: String) throws -> [String] {
+    /// Confirms each grade that falls or rises.
+    private func merge(_ edit: String, in out: String, confirming codes: [String] = []) throws -> [String] {
         let grades = try GradesFolder("\(folder)/\(out)")
-        let options = try options(edit, seesHiddenTests: false)
+        var options = try options(edit, seesHiddenTests: false)
+        options.confirmed = codes
         try grades.adopt(options, for: grades.assignments)
-        return try ClassGrades(grades, about: grades.assignments, options: options).publish()
+        let output = try ClassGrades(grades, about: grades.assignments, options: options).publish()
+        let asked = output.filter { $0.contains(/^(fell|rose):/) }.map { String($0.suffix(8)) }
+        return try output + (asked.isEmpty || !codes.isEmpty ? [] : merge(edit, in: out, confirming: asked))
     }
 
     private func report(in out: String) throws -> String {
@@ -109,7 +113,8 @@ final class MergeAgreementTests: FolderTestCase {
             let sheet = try grade(edit, to: "new\(number)")
             let new = try report(in: "new\(number)")
             XCTAssert(new.contains("\(sheet.points) of \(sheet.maximum) points"), "\(edit): \(new)")
-            XCTAssertEqual(new == (try report(in: "base")), effect == .none, edit)
+            // The forms decide how a submission is read, which this test leaves out.
+            XCTAssertEqual(new == (try report(in: "base")), effect == .none || edit.hasPrefix("forms"), edit)
 
             try grade("", to: "merged\(number)")
             let output = try merge(edit, in: "merged\(number)")

@@ -83,7 +83,7 @@ final class OverlapTests: ClassTestCase {
         try gradeInTurn("AB", "ABC")
         options.column = "Checkpoint"
         try gradeInTurn("AB")
-        assertSaid("check: Lab2A+Lab2B and Lab2A+Lab2B+Lab2C both include Lab2A and Lab2B")
+        assertSaid("note: Lab2A+Lab2B and Lab2A+Lab2B+Lab2C both include Lab2A and Lab2B")
         options.column = nil
         try gradeInTurn("ABC", "AB")
         XCTAssertEqual(try hours().last, ",0,40,40,32")
@@ -121,11 +121,10 @@ final class OverlapTests: ClassTestCase {
         assertSaid("gradebook.csv holds grades of Lab2A+Lab2B+Lab2C, which no longer count")
     }
 
-    func testATrialSpendsNothingAndIsReportedUntilItIsWithdrawn() throws {
+    func testATrialSpendsNothingAndCanBeWithdrawn() throws {
         try gradeInTurn("B", "AB")
         XCTAssertEqual(try hours(), [",Lab2B,Lab2,used,left", ",0,40,40,32"])
-        try merge([], to: grades)
-        assertSaid("check: Lab2 and Lab2B both include Lab2B", "set isWithdrawn to true")
+        assertSaid("note: Lab2 and Lab2B both include Lab2B", "set isWithdrawn to true")
         let facts: String = "Grades/facts/Lab2B.json"
         try put(facts, text(facts).replacing("isWithdrawn\" : false", with: "isWithdrawn\" : true"))
         try merge([], to: grades)
@@ -164,8 +163,8 @@ final class OverlapTests: ClassTestCase {
                 command = letters == "AB" ? ["Lab2A", "Lab2B"] : nil
                 try gradeInTurn(letters)
             }
-            try merge([], to: grades)
             assertSaid("both include Lab2A and Lab2B")
+            try merge([], to: grades)
             XCTAssertEqual(try lines("Grades/gradebook.csv"), ["Username,Lab2A+Lab2B,Lab2", "jo,35,40"])
         }
     }
@@ -189,7 +188,7 @@ final class OverlapTests: ClassTestCase {
             output.filter { $0.hasPrefix("changed:") },
             [
                 "changed: Lab2 of jo: no grade -> 40 of 40 (the assignment is no longer superseded)",
-                "changed: Lab3 of jo: 35 of 35, adjusted to 33 -> 35 of 35 (the late hours used on earlier assignments "
+                "changed: Lab3 of jo: 35 of 35, adjusted to 33 -> 35 of 35, open (the late hours used on earlier assignments "
                     + "changed)",
             ])
         try merge([], to: grades)
@@ -224,7 +223,7 @@ final class OverlapTests: ClassTestCase {
             try put(
                 "Grades/matching.csv",
                 "assignment,submission,student\n\(label),Lab2_jo_attempt_2027-02-10-04-00-00_a,al")
-            for _ in 1...2 { try merge([], to: grades) }
+            for _ in 1...3 { try confirming { try merge([], to: grades) } }
             XCTAssertEqual(try lines("Grades/gradebook.csv").suffix(2), rows)
         }
     }

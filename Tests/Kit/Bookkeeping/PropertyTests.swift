@@ -36,6 +36,7 @@ final class PropertyTests: ClassTestCase {
     private func run(_ command: Command) throws {
         try prepare(command)
         try grade(command.work)
+        if !codes("fell", "rose").isEmpty { try confirming(codes("fell", "rose")) { try grade() } }
     }
 
     private func prepare(_ command: Command) throws {
@@ -85,9 +86,10 @@ final class PropertyTests: ClassTestCase {
             try start(with: [wrong, Command()])
             if name == "an old export" { XCTAssertEqual(try values(of: "Lab2A")["jo"], "30 of 30") }
             if ["an old export", "other work"].contains(name) {
-                assertSaid("--reset-times", "submitted")
+                assertSaid("--reset-times")
                 options.resetsTimes = true
-                try run(Command())
+                // A row that was first applied to other work needs a new reason.
+                try run(Command(adjustments: Command().adjustments + " again"))
                 options.resetsTimes = false
             }
             XCTAssertEqual(try lines("Grades/gradebook.csv"), expected.dropLast(), name)

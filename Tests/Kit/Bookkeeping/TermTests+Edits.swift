@@ -44,7 +44,9 @@ extension TermTests {
             try shell("rm -rf Grades")
             lastLines += try playEdits(in: Book(isCanvas: seed % 3 != 0), "seed \(seed)")
         }
-        for advice in ["by hand", "--overwrite", "and then run", "lacks the changes", "undoes edits"] {
+        for advice in [
+            "by hand", "--overwrite", "and then run", "lacks the changes", "undoes edits", "only the changes",
+        ] {
             XCTAssert(lastLines.contains { $0.contains(advice) }, "No term reached \(advice).")
         }
     }
@@ -53,6 +55,8 @@ extension TermTests {
         var book: Book = empty
         var expected: [String: String] = [:]
         var lastLines: [String] = []
+        let names: String = "all,all,matched,by name,checked"
+        try adjust(names)
         for lab in Book.labs {
             part = lab
             for name in ["ann", "bob"] { expected["\(lab) of \(name)"] = "22" }
@@ -90,12 +94,13 @@ extension TermTests {
                 rows[key] = rows[key] == nil ? "\(name),\(lab),score,\(step),appeal" : nil
                 expected[key] = rows[key] != nil ? "\(step)" : name == "cy" ? nil : "22"
             }
-            try adjust(rows.values.sorted().joined(separator: "\n"))
+            try adjust(names, rows.values.sorted().joined(separator: "\n"))
             // An edit that labs has not seen is safe only if the last line warns of that, which `follow` checks.
             if hasForgotten || pick([true, false]) || book.hasUnseenEdits { try export(&book) }
             try merge([], to: grades, assignment: pick(["Lab2A", "Lab2B", nil]))
             hasForgotten =
-                output.last?.hasSuffix(" import \(grades)/gradebook.csv") == true && pick([true, false, false])
+                attention.isEmpty && output.last?.hasSuffix(" import \(grades)/gradebook.csv") == true
+                && pick([true, false, false])
             if hasForgotten { continue }
             lastLines += try follow(into: &book)
             XCTAssertEqual(book.cells, expected, "\(place), step \(step): \(lastLines.suffix(3))")
@@ -139,17 +144,23 @@ extension TermTests {
     /// Does what the last lines say, and returns them.
     private func follow(into book: inout Book) throws -> [String] {
         var lastLines: [String] = []
-        while lastLines.count < 7, let last = output.last {
+        while lastLines.count < 10, let last = output.last {
             if last.contains("\"by hand\""), !book.isRepeating, pick([true, false]) {
                 try mergeWithOldRoster(of: &book, assignment: nil)
                 assertDidNotSay(" import \(grades)")
                 continue
             }
             lastLines.append(last)
+            // Nothing in these terms changes by mistake.
+            if !codes().isEmpty {
+                let lab: String? = Book.labs.first { last.contains("column \"\($0)") && !last.contains("\", ") }
+                try confirming { try merge([], to: grades, assignment: lab) }
+                book.isRepeating = true
+                continue
+            }
             if last.contains(" import \(grades)") {
-                let isDoubted = attention.contains { $0.contains(/^(kept|column|fell|rose|lowered|old roster):/) }
-                XCTAssertEqual(last.contains("; import "), !isDoubted, last)
-                XCTAssertEqual(last.contains("undoes edits"), options.roster == nil || book.isRepeating, last)
+                let isOld = options.roster == nil || book.isRepeating
+                XCTAssertEqual(last.contains(/undoes edits|only the changes/), isOld, last)
                 book.enter(CSV.rows(in: Data(try text("Grades/gradebook.csv").utf8)))
             }
             for line in attention where last.contains("\"by hand\"") && line.hasPrefix("by hand:") {

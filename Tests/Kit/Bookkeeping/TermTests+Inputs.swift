@@ -72,7 +72,7 @@ extension TermTests {
                 if isUncollected { try shell("rm -r Grades; mv Before Grades") }
                 try use(old, isForCanvas: seed % 2 == 0)
                 XCTAssertEqual(try byStudent(), old.expected, "seed \(seed), step \(step), undone")
-                assertDidNotSay("check each line")
+                XCTAssertEqual(codes(), [], "seed \(seed), step \(step), undone")
             }
         }
         XCTAssertEqual(Set(["fell", "rose", "open"]).subtracting(labels), [], "No term reached these.")
@@ -115,7 +115,10 @@ extension TermTests {
     private func use(_ inputs: Inputs, isForCanvas: Bool) throws {
         try useCourse(
             "time-zone = UTC\nlate-penalty = 1 point per day\n[Lab2A]\ndeadline = 2027-03-0\(inputs.deadline)")
-        try adjust(inputs.adjustments.joined(separator: "\n"))
+        // The instructor intends it if only one member of the group has an extension.
+        let usual = ["ann", "bob"].filter { name in !inputs.adjustments.contains { $0.hasPrefix("\(name),Lab2A,ext") } }
+        let others = usual.count == 1 ? ["\(usual[0]),Lab2A,extension,0 days,as usual"] : []
+        try adjust((inputs.adjustments + others).joined(separator: "\n"))
         try put("Grades/matching.csv", "submission,student\n" + (inputs.match == "dee" ? "" : "ds-dee,nobody"))
         var files = ["scores.csv": inputs.scores]
         for (owner, push) in inputs.clones {
@@ -150,8 +153,8 @@ extension TermTests {
             XCTAssertEqual(attention.contains { $0.contains(": \"ds-\(owner)\" is at") }, isOpen && hasGrade, context)
         }
         let changed = Inputs.students.filter { cause != nil && old.expected[$0] != new.expected[$0] }
-        XCTAssertEqual(output.last?.contains("; import "), changed.isEmpty, context)
         guard strays.isEmpty else { return true }
+        XCTAssertEqual(output.last?.contains("open grade"), !changed.isEmpty, context)
         XCTAssertEqual(try byStudent(), new.expected, context)
         for name in Inputs.students {
             let lines = attention.filter { $0.contains(/^(fell|rose):/) && $0.contains(" of \(name) ") }

@@ -105,10 +105,17 @@ extension TermTests {
                     Set(term.teams.keys.filter { said(label).contains("(10\($0))") }), Set(students), context)
             }
             XCTAssertEqual(said("column:") != "", isDamaged, context)
-            XCTAssertEqual(said("kept:") != "", isFilled, context)
-            XCTAssertEqual(
-                output.last?.contains("; import "), (fallen + risen).isEmpty && !isDamaged && !isFilled, context)
+            XCTAssertEqual(output.contains { $0.hasPrefix("kept:") }, isFilled, context)
+            XCTAssertEqual(output.last?.contains("open grade"), !(fallen + risen).isEmpty && !isDamaged, context)
+            if isDamaged { assertDidNotSay("; import") }
             lines += output
+            if !isDamaged { try enterGrades(in: &term, place) }
+        }
+        if !attention.isEmpty {
+            try export(term, hasTeams: false)
+            options.sharesWithTeams = false
+            try confirming(codes("fell", "rose")) { try merge([], to: grades) }
+            try enterGrades(in: &term, place)
         }
         return lines
     }
@@ -121,8 +128,7 @@ extension TermTests {
         try useRoster(term.export(hasTeams: hasTeams, isDamaged: isDamaged))
     }
 
-    /// The instructor accepts every grade, after which nothing may be left to check.
-    private func catchUp(_ term: inout Term, _ place: String) throws {
+    private func enterGrades(in term: inout Term, _ place: String) throws {
         let rows = CSV.rows(in: Data(try text("Grades/gradebook.csv").utf8))
         for (column, title) in rows[0].enumerated().dropFirst(3) {
             let lab = try XCTUnwrap(Term.numbers.first { title.hasSuffix("(\($1))") }?.key, "\(place): \(title)")
@@ -131,6 +137,10 @@ extension TermTests {
                 term.cells[lab]?[try XCTUnwrap(Int(row[1].dropFirst(2)))] = row[column]
             }
         }
+    }
+
+    /// The instructor has accepted every grade, after which nothing may be left to check.
+    private func catchUp(_ term: inout Term, _ place: String) throws {
         for lab in term.graded.keys {
             let expected = term.expected(lab)
             // No file can empty a cell, or replace one that Canvas has filled.

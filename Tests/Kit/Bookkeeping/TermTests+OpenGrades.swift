@@ -86,7 +86,7 @@ extension TermTests {
     }
 
     private func gradeAndImport(_ truth: inout Truth, _ place: String) throws {
-        try adjust(truth.rows.values.sorted().joined(separator: "\n"))
+        try adjust("all,all,matched,by name,checked", truth.rows.values.sorted().joined(separator: "\n"))
         try useRoster(truth.export)
         try grade(truth.uploads.reduce(into: [:]) { $0[truth.submission(of: $1.key) + ".zip"] = $1.value.code })
         let open = attention.filter { $0.hasPrefix("open:") }.joined()

@@ -103,6 +103,9 @@ extension TermTests {
             }
             try merge(numbers.sorted().map { "\(folder)/Shard\($0)" }, to: grades, assignment: homework.key)
         }
+        for _ in 1...3 where !codes().isEmpty {
+            try confirming { try merge([], to: grades, assignment: homework.key) }
+        }
         for index in homework.attempts.indices where graded.contains(homework.attempts[index].name) {
             homework.attempts[index].isGraded = true
         }

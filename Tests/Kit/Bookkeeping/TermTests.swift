@@ -71,6 +71,7 @@ final class TermTests: ClassTestCase {
         for day in 2...12 {
             for _ in 1...3 { try happen(on: day) }
             try runACommand(isFirst: day == 2)
+            let changed: Int = output.count { $0.hasPrefix("changed: ") }
             var used: [String: Int] = [:]
             var after: [String: [String: String]] = [:]
             for name in term.keys.sorted() where term[name]?.isGraded == true { after[name] = expected(name, &used) }
@@ -87,7 +88,7 @@ final class TermTests: ClassTestCase {
             let rows = CSV.rows(in: FileManager.default.contents(atPath: "\(grades)/changes.csv") ?? Data())
             let new = rows.dropFirst(1 + listed).filter { $0[5] != "it is settled" }.map { "\($0[1]) \($0[6])" }
                 .sorted()
-            guard new == real, output.count(where: { $0.hasPrefix("changed: ") }) == real.count else {
+            guard new == real, changed == real.count else {
                 throw Mismatch(description: "changes: \(new), not \(real)")
             }
             try checkLastLine(after: rows.dropFirst(1 + listed))
@@ -101,20 +102,18 @@ final class TermTests: ClassTestCase {
     /// - Parameter changes: the new rows of `changes.csv`.
     private func checkLastLine(after changes: ArraySlice<[String]>) throws {
         let file = CSV.rows(in: FileManager.default.contents(atPath: "\(grades)/gradebook.csv") ?? Data())
-        let isComplete: Bool = changes.filter { !$0[4].hasSuffix(", open") }.allSatisfy { change in
+        let isComplete: Bool = changes.filter { change in
+            !attention.contains { $0.contains(/\b(open|until)\b/) && $0.contains(change[1]) && $0.contains(change[6]) }
+                && !change[4].hasSuffix(", open")
+        }.allSatisfy { change in
             let cell: String? = file[0].firstIndex(of: change[1]).flatMap { column in
                 file.first { $0[0] == change[6] }?[column]
             }
             return (cell ?? "") == (change[8] == "no grade" ? "" : change[8])
         }
         let last: String = output.last ?? ""
-        if last.contains("settle each line \"open\""), last.hasPrefix("0 of") { return }
-        let isDisputed: Bool = attention.contains { $0.hasPrefix("duplicate:") && $0.contains("different grades") }
-        guard last.contains("is not ready") == isDisputed else { throw Mismatch(description: "\(output)") }
-        guard
-            isDisputed
-                || last.contains("import \(grades)") == isComplete && last.contains("run labs merge") != isComplete
-        else {
+        if last.contains("is not ready"), last.hasPrefix("0 of") { return }
+        guard last.contains("import \(grades)") == isComplete, last.contains("run labs merge") != isComplete else {
             throw Mismatch(description: "\(last), with \(changes) and \(file)")
         }
     }

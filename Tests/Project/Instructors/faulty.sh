@@ -14,8 +14,16 @@ printf '%s\n' 'format = 3' 'profile = mit' 'seeds = 2' '[hidden points]' >"$LAB_
 grade=("$project_labs" grade Lab2A --class "$work/Class" --to "$work/Grades" --hidden "$work/Exam"
     --home "${GRADE_HOME:-$PWD/.build/grade}")
 
-expect 0 "ann has 25 of 30 points" "${grade[@]}"
-holds "a test that cannot be scored is named" grep -q 'testPlain cannot be scored' "$work/output"
+# A test that is named but missing stops the command before the build, and one that cannot be scored stops it after.
+cp "$LAB_COURSE" "$work/misspelt.ini"
+echo 'testAftre = off' >>"$work/misspelt.ini"
+LAB_COURSE=$work/misspelt.ini expect 2 "names the hidden test testAftre" "${grade[@]}" --dry-run
+LAB_COURSE=$work/misspelt.ini expect 2 "names the hidden test testAftre" "${grade[@]}"
+holds "a command that stops for a doubt writes nothing" test ! -e "$work/Grades"
+expect 2 "testPlain cannot be scored" "${grade[@]}"
+holds "nobody is graded" test ! -e "$work/Grades/records"
+read -ra confirmations < <(grep -oE -- '--confirm [0-9a-f]{8}' "$work/output" | xargs)
+expect 0 "ann has 25 of 30 points" "${grade[@]}" "${confirmations[@]}"
 warning='testAfter fails the reference with seed 0x.*: failed - after'
 holds "the warning comes first" grep -q "$warning" <(sed '/ann has/q' "$work/output")
 holds "the grade is open" grep -q '^open: Lab2A of ann: the hidden test testAfter fails the reference' "$work/output"

@@ -16,7 +16,7 @@ extension Command {
             Option("--to OUT", "Write the class's grades into this folder."),
             Option("--dry-run", "Only show what would be graded. Builds nothing, and writes only --matching."),
             Option("--regrade", "Run all tests again. Needed if the graders have changed since the class was graded."),
-            roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
+            roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, confirm, feedbackArchive,
             Option("--replay-commands", "Show students how to replay each failed public test. This reveals seeds."),
             Option("--out FILE", "Write one submission's report here, again after each test."),
             Option(
@@ -74,8 +74,7 @@ extension Command {
         options: [
             Option("--to OUT", "Write the combined grades into this folder."),
             Option("--assignment PARTS", "Write the gradebook for this assignment, such as Lab2A or Lab3A+Lab3B."),
-            Option("--confirm TEST", "Count this hidden test although it is in doubt. May be repeated."),
-            roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, feedbackArchive,
+            roster, rosterColumn, matching, teams, overwrite, resetTimes, adjustments, confirm, feedbackArchive,
         ])
 
     private static let checkoff: Command = Command(
@@ -120,6 +119,8 @@ extension Command {
         "--reset-times", "Forget the submission times of this assignment's earlier rosters.")
     private static let adjustments: Option = Option(
         "--adjustments FILE", "Apply these extensions, excuses and changes of points (default OUT/adjustments.csv).")
+    private static let confirm: Option = Option(
+        "--confirm CODE", "Accept the doubt whose line gives this code, or this hidden test's name. May be repeated.")
     private static let feedbackArchive: Option = Option(
         "--feedback-archive", "Write the score sheets as OUT/feedback.zip, for a bulk upload to Canvas or Moodle.")
 }

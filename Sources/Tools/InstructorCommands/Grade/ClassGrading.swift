@@ -24,9 +24,11 @@ struct ClassGrading {
         // Only the built graders know for certain which assignment this is.
         let haveGradersChanged: Bool = try folder.checkGraders(
             of: assignment, in: Kit.root, shard: (shard.number, shard.count), regrades: options.request.regrades)
+        try grading.checkHiddenTests(after: folder.latestSheet(of: assignment)?.referenceCheck) {
+            try folder.checkHiddenTests($0, options: options.forClass)
+        }
         try folder.store(shard, of: assignment, isFinished: false)
         try folder.retire(allBut: Set(work.list.entries.map(\.name.capped)), of: assignment)
-        try grading.checkReference(after: folder.latestSheet(of: assignment)?.referenceCheck)
         var basis = try grading.basis()
         let usual = Exam(tests: grading.usualExam.tests.filter { parts.contains($0.part) })
         let start = ContinuousClock.now

@@ -1,12 +1,25 @@
 import Bookkeeping
 import CourseFile
+import Foundation
 import GradePolicy
 
 extension ClassOptions {
+    /// The current course, without any option.
+    static var ofCourse: ClassOptions {
+        let puzzles = Course.current.puzzles.isEmpty ? [] : [TestName.puzzlePart]
+        var options = ClassOptions(course: .current, names: TestCatalogue(kit: Kit.root).names + puzzles)
+        let named: String = ProcessInfo.processInfo.environment[Course.variable] ?? ""
+        if Course.current.format != nil {
+            options.courseFolder =
+                named.isEmpty ? Kit.root : URL(fileURLWithPath: named).deletingLastPathComponent().path
+        }
+        return options
+    }
+
     /// Takes the options that `labs grade --class` and `labs merge` share.
     init(_ arguments: inout Arguments) throws {
-        let puzzles = Course.current.puzzles.isEmpty ? [] : [TestName.puzzlePart]
-        self.init(course: .current, names: TestCatalogue(kit: Kit.root).names + puzzles)
+        self = .ofCourse
+        while let value = try arguments.option("--confirm") { confirmed.append(value) }
         column = try arguments.option("--roster-column")
         matching = try arguments.option("--matching")
         adjustments = try arguments.option("--adjustments")

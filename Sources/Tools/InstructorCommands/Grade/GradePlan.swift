@@ -20,11 +20,13 @@ struct GradePlan {
         let entries: [(ClassList.Entry, Submission.Intake)]
         /// The grades as far as they are known, and the lines that report them.
         let grades: ClassGrades
-        let preview: [String]
+        let preview: ClassGrades.Preview
     }
 
     let options: GradeOptions
     let work: Work
+
+    private static let stop: String = "nothing is graded until you settle the doubts about the whole class"
 
     init(_ request: GradeRequest) throws {
         let folder: GradesFolder = try request.folder.map(GradesFolder.init) ?? GradesFolder()
@@ -53,13 +55,20 @@ struct GradePlan {
                 if own.contains(entry.name) { entries.append((entry, intake)) }
                 return Submitted(entry, source: GradeRecord.Basis.digest(of: intake))
             }
+            var forClass: ClassOptions = options.forClass
+            forClass.skippedTests = Course.current.skippedHiddenTests(
+                in: TestCatalogue(kit: Kit.root, hidden: options.hidden), grading: options.labs)
             let grades = try ClassGrades(
-                folder, about: chosen, options: options.forClass, download: all.shard(shard.number, of: shard.count))
+                folder, about: chosen, options: forClass, download: all.shard(shard.number, of: shard.count))
             let refused: [String] = entries.filter { (try? $1.get()) == nil }.map(\.0.name)
+            let preview: ClassGrades.Preview = try grades.preview(refused: refused)
+            guard request.isDryRun || preview.obstacles.isEmpty else {
+                throw CommandError("\(Self.stop):\n" + preview.obstacles.joined(separator: "\n"), status: 2)
+            }
             work = .all(
                 Class(
                     list: list, shard: Shard(shard.number, of: shard.count, in: all, command: request.named),
-                    entries: entries, grades: grades, preview: try grades.preview(refused: refused)))
+                    entries: entries, grades: grades, preview: preview))
         }
     }
 
@@ -71,11 +80,17 @@ struct GradePlan {
             texts.append(
                 "the puzzles are an assignment of their own. Grade them with labs grade \(TestName.puzzlePart).")
         }
-        texts += course.absentTests.map {
-            "\(Course.fileName) names the hidden test \($0.name), which is not here. Is a --hidden missing?"
+        let catalogue = TestCatalogue(kit: Kit.root, hidden: options.hidden)
+        var unused: [String] = course.unusedHiddenTests(in: catalogue, grading: options.labs)
+        if case .solution = work {
+            texts += course.absentTests.map {
+                "\(Course.fileName) names the hidden test \($0.name), which is not here. Is a --hidden missing?"
+            }
+        } else {
+            // For a class, these are doubts.
+            unused.removeAll(where: course.skippedHiddenTests(in: catalogue, grading: options.labs).contains)
         }
-        texts += course.unusedHiddenTests(
-            in: TestCatalogue(kit: Kit.root, hidden: options.hidden), grading: options.labs)
+        texts += unused
         for (name, policy) in course.latePolicies.sorted(by: { $0.key < $1.key })
         where options.showsReplay && options.assignment.overlaps(name) {
             guard let deadline = policy.deadline,
@@ -89,6 +104,7 @@ struct GradePlan {
 
     /// Prints the plan, for a dry run.
     /// - Returns: the exit status: 5 if a submission is refused, and otherwise 0.
+    /// - Throws: `CommandError` if a doubt about the class would stop the real run.
     func show() throws -> Int32 {
         let runs: String =
             " with \(counted(options.seeds.count, "seed")) for each test (profile \(options.profile.rawValue))"
@@ -103,7 +119,9 @@ struct GradePlan {
         case .all(let own):
             let status: Int32 = Self.list(own.entries.map { ($0.name, $1) })
             if options.forClass.matching != nil { try own.grades.writeMatching() }
-            for line in own.preview { print(line) }
+            for line in own.preview.lines { print(line) }
+            fflush(nil)
+            guard own.preview.obstacles.isEmpty else { throw CommandError("\(Self.stop).", status: 2) }
             return status
         }
     }

@@ -93,6 +93,8 @@ struct GradeRequest {
                     "--out is for one submission: omit it. A class's table and reports go to --to OUT.", status: 2)
             }
             if shard.count == 1 { return }
+        } else if !forClass.confirmed.isEmpty {
+            throw CommandError("--confirm is for a class: pass it with --class, or to labs merge.", status: 2)
         }
         let given: [(String, Bool)] = [
             ("--roster", forClass.roster != nil), ("--adjustments", forClass.adjustments != nil),

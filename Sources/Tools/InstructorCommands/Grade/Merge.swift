@@ -10,7 +10,6 @@ func merge(_ arguments: inout Arguments) throws {
         let name = try arguments.option("--assignment")
         var options: ClassOptions = try ClassOptions(&arguments)
         options.namesAssignment = name != nil
-        while let test = try arguments.option("--confirm") { options.confirmed.append(test) }
         let folders = try arguments.rest()
         guard !folders.isEmpty else {
             throw CommandError("a FOLDER to merge is missing. Run labs help merge.", status: 2)

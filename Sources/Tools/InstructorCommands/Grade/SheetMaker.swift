@@ -11,8 +11,10 @@ protocol SheetMaker {
     /// The inputs on which the verdicts depend, apart from the submission.
     func basis() throws -> GradeRecord.Basis
     /// Runs the hidden tests on the reference solution. The result is stored in every sheet created afterwards.
-    /// - Parameter earlier: the class's last check, which is kept if it still holds.
-    func checkReference(after earlier: ReferenceCheck?) throws
+    /// - Parameters:
+    ///   - earlier: the class's last check, which is kept if it still holds.
+    ///   - doubt: gets a sentence for each test that cannot be scored or checked, and throws to stop the command.
+    func checkHiddenTests(after earlier: ReferenceCheck?, doubt: ([String]) throws -> Void) throws
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet
     /// - Parameter known: the verdicts of tests that need not run again.
     func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?, keeping known: [String: TestResult])
@@ -21,5 +23,5 @@ protocol SheetMaker {
 
 extension SheetMaker {
     /// Does nothing by default, because puzzles have no hidden tests.
-    func checkReference(after earlier: ReferenceCheck?) throws {}
+    func checkHiddenTests(after earlier: ReferenceCheck?, doubt: ([String]) throws -> Void) throws {}
 }

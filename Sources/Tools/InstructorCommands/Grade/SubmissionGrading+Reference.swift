@@ -5,24 +5,40 @@ import Grading
 import PackCommands
 
 extension SubmissionGrading {
-    func checkReference(after earlier: ReferenceCheck?) throws {
+    func checkHiddenTests(after earlier: ReferenceCheck?, doubt: ([String]) throws -> Void) throws {
+        try doubt(builder.unscoredTests().filter(concernsExam))
         let hidden: Exam = Exam(tests: exam.tests.filter(\.isHidden))
         guard !hidden.tests.isEmpty else { return }
+        var breakage: String?
         do {
             referenceCheck = try check(hidden, after: earlier)
         } catch let refusal as Refusal {
-            referenceCheck = ReferenceCheck(obstacle: refusal.sentence)
+            breakage = refusal.sentence
         } catch let failure as SubmissionBuilder.BuildFailure {
-            referenceCheck = ReferenceCheck(obstacle: failure.sentence)
+            breakage = failure.sentence
         }
         try Interruption.check()
-        if let obstacle = referenceCheck?.obstacle {
-            note("warning: no hidden test was checked against the reference: \(obstacle)")
+        let start: String = "no hidden test was checked against the reference"
+        if let breakage {
+            referenceCheck = ReferenceCheck(obstacle: breakage)
+            try doubt(["\(start): \(breakage)"])
+        } else if let obstacle = referenceCheck?.obstacle {
+            // `HiddenTestFault` then opens the grades unless some submission passes each test.
+            note("note: \(start): \(obstacle)")
         }
         // Said now, so that the instructor need not wait for the whole class.
         for fault in HiddenTestFault.all(in: [blankSheet("", of: .success(Submission()))]) {
             note("warning: \(fault.headline): \(fault.detail)")
         }
+    }
+
+    /// False for a sentence that begins with a test which is turned off, or which belongs to another part.
+    private func concernsExam(_ sentence: String) -> Bool {
+        guard let name = sentence.split(separator: " ").first, name.contains("/") else { return true }
+        let test = TestName(String(name))
+        let parts: [String] = [test.coursePart, test.overriddenPart].compactMap(\.self)
+        return !Course.current.testsOff.contains(test.key)
+            && parts.contains { part in LabName(part)?.isPart != true || exam.tests.contains { $0.part == part } }
     }
 
     private func check(_ hidden: Exam, after earlier: ReferenceCheck?) throws -> ReferenceCheck {

@@ -19,8 +19,7 @@ func report(_ arguments: inout Arguments) throws {
             ?? "Name the --to folder of labs grade --class."
         throw CommandError("\(folder) holds no grades. \(remedy)", status: 2)
     }
-    let options = ClassOptions(course: .current, names: TestCatalogue(kit: Kit.root).names)
-    let current = try withCommandErrors { try ClassGrades(grades, about: [], options: options) }
+    let current = try withCommandErrors { try ClassGrades(grades, about: [], options: .ofCourse) }
     let page = ClassPage.html(title: Course.current.name ?? "The class", of: current)
     let file = out ?? "\(folder)/class.html"
     if out == nil { Secrets.close(file) }

@@ -7,17 +7,19 @@ extension AssignmentGrades {
     /// Swapping day and month moves a date by about four weeks or more.
     private static let longestAmbiguousDistance: Int = 21 * 24 * 60
 
-    /// A warning for each adjustment that is valid, but probably a mistake.
+    /// A doubt for each adjustment that is valid, but probably a mistake.
     /// - Parameter path: the adjustments file.
     func slips(in path: String) -> [Notice] {
-        listed.flatMap { grade in
+        listed.flatMap { grade -> [Notice] in
             let rows: [Adjustments.Row] = adjustments[grade.student] ?? []
-            return rows.compactMap { row in
-                slip(in: row, among: rows, of: grade).map {
-                    Notice(
-                        .check,
-                        "\(path):\(row.line): \($0). It still applies to \(assignment.title) of \(grade.student).")
-                }
+            return rows.compactMap { row -> Notice? in
+                guard let slip = slip(in: row, among: rows, of: grade) else { return nil }
+                // One confirmation serves all students who get the same bonus for the same reason.
+                let count: Int = rows.count { $0.change == row.change && $0.reason.letters == row.reason.letters }
+                return Notice(
+                    .check, "\(path):\(row.line): \(slip), in \(name) of \(grade.student)",
+                    holding: .grade(of: grade.student),
+                    confirmable: "\(assignment.key) \(count) times \(row.change) \(row.reason.letters)")
             }
         }
     }
@@ -43,7 +45,7 @@ extension AssignmentGrades {
                 abs(minutes) > (row.hasAmbiguousDate ? Self.longestAmbiguousDistance : Self.longestDistance)
             else { return nil }
             return "\(time) is \(abs(minutes) / (24 * 60)) days \(minutes < 0 ? "before" : "after") the deadline"
-                + (row.hasAmbiguousDate ? ", so day and month may be swapped. Write it as year-month-day" : "")
+                + (row.hasAmbiguousDate ? ", so day and month may be swapped (write year-month-day)" : "")
         case .extended, .punctual, .excused, .lateHours: return nil
         }
     }

@@ -90,6 +90,8 @@ struct Adjustments {
     let path: String
     private let dates: DateOrder
     private(set) var rows: [Row] = []
+    /// The assignments whose matches by name a row accepts; nil stands for all.
+    private var acceptedNames: [String?] = []
 
     /// - Parameters:
     ///   - names: the labs and parts that rows may name.
@@ -109,6 +111,13 @@ struct Adjustments {
             let cells = columns.map { CSV.unguarded(row.cells[$0]) }
             do {
                 let assignment = try Self.assignment(cells[1], among: names, others: others)
+                if cells[2].letters == "matched" {
+                    guard cells[0].letters == "all", cells[3].letters == "byname" else {
+                        throw Problem("write \(Self.rowAcceptingNames(in: "all")), or correct \(MatchingFile.name).")
+                    }
+                    acceptedNames.append(assignment)
+                    continue
+                }
                 let change = try self.change(cells[2], cells[3])
                 if change.kind == .lateHours, assignment != nil {
                     throw Problem("late hours are for the whole term. Write all as the assignment.")
@@ -127,6 +136,12 @@ struct Adjustments {
             }
         }
         try Problem.check(mistakes)
+    }
+
+    static func rowAcceptingNames(in assignment: String) -> String { "`all,\(assignment),matched,by name,REASON`" }
+
+    func acceptsNames(in assignment: Assignment) -> Bool {
+        acceptedNames.contains { $0.map(assignment.isCalled) ?? true }
     }
 
     private static func assignment(_ text: String, among names: [String], others: [String]) throws -> String? {
@@ -176,7 +191,7 @@ struct Adjustments {
         default:
             throw Problem(
                 "\(kind.debugDescription) is not a kind of adjustment. Write extension, submitted, excused, "
-                    + "points, score or late hours.")
+                    + "points, score, late hours or matched.")
         }
     }
 
@@ -187,14 +202,13 @@ struct Adjustments {
         let unused = rows.filter { row in
             row.assignment.map { name in !assignments.contains { $0.isCalled(name) } } ?? false
         }
-        let lines: [Notice] = Dictionary(grouping: unused) { $0.assignment ?? "" }.sorted { $0.key < $1.key }.map {
-            name, rows in
+        let groups: [String: [Row]] = Dictionary(grouping: unused) { $0.assignment ?? "" }
+        // `UnusedInputs` has the rows that may be meant for one of the graded assignments.
+        let lines: [Notice] = groups.sorted { $0.key < $1.key }.map { name, rows in
             let start: String = "\(path):\(rows.map { "\($0.line)" }.joined(separator: ",")): it is for \(name)"
-            let isAhead: Bool =
-                (LabName(name) != nil || name == TestName.puzzlePart) && !graded.contains { $0.overlaps(name) }
-            return isAhead
-                ? Notice(.note, "\(start), which is not graded yet")
-                : Notice(.unused, "\(start), but \(titles) graded with this file")
+            return graded.contains { $0.isCalled(name) }
+                ? Notice(.unused, "\(start), but \(titles) graded with this file")
+                : Notice(.note, "\(start), which is not graded yet")
         }
         return [dates.note].compactMap(\.self) + lines
     }

@@ -36,29 +36,24 @@ struct Premises: Codable {
     /// - Parameters:
     ///   - path: the adjustments file.
     ///   - last: the grades that were listed before.
-    /// - Returns: a warning for each row that may be outdated, and by the student, the reason why such a row leaves the
-    ///   grade open.
-    mutating func check(_ grades: AssignmentGrades, from path: String, last: GradeList?)
-        -> (warnings: [Notice], open: [String: String])
-    {
-        var (lines, open): ([Notice], [String: String]) = ([], [:])
+    /// - Returns: by the student, the reason why an outdated row leaves the grade open.
+    mutating func check(_ grades: AssignmentGrades, from path: String, last: GradeList?) -> [String: String] {
+        var open: [String: String] = [:]
         for grade in grades.listed {
             let rows: [Adjustments.Row] = grades.adjustments[grade.student] ?? []
             let shared: [Adjustments.Row] = grade.submissions.flatMap { grades.times.givenTimes[$0] ?? [] }
             for row in rows + (rows.contains(where: \.change.isTime) ? [] : shared) {
                 for premise in Premise.allCases {
-                    guard let then = outdated(premise, of: row, in: grade, last: last) else { continue }
-                    let start: String = "\(path):\(row.line): the row was written for \(then)."
-                    let remedy: String = "Correct or delete it, or edit its reason to keep it."
-                    if row.change.kind == .points {
-                        lines.add(.check, "\(start) It still applies to \(grades.name) of \(grade.student). \(remedy)")
-                    } else if !row.change.isTime || !rows.contains(where: \.change.replacesScore) {
-                        open[grade.student] = "\(start) \(remedy)"
-                    }
+                    guard let then = outdated(premise, of: row, in: grade, last: last),
+                        !row.change.isTime || !rows.contains(where: \.change.replacesScore)
+                    else { continue }
+                    open[grade.student] =
+                        "\(path):\(row.line): the row was written for \(then). "
+                        + "Correct or delete it, or edit its reason to keep it."
                 }
             }
         }
-        return (lines, open)
+        return open
     }
 
     /// The students whose work has not changed since a row first called the class punctual, and whose time no row of

@@ -18,7 +18,7 @@ struct ScoreAdjuster {
     private(set) var extensionMinutes: Int = 0
     /// The line that reports late work to the instructor; nil if it was on time.
     private(set) var lateLine: Notice?
-    /// A warning for each of the student's times that may not be the one that was meant.
+    /// A line for each of the student's times that may not be the one that was meant.
     private(set) var doubts: [Notice] = []
     /// The inputs of the result other than the score. They are compared to explain why a grade changed.
     let inputs: [String: String]
@@ -72,7 +72,8 @@ struct ScoreAdjuster {
                     doubts.add(
                         .check,
                         "the extension of \(student) until \(date) ends before the deadline \(usual), so the "
-                            + "deadline applies. Correct or delete line \(row.line) of the adjustments.")
+                            + "deadline applies. Correct or delete line \(row.line) of the adjustments.",
+                        holding: .grade(of: student), confirmable: nil)
                     continue
                 }
                 deadline = date
@@ -86,7 +87,10 @@ struct ScoreAdjuster {
             case .lateHours(let hours) where lateHours != nil:
                 steps.append(.init(text: "\(counted(hours, "more late hour")) for the term", reason: row.reason))
             case .lateHours:
-                doubts.add(.unused, "\(student) has more late hours, but \(Course.fileName) sets no late-hours")
+                doubts.add(
+                    .unused,
+                    "\(student) has more late hours, but \(Course.fileName) sets no late-hours. Add that setting, or "
+                        + "delete line \(row.line) of the adjustments.", holding: .grade(of: student), confirmable: nil)
             case .excused, .points, .score: break
             }
         }
@@ -97,8 +101,9 @@ struct ScoreAdjuster {
             if isMarkedLate, !rows.contains(where: \.change.isTime) { lateLine = Notice(.late, student) }
             return
         }
-        doubts += (deadline == policy.deadline ? [time] : [time, deadline]).compactMap { $0.doubt(in: zone) }
-            .map { Notice(.check, "\(student): \($0)") }
+        for text in (deadline == policy.deadline ? [time] : [time, deadline]).compactMap({ $0.doubt(in: zone) }) {
+            doubts.add(.check, "\(student): \(text)", holding: .grade(of: student), confirmable: text)
+        }
         guard let minutes = time.minutes(after: deadline, in: zone).map({ $0 - extraMinutes }) else {
             throw Problem(
                 "the time \(time) of \(student) cannot be compared with the deadline \(deadline), because "
@@ -107,8 +112,9 @@ struct ScoreAdjuster {
         if isMarkedLate, minutes <= 0, rows.contains(where: \.change.isTime),
             !rows.contains(where: \.change.isExtension)
         {
-            lateLine = Notice(
-                .check, "the course system calls \(student) late, but your time of \(time) is not. Yours counts.")
+            doubts.add(
+                .check, "the course system calls \(student) late, but your time of \(time) is not",
+                holding: .grade(of: student), confirmable: "\(student) is punctual at \(time)")
         }
         guard minutes > policy.grace ?? 0 else { return }
         minutesLate = minutes

@@ -73,14 +73,14 @@ extension ClassGrades {
         for (key, names) in folder.exposed.sorted(by: { $0.key < $1.key }) {
             guard let assignment = all.map(\.assignment).first(where: { $0.key == key }) else { continue }
             folder.notices.add(
-                .check,
+                .event,
                 "earlier score sheets of \(assignment.title) showed hidden tests as public, and are now "
                     + "corrected. If students have them, replace those tests.")
             if let file = folder.ownFile("feedback.zip"), let data = FileManager.default.contents(atPath: file),
                 [key, "earlier", nil].contains(folder.state.contents["feedback.zip"])
             {
                 let kept: String = try folder.archive(data, as: "feedback-with-hidden-tests", suffix: ".zip")
-                folder.notices.add(.archived, "the earlier feedback.zip may show hidden tests, so it is now \(kept)")
+                folder.notices.add(.event, "the earlier feedback.zip may show hidden tests, so it is now \(kept)")
                 unlink(file)
             }
             for record in names.sorted().compactMap({ folder.record(of: $0, in: assignment) }) {
@@ -114,7 +114,7 @@ extension ClassGrades {
         // A spreadsheet may have saved the log in another encoding, or with other separators.
         if (try? UserText.text(of: log)) == nil {
             let kept: String = try folder.archive(log, as: "changes", suffix: ".csv")
-            folder.notices.add(.archived, "changes.csv was not UTF-8 text, so the original is now \(kept)")
+            folder.notices.add(.event, "changes.csv was not UTF-8 text, so the original is now \(kept)")
         }
         let header: String = "time,assignment,submission,old,new,cause,student,old in gradebook,new in gradebook\r\n"
         try GradesFolder.write(Data((header + CSV.text(of: Array(CSV.rows(in: log).dropFirst()))).utf8) + new, to: file)
@@ -136,6 +136,6 @@ extension ClassGrades {
             let data = FileManager.default.contents(atPath: "\(folder.path)/\(name)\(suffix)"), data != new
         else { return }
         let kept = try folder.archive(data, as: "\(name)-\(earlier.prefix(200))", suffix: suffix)
-        folder.notices.add(.archived, "the \(name) of \(earlier) is now \(kept)")
+        folder.notices.add(.event, "the \(name) of \(earlier) is now \(kept)")
     }
 }

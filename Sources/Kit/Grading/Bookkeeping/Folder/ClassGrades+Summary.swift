@@ -4,25 +4,35 @@ import GradePolicy
 import Grading
 
 extension ClassGrades {
-    /// The output of a dry run. It throws the same errors as `publish`, except those that depend on test results.
+    /// What is known before any test runs.
+    package struct Preview {
+        /// The output of a dry run.
+        package let lines: [String]
+        /// The lines with doubts about the whole class, which stop the command.
+        package let obstacles: [String]
+    }
+
+    /// It throws the same errors as `publish`, except those that depend on test results.
     /// - Parameter refused: the names of the submissions that intake refuses.
     /// - Throws: `Problem` if the gradebook or the feedback could not be written.
-    package func preview(refused: [String] = []) throws -> [String] {
+    package func preview(refused: [String] = []) throws -> Preview {
         var lines: [Notice] =
             unseen(generalNotices) + changeNotices(.wouldChange) + chosenGrades.flatMap { unseen($0.report, of: $0) }
         lines += refused.map { Notice(.noGrade, "\($0) is refused, for the reason above") }
         if options.writesFeedbackArchive { _ = try chosenGrades.map(ClassExports.feedbackSystem) }
         var totals: [String] = []
+        var obstacles: [Notice] = chosenGrades.flatMap(\.obstacles)
         let view: GradebookView = try GradebookView(self)
         if let gradebook = try Gradebook(self, view: view) {
             lines += unseen(gradebook.report)
+            obstacles += gradebook.obstacles
             for column in gradebook.columns where isChosen(column.grades.assignment) {
                 lines += gradebook.preview(column, log: view.log, overwrites: options.overwrites)
                 let worth: String = column.column.worth.map { ", which is worth \(decimalText($0)) points" } ?? ""
                 totals += ["the grades go into \(column.column.shown)\(worth)", column.grades.match.summary]
             }
         }
-        return (totals + lines.arranged).map(\.capped)
+        return Preview(lines: (totals + lines.arranged).map(\.capped), obstacles: obstacles.distinct.map(\.line.capped))
     }
 
     /// The output of `labs report`, which stores no changes.
@@ -41,29 +51,25 @@ extension ClassGrades {
                 generalNotices + changeNotices(.changed) + (exports.gradebook?.report ?? []) + staleLines
                     + exports.advice.warnings)
         for grades in chosenGrades {
-            var own: [Notice] = grades.report + (exports.notices[grades.assignment.key] ?? [])
-            let mixed: String = grades.records.mixedInputs.joined(separator: " and ")
-            if !mixed.isEmpty {
-                own.add(.mixed, "the submissions were not graded alike; they differ in \(mixed)")
-            }
+            let own: [Notice] = grades.report + (exports.notices[grades.assignment.key] ?? [])
             // The details of a whole term, or of grades that were listed before, would bury the rest.
             let showsDetails: Bool = chosen.count == 1 && (runsTests || changes[grades.assignment.key] == nil)
-            lines += unseen(own, of: grades).filter { showsDetails || $0.kind.urgency != .detail }
+            lines += unseen(own, of: grades).filter { showsDetails || $0.urgency != .detail }
                 .map { chosen.count > 1 ? $0.tagged(grades.name) : $0 }
         }
         // A hand-made gradebook also has the other assignments' columns, where a changed grade may not be entered.
         for grades in all where !isChosen(grades.assignment) {
             let key: String = grades.assignment.key
-            guard changes[key]?.isEmpty == false || exports.advice.pending.contains(key) else { continue }
-            lines += (exports.notices[key] ?? []).filter { $0.kind.urgency == .action }.map { $0.tagged(grades.name) }
+            let isDue: Bool = changes[key]?.isEmpty == false || exports.advice.pending.contains(key)
+            lines += (exports.notices[key] ?? []).filter { $0.doubt != nil || isDue && $0.urgency == .information }
+                .map { $0.tagged(grades.name) }
         }
         if !options.isWholeClass {
             lines.add(.shard, "run labs merge on the folders of all shards before you use these results")
         }
         let table: [String] =
             runsTests ? ClassTable(chosenGrades.flatMap(\.records)).text.split(separator: "\n").map(String.init) : []
-        let last: String? = exports.advice.lastLine(after: lines)
-        let rest: [String] = overview + lines.arranged + [last].compactMap(\.self)
+        let rest: [String] = overview + lines.arranged + [exports.advice.lastLine].compactMap(\.self)
         return table + rest.map { $0.capped.replacing("\n", with: " ") }
     }
 
@@ -72,7 +78,7 @@ extension ClassGrades {
         var seen: Set<Int> = Set(folder.state.notes ?? [])
         defer { folder.state.notes = seen.sorted() }
         let key: String = grades?.assignment.key ?? ""
-        return notices.filter { $0.kind.urgency != .note || seen.insert(crc32((key + $0.line).utf8)).inserted }
+        return notices.filter { $0.urgency != .note || seen.insert(crc32((key + $0.line).utf8)).inserted }
     }
 
     private var runsTests: Bool { options.testOptions != nil }

@@ -20,8 +20,10 @@ package struct ClassGrades {
     private(set) var lateHours: LateHoursLedger = LateHoursLedger()
     /// The submissions that an unfinished shard has yet to grade again, by assignment key.
     private var behind: [String: Set<String>] = [:]
-    /// A notice for each input that is unused or missing.
+    /// The lines about all assignments. Those that need action have passed through `hold`.
     private(set) var notes: [Notice] = []
+    /// The codes of the doubts that the instructor has accepted.
+    let confirmed: Set<String>
     /// Names each student's new rows that can change the late hours which are left for later assignments.
     private var newTimes: [String: String] = [:]
 
@@ -34,31 +36,48 @@ package struct ClassGrades {
         self.folder = folder
         self.options = options
         self.chosen = chosen
+        confirmed = folder.confirmed(with: options)
         let assignments = (folder.assignments.filter { !isChosen($0) } + chosen).sorted { $0.key < $1.key }
+        let unused = UnusedInputs(folder: folder, options: options, assignments: assignments)
+        let files: [String: Files] = try assignments.reduce(into: [:]) { $0[$1.key] = try self.files(of: $1) }
+        let read: [String] = assignments.compactMap { files[$0.key]?.adjustments }
+        let unread: [Notice] = options.isWholeClass ? unused.adjustmentFiles(besides: read) : []
         var adjustments: [String: Adjustments] = [:]
         var users: [String: [Assignment]] = [:]
         var unmatchedRows: [String: [[Int: String]]] = [:]
         let known: KnownStudents = KnownStudents(
             folder.facts.sorted { $0.key < $1.key }.flatMap(\.value.allRosters), latest: folder.state.roster)
-        for (assignment, submissions, rules) in inSpendingOrder(assignments, download: download) {
+        for input in inSpendingOrder(assignments, download: download) {
+            let (assignment, submissions): (Assignment, [Submitted]) = (input.assignment, input.submissions)
             let facts = folder.facts(of: assignment)
-            let paths = try paths(of: assignment, facts)
+            let paths: Files = files[assignment.key] ?? Files()
             if let path = paths.matching, matchings[path] == nil {
                 matchings[path] = try MatchingFile(path, data: folder.contents(of: path))
             }
             if let path = paths.adjustments, adjustments[path] == nil {
                 adjustments[path] = try readAdjustments(path, of: assignments)
             }
-            for path in [paths.matching, paths.adjustments].compactMap(\.self) {
-                users[path, default: []].append(assignment)
-            }
+            if let path = paths.adjustments { users[path, default: []].append(assignment) }
+            let matching: MatchingFile? = paths.matching.flatMap { matchings[$0] }
+            let rows: Adjustments? = paths.adjustments.flatMap { adjustments[$0] }
             var grades = try AssignmentGrades(
                 assignment, name: folder.name(of: assignment), facts: facts,
-                roster: facts.students(passed: options.roster),
-                submissions: submissions, rules: rules, known: known,
-                matching: paths.matching.flatMap { matchings[$0] },
-                adjustments: paths.adjustments.flatMap { adjustments[$0] }, lateHours: lateHours)
-            compare(&grades, adjustedBy: paths.adjustments)
+                roster: facts.students(passed: options.roster), submissions: submissions, rules: input.rules,
+                known: known, matching: matching, adjustments: rows, lateHours: lateHours)
+            let isPending: Bool = download != nil && isChosen(assignment)
+            var lines: [Notice] = input.notices + paths.notices + unread + folder.notices
+            lines += unused.hiddenPoints(for: grades, isPending: isPending)
+            lines += unused.deadlines(besides: input.rules, of: assignment)
+            lines += notices(aboutResultsOf: grades, isPending: isPending)
+            // A shard lacks most students, and the other assignments.
+            if options.isWholeClass {
+                lines += unused.lateHours(before: grades) + unused.rows(for: grades, in: rows, and: matching)
+                lines += grades.doubts.map {
+                    assignments.count > 1 && !$0.text.contains(grades.name) ? $0.tagged(grades.name) : $0
+                }
+            }
+            hold(lines, in: &grades)
+            compare(&grades, adjustedBy: paths.adjustments, isPending: isPending)
             all.append(grades)
             lateHours = grades.lateHours
             if let path = paths.adjustments { unmatchedRows[path, default: []].append(grades.unmatchedRows) }
@@ -67,65 +86,70 @@ package struct ClassGrades {
                 matchings[path]?.update(
                     assignment, sharesTitle: namesakes.count > 1, with: grades.match, of: submissions)
             }
-            noteWhatIsMissing(in: grades, isPending: download != nil && isChosen(assignment))
         }
         all.sort { $0.assignment.key < $1.assignment.key }
         notes += folder.retirementNotices + overlaps + (download == nil ? folder.shardsWithoutRecords : [])
-
-        notes += lateHours.notes + uncountedLateHours + unusedHiddenPoints + unreadAdjustments(besides: users.keys)
         for (path, users) in users.sorted(by: { $0.key < $1.key }) {
             notes += adjustments[path]?.notices(for: users, among: assignments) ?? []
-            notes += matchings[path]?.unused(by: assignments) ?? []
             try check(unmatchedRows[path] ?? [], of: users)
         }
     }
 
-    /// Finds an assignment's open grades.
-    /// - Returns: the premises of its adjustments.
+    /// Reports lines about an assignment, and holds back what each of them doubts.
+    private mutating func hold(_ lines: [Notice], in grades: inout AssignmentGrades) {
+        notes += lines.filter { $0.doubt == nil } + grades.hold(lines.doubts(besides: confirmed))
+    }
+
+    /// Opens the grades that lack a fact, or whose adjustments are in doubt.
+    /// - Returns: the premises of the adjustments, and the students for whom one of them no longer holds.
     private mutating func settle(_ grades: inout AssignmentGrades, adjustedBy path: String?, last: GradeList?)
-        -> Premises
+        -> (premises: Premises, outdated: Set<String>)
     {
         var premises: Premises = last?.premises ?? Premises()
-        let (warnings, outdated): ([Notice], [String: String]) =
-            path.map { premises.check(grades, from: $0, last: last) } ?? ([], [:])
-        notes += warnings + (path.map(grades.slips) ?? [])
+        let outdated: [String: String] = path.map { premises.check(grades, from: $0, last: last) } ?? [:]
         // A shard has no adjustments, so only the merge can tell.
-        guard options.isWholeClass else { return premises }
+        guard options.isWholeClass else { return (premises, []) }
         let settlement = Settlement(
             grades, behind: behind[grades.assignment.key] ?? [], outdated: outdated,
             punctual: grades.classRow.map { premises.students(coveredBy: $0, in: grades.listed, last: last) } ?? [],
             merge: "\(folder.mergeCommand) --assignment \(grades.assignment.key.shellQuoted)")
-        notes += grades.apply(settlement)
-        return premises
+        hold((path.map(grades.slips) ?? []) + settlement.notices, in: &grades)
+        grades.leaveLateHoursOpen(of: settlement.mayBeLate(among: grades.open))
+        return (premises, Set(outdated.keys))
     }
 
-    /// Compares an assignment's grades with its last stored grade list.
-    private mutating func compare(_ grades: inout AssignmentGrades, adjustedBy path: String?) {
+    /// Settles an assignment's grades, and compares them with its last stored grade list.
+    private mutating func compare(_ grades: inout AssignmentGrades, adjustedBy path: String?, isPending: Bool) {
         var last: GradeList? = folder.state.lists[grades.assignment.key]
         last?.apply(Renaming(to: grades.match.roster, from: folder.earlierRosters))
-        let premises: Premises = settle(&grades, adjustedBy: path, last: last)
-        var list: GradeList = GradeList(grades)
-        list.premises = premises
-        list.remember(last)
-        list.isPartial = options.isWholeClass ? nil : true
+        let seeds: [Notice] = folder.seedWarnings(about: grades, isPending: isPending)
+        hold(seeds, in: &grades)
+        let (premises, outdated): (Premises, Set<String>) = settle(&grades, adjustedBy: path, last: last)
         let isRestored: Bool = last?.wasSuperseded == true
-        if isRestored { last?.grades = [] }
-        changes[grades.assignment.key] = last.map {
+        var accepted: GradeList? = last
+        if isRestored { accepted?.grades = [] }
+        var list: GradeList = GradeList(grades)
+        list.remember(last, besides: outdated)
+        // Only this command's codes count, because the same change may happen again by mistake.
+        let (surprises, lines): ([Surprise], [Notice]) = Surprise.report(
+            self.surprises(in: grades, as: list, since: accepted), in: grades, besides: options.confirmedCodes)
+        if !lines.isEmpty {
+            notes += grades.hold(lines)
+            list = GradeList(grades)
+            list.remember(last, besides: outdated)
+        }
+        list.premises = premises
+        list.isPartial = options.isWholeClass ? nil : true
+        list.losses = surprises.isEmpty ? nil : surprises
+        list.doubtsSeeds = seeds.doubts(besides: confirmed).isEmpty ? nil : true
+        lists[grades.assignment.key] = list
+        changes[grades.assignment.key] = accepted.map {
             list.changes(since: $0, cause: isRestored ? "the assignment is no longer superseded" : nil)
         }
-        let surprises: [Surprise] = surprises(in: grades, as: list, since: last)
-        list.losses = surprises.isEmpty || !list.hasRoster ? nil : surprises
-        lists[grades.assignment.key] = list
-        notes += grades.questions
-        // A hand-made gradebook has every assignment's column.
-        let isRelevant: Bool =
-            isChosen(grades.assignment) || grades.match.roster.system == .plain
-            || changes[grades.assignment.key]?.isEmpty == false
-        if isRelevant, grades.questions.isEmpty { notes += Surprise.report(surprises, in: grades) }
         let fallen: Int = changes[grades.assignment.key]?.count(where: \.falls) ?? 0
         guard fallen > 0, let tests = (last?.rules).map(grades.rules.testsSwitchedOff), !tests.isEmpty else { return }
         notes.add(
-            .check,
+            .event,
             "\(counted(fallen, "grade")) of \(grades.name) fell because \(tests.joined(separator: " and ")) "
                 + "no longer \(tests.count == 1 ? "earns" : "earn") points. "
                 + "To lower nobody, make up each loss in \(Adjustments.fileName), with the kind points. Or keep "
@@ -137,9 +161,7 @@ package struct ClassGrades {
     {
         // A shard loses submissions to the others.
         guard let last, options.isWholeClass else { return [] }
-        var history: RosterHistory? = folder.state.exports.rosters
-        let isFresh: Bool = last.losses != nil && options.roster.flatMap { history?.add($0) }?.isFresh == true
-        var all: [Surprise] = Surprise.all(in: grades, as: list, since: last, gradebook: isFresh ? options.roster : nil)
+        var all: [Surprise] = Surprise.all(in: grades, as: list, since: last)
         let hours: String = ScoreAdjuster.hoursInput
         for (index, own) in all.enumerated()
         where own.grade.inputs[hours] != list.grades.first(where: own.isOf)?.inputs[hours] {
@@ -169,17 +191,30 @@ package struct ClassGrades {
     }
 
     /// The folder's notices and `notes`, without duplicates.
-    var generalNotices: [Notice] { (folder.notices + notes).distinct }
+    var generalNotices: [Notice] { (folder.notices.filter { $0.doubt == nil } + notes).distinct }
 
     // MARK: - Inputs
 
+    private struct Input {
+        let assignment: Assignment
+        let submissions: [Submitted]
+        let rules: CourseRules
+        /// The lines about the rules.
+        let notices: [Notice]
+    }
+
+    /// The instructor's files that apply to an assignment.
+    private struct Files {
+        var matching, adjustments: String?
+        var notices: [Notice] = []
+    }
+
     /// The assignments with their submissions and rules. Late hours are spent in the order of the deadlines.
-    private mutating func inSpendingOrder(_ assignments: [Assignment], download: [Submitted]?)
-        -> [(assignment: Assignment, submissions: [Submitted], rules: CourseRules)]
-    {
-        let inputs: [(assignment: Assignment, submissions: [Submitted], rules: CourseRules)] = assignments.map {
+    private mutating func inSpendingOrder(_ assignments: [Assignment], download: [Submitted]?) -> [Input] {
+        let inputs: [Input] = assignments.map {
             let submissions: [Submitted] = submissions(of: $0, in: isChosen($0) ? download : nil)
-            return ($0, submissions, rules(of: $0, submissions))
+            let (rules, notices): (CourseRules, [Notice]) = rules(of: $0, submissions)
+            return Input(assignment: $0, submissions: submissions, rules: rules, notices: notices)
         }
         guard inputs.contains(where: { $0.rules.lateHours != nil }) else { return inputs }
         // Of two that overlap and are due together, the larger one comes first, and its hours cover the other.
@@ -210,24 +245,40 @@ package struct ClassGrades {
         }
     }
 
-    private mutating func paths(of assignment: Assignment, _ facts: Facts) throws
-        -> (matching: String?, adjustments: String?)
-    {
-        guard facts.earlier == nil else { return (nil, nil) }
-        func file(_ named: StoredPath?, _ name: String) throws -> String? {
-            guard let path = try named.map(folder.locate) else { return folder.locate(own: name) }
-            if let own = folder.ownFile(name), isChosen(assignment),
+    private func files(of assignment: Assignment) throws -> Files {
+        let facts: Facts = folder.facts(of: assignment)
+        var files: Files = Files()
+        guard facts.earlier == nil else { return files }
+        func loss(of named: StoredPath?, _ name: String, copy: String) -> String {
+            let original: String = named.flatMap { GradesFolder.isCopy($0.absolute) ? nil : $0.absolute } ?? name
+            return "\(original) is gone, so its copy \(copy) applies"
+        }
+        if facts.roster != nil {
+            let own: String? = folder.locate(own: MatchingFile.name)
+            let new: String? = folder.path.isEmpty ? nil : "\(folder.path)/\(MatchingFile.name)"
+            files.matching = try facts.matching.map(folder.locate) ?? own ?? new
+            if let path = files.matching, GradesFolder.isCopy(path) {
+                files.notices.add(.missing, loss(of: facts.matching, MatchingFile.name, copy: path))
+            } else if let path = files.matching, let own = folder.ownFile(MatchingFile.name), isChosen(assignment),
                 Disk.resolved(Array(own.utf8)) != Disk.resolved(Array(path.utf8))
             {
-                notes.add(.unused, "\(own), because \(assignment.title) uses \(path)")
+                files.notices.add(.unused, "\(own), because \(assignment.title) uses \(path)")
             }
-            return path
         }
-        let new = folder.path.isEmpty ? nil : "\(folder.path)/\(MatchingFile.name)"
-        return (
-            facts.roster == nil ? nil : try file(facts.matching, MatchingFile.name) ?? new,
-            !options.isWholeClass && isChosen(assignment) ? nil : try file(facts.adjustments, Adjustments.fileName)
-        )
+        guard options.isWholeClass || !isChosen(assignment) else { return files }
+        files.adjustments = try facts.adjustments.map(folder.locate) ?? folder.locate(own: Adjustments.fileName)
+        guard let path = files.adjustments, GradesFolder.isCopy(path) else { return files }
+        let text: String =
+            "\(loss(of: facts.adjustments, Adjustments.fileName, copy: path)). Restore the file, or name it with "
+            + "--adjustments. To drop its rows, leave only its header."
+        // A folder that has moved away from the file keeps its grades, but new work may need newer rows.
+        if facts.adjustments != nil, options.testOptions == nil || !isChosen(assignment) {
+            files.notices.add(.missing, text)
+        } else {
+            let subject: String = "copy \(crc32(folder.contents(of: path) ?? Data()))"
+            files.notices.add(.missing, text, holding: .export, confirmable: subject)
+        }
+        return files
     }
 
     private func readAdjustments(_ path: String, of assignments: [Assignment]) throws -> Adjustments {
@@ -241,7 +292,7 @@ package struct ClassGrades {
 
     /// The rules from the course file. If that file is missing or lacks the assignment, the stored rules apply until
     /// the assignment is graded again.
-    private mutating func rules(of assignment: Assignment, _ submissions: [Submitted]) -> CourseRules {
+    private func rules(of assignment: Assignment, _ submissions: [Submitted]) -> (CourseRules, [Notice]) {
         let course = options.course
         let last = folder.state.lists[assignment.key]?.rules
         let cap = folder.facts(of: assignment).options[ClassOptions.capOption]?.first.flatMap { Int($0) }
@@ -249,27 +300,19 @@ package struct ClassGrades {
             course, for: assignment, records: submissions.compactMap(\.record), cap: cap, last: last)
         let isInCourse = course.format != nil && assignment.parts.allSatisfy(course.includes)
         if let last, last != rules, !isInCourse, options.testOptions == nil || !isChosen(assignment) {
-            notes.add(.note, "no course file here has \(assignment.title), so it keeps its points and its deadline")
-            return last
+            let text: String = "no course file here has \(assignment.title), so it keeps its points and its deadline"
+            return (last, [Notice(.note, text)])
         }
+        var lines: [Notice] = rules.policy.warnings(for: assignment.title, lateHours: rules.lateHours, zone: rules.zone)
+            .map { Notice(.check, $0, holding: .export, confirmable: $0) }
         if course.format == nil, last?.policy.deadline != nil {
-            notes.add(
+            lines.add(
                 .missing,
                 "there is no course file here, so \(assignment.title) loses its deadline and late penalties. "
-                    + "To keep them, restore \(Course.fileName) and repeat this command.")
+                    + "To keep them, restore \(Course.fileName).", holding: .export,
+                confirmable: "no deadline for \(assignment.key)")
         }
-        let others = course.latePolicies.filter { assignment.overlaps($0.key) && $0.value.deadline != nil }.keys
-            .filter { !assignment.sections.contains($0) }.sorted().joined(separator: " and ")
-        if !others.isEmpty, isChosen(assignment) {
-            let (kind, problem): (Notice.Kind, String) =
-                rules.policy.deadline == nil
-                ? (.noDeadline, "one for \(others), but not for \(assignment.title)")
-                : (.unused, "a deadline for \(others), but that of \(assignment.title) applies")
-            notes.add(kind, "\(Course.fileName) has \(problem). Grade them separately to apply it.")
-        }
-        notes += rules.policy.warnings(for: assignment.title, lateHours: rules.lateHours, zone: rules.zone)
-            .map { Notice(.check, "\($0)") }
-        return rules
+        return (rules, lines)
     }
 
     // MARK: - Unused inputs
@@ -287,44 +330,7 @@ package struct ClassGrades {
         }
     }
 
-    /// A warning for each line below `[hidden points]` that fits no stored test, or several. `labs grade` checks these
-    /// lines against the tests themselves.
-    private var unusedHiddenPoints: [Notice] {
-        guard options.testOptions == nil, !options.course.absentTests.isEmpty else { return [] }
-        let tests: [[TestName]] = all.map(\.records.testNames)
-        return options.course.absentTests.compactMap { line in
-            let keys: [Set<String>] = tests.map(line.keys)
-            if let several = keys.first(where: { $0.count > 1 }) {
-                return Notice(
-                    .unused,
-                    "several parts have a hidden test \(line.name). Write "
-                        + "\(several.sorted().joined(separator: " or ")) in \(Course.fileName).")
-            }
-            guard keys.allSatisfy(\.isEmpty), line.folder(among: tests.flatMap(\.self)) == nil else { return nil }
-            let names: [String] = tests.joined().map { line.name.contains("/") ? $0.key : String($0.method) }
-            return Notice(
-                .unused,
-                "\(Course.fileName) names the hidden test \(line.name), which no stored grade has."
-                    + "\(names.suggestion(for: line.name)) If it is new, grade its assignment again.")
-        }
-    }
-
-    /// A warning for each file in the folder that looks like the adjustments file, but is not read.
-    private func unreadAdjustments(besides used: some Sequence<String>) -> [Notice] {
-        let files: FileManager = .default
-        let names: [String] = (try? files.contentsOfDirectory(atPath: folder.path)) ?? []
-        return names.sorted().filter { name in
-            name != Adjustments.fileName && name.lowercased().hasPrefix("adjustment") && !name.hasSuffix("~")
-                && !used.contains { files.contentsEqual(atPath: $0, andPath: "\(folder.path)/\(name)") }
-        }.map {
-            Notice(
-                .check,
-                "\(folder.path)/\($0) is not read. To apply it, save it as \(Adjustments.fileName), or pass it with "
-                    + "--adjustments.")
-        }
-    }
-
-    /// A warning for each two assignments that grade the same part. One may be a checkpoint, or only a trial.
+    /// A note for each two assignments that grade the same part. One may be a checkpoint, or only a trial.
     private var overlaps: [Notice] {
         all.indices.flatMap { index in
             all[(index + 1)...].compactMap { second -> Notice? in
@@ -340,7 +346,7 @@ package struct ClassGrades {
                         ? ". They have one deadline, so late hours are spent once" : " and spends late hours"
                 }
                 return Notice(
-                    .check,
+                    .note,
                     "\(names[0]) and \(names[1]) both include \(shared.joined(separator: " and ")), and "
                         + "\(effect). If one was only a trial, set isWithdrawn to true in "
                         + "\(pair.map { folder.factsPath($0.key) }.joined(separator: " or ")), and run labs merge.")
@@ -348,46 +354,41 @@ package struct ClassGrades {
         }
     }
 
-    /// A warning for each earlier deadline whose grades are not in this folder.
-    private var uncountedLateHours: [Notice] {
-        guard options.isWholeClass, !folder.path.isEmpty else { return [] }
-        return options.course.latePolicies.sorted { $0.key < $1.key }.compactMap { name, policy in
-            guard let deadline = policy.deadline, !all.contains(where: { $0.assignment.overlaps(name) }),
-                let later = chosenGrades.first(where: {
-                    $0.rules.lateHours != nil && $0.rules.policy.deadline ?? deadline != deadline
-                        && !$0.rules.isDue(before: deadline)
-                })
-            else { return nil }
-            return Notice(
-                .check,
-                "\(name) is due before \(later.assignment.title), but \(folder.path) has no grades of it, so "
-                    + "its late hours are not counted. Grade or merge it into this folder.")
-        }
-    }
-
-    private mutating func noteWhatIsMissing(in grades: AssignmentGrades, isPending: Bool) {
-        let title = grades.name
+    /// The lines about stored results that do not follow today's course file, or differ from each other.
+    private func notices(aboutResultsOf grades: AssignmentGrades, isPending: Bool) -> [Notice] {
+        let (title, key): (String, String) = (grades.name, grades.assignment.key)
         let records = grades.records
         let start = "\(title) is from an earlier version, which did not store"
+        var lines: [Notice] = []
         if let earlier = grades.facts.earlier {
-            notes.add(
+            lines.add(
                 .stale,
                 "\(start) its \(earlier.needsRoster ? "roster" : "deadline"), so its results stay as they are. To "
-                    + "apply changes, run labs merge with --assignment \(grades.assignment.key) and the "
+                    + "apply changes, run labs merge with --assignment \(key) and the "
                     + "\(earlier.needsRoster ? "--roster" : "course file") of that time.")
         }
-        if isChosen(grades.assignment) { notes += folder.seedWarnings(about: grades, isPending: isPending) }
-        guard !isPending else { return }
-        if isChosen(grades.assignment) { notes += grades.unrepeatedMoves }
-        notes += TestSelection.warnings(about: grades, among: folder.assignments, options: options)
+        guard !isPending else { return lines + options.skippedTests.map(Notice.init(aboutHiddenTests:)) }
+        lines += grades.unrepeatedMoves
+        lines += TestSelection.warnings(about: grades, among: folder.assignments, options: options)
         if records.contains(where: { $0.usualPoints == nil }) {
-            notes.add(
+            lines.add(
                 .stale,
                 "\(start) the tests' usual points, so a change of points applies only when you grade it again")
         } else if let sheet = records.first?.sheet, case let missing = grades.rules.testsMissing(from: sheet),
             !missing.isEmpty
         {
-            notes.add(.stale, "\(title) lacks \(counted(missing.count, "test")) of the course, so grade it again")
+            lines.add(
+                .stale, "\(title) lacks \(counted(missing.count, "test")) of the course, so grade it again",
+                holding: .export, confirmable: "\(key) lacks \(missing.sorted())")
         }
+        // The grades that an interrupted command has not reached are open anyway.
+        let mixed: String = records.filter { behind[key]?.contains($0.sheet.name) != true && $0.sheet.isComplete }
+            .mixedInputs.joined(separator: " and ")
+        if !mixed.isEmpty {
+            lines.add(
+                .mixed, "the submissions of \(title) were not graded alike; they differ in \(mixed). Grade them again.",
+                holding: .export, confirmable: "\(key) \(mixed)")
+        }
+        return lines
     }
 }

@@ -40,26 +40,7 @@ extension GradesFolder {
         }
         for assignment in chosen { facts[assignment.key] = try adopting(options, for: assignment, of: chosen.count) }
         state.roster = options.roster?.table ?? state.roster
-        for test in options.confirmed { try confirm(test, in: chosen, of: options.course) }
-    }
-
-    private func confirm(_ test: String, in chosen: [Assignment], of course: Course) throws {
-        let faults: [(key: String, fault: HiddenTestFault)] = chosen.flatMap { assignment in
-            // The course may have given a test its points since it ran.
-            let rules = CourseRules(course, for: assignment, records: records(of: assignment), cap: nil, last: nil)
-            return HiddenTestFault.all(in: records(of: assignment).map(rules.sheet)).map { (assignment.key, $0) }
-        }
-        let named = faults.filter { $1.name == test || TestName($1.test.name).method == test }
-        guard !named.isEmpty else {
-            let names: String = faults.map(\.fault.name).joined(separator: " or ")
-            throw Problem(
-                "--confirm \(test): no such hidden test is in doubt. "
-                    + (names.isEmpty ? "Omit the option." : "Name \(names)."))
-        }
-        for (key, fault) in named {
-            let earlier: [String] = facts[key]?.confirmed ?? []
-            facts[key]?.confirmed = Set(earlier + [fault.key]).sorted()
-        }
+        try storeConfirmations(of: options, in: chosen)
     }
 
     private func adopting(_ options: ClassOptions, for assignment: Assignment, of count: Int) throws -> Facts {
@@ -178,24 +159,17 @@ extension GradesFolder {
         !path.isEmpty && FileManager.default.fileExists(atPath: "\(path)/\(name)") ? "\(path)/\(name)" : nil
     }
 
-    /// The file's current path. If the file is missing, the folder's backup is used, so that no grade changes.
+    /// The file's current path. If the file is missing, this is the folder's copy, so that no grade changes.
     func locate(_ file: StoredPath) throws -> String {
         let place = try file.resolved(from: path)
-        guard !FileManager.default.fileExists(atPath: place), let copy = ownFile(Self.copy(of: file)) else {
-            return place
-        }
-        notices.add(.missing, "\(file.absolute) is gone, so its copy \(copy) applies. Name it again with its option.")
-        return copy
+        return FileManager.default.fileExists(atPath: place) ? place : ownFile(Self.copy(of: file)) ?? place
     }
 
     /// Like `locate(_:)`, for a file inside this folder; nil if it never existed.
-    func locate(own name: String) -> String? {
-        guard ownFile(name) == nil, let copy = ownFile(Self.copy(ofOwn: name)) else { return ownFile(name) }
-        notices.add(
-            .missing,
-            "\(path)/\(name) is gone, so its copy \(copy) applies. To drop its rows, leave only its header.")
-        return copy
-    }
+    func locate(own name: String) -> String? { ownFile(name) ?? ownFile(Self.copy(ofOwn: name)) }
+
+    /// Whether a path is that of the copy which this or another folder keeps of a file.
+    static func isCopy(_ path: String) -> Bool { path.contains("/\(copy(ofOwn: ""))") }
 
     func keepCopies(of facts: Facts) throws {
         for name in [MatchingFile.name, Adjustments.fileName] {

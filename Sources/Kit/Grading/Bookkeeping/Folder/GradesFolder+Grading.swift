@@ -101,7 +101,8 @@ extension GradesFolder {
         if merged.currentTeams == nil { merged.teams = theirs.currentTeams }
         merged.setRoster(merged.roster, remembering: rest.allRosters)
         merged.download = merged.download ?? rest.download
-        merged.confirmed = own.confirmed ?? theirs.confirmed
+        let confirmed: Set<String> = Set((own.confirmed ?? []) + (theirs.confirmed ?? []))
+        merged.confirmed = confirmed.isEmpty ? nil : confirmed.sorted()
         merged.lastColumn = own.lastColumn ?? theirs.lastColumn
         merged.column = merged.column ?? rest.column
         merged.sharesWithTeams = merged.sharesWithTeams == true || rest.sharesWithTeams == true

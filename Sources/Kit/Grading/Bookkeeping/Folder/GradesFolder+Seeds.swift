@@ -1,7 +1,7 @@
 import GradePolicy
 import Grading
 
-/// Warns when work is graded with seeds that `--replay-commands` has shown to students.
+/// Finds work that is graded with seeds that `--replay-commands` has shown to students.
 extension GradesFolder {
     struct RevealedSeed: Codable, Hashable {
         let seed: UInt64
@@ -43,7 +43,8 @@ extension GradesFolder {
             Notice(
                 .check,
                 "\(grades.name) uses seeds that the sheets of \(name(of: $0)) have shown. If students saw those "
-                    + "before they submitted, grade \(grades.name) with a new --seeds-file.")
+                    + "before they submitted, grade \(grades.name) with a new --seeds-file.", holding: .export,
+                confirmable: "seeds of \($0.key) in \(grades.assignment.key)")
         }
     }
 
@@ -59,6 +60,6 @@ extension GradesFolder {
                 listed.compactMap { own in own.inputs[GradeRecord.Basis.submissionInput].map { own.submissions + [$0] }
                 })
         }
-        return last.map { !sources(grades.listed).isSubset(of: sources($0.grades)) } ?? false
+        return last.map { $0.doubtsSeeds == true || !sources(grades.listed).isSubset(of: sources($0.grades)) } ?? false
     }
 }

@@ -250,7 +250,7 @@ package final class GradesFolder {
                     "\(name).csv is written anew by each run, so your copy is now \(kept). To change a "
                         + "grade, use \(Adjustments.fileName).")
             } else {
-                notices.add(.archived, "the earlier \(name).csv is now \(kept)")
+                notices.add(.event, "the earlier \(name).csv is now \(kept)")
             }
         }
         for file in [target, copy] { try Self.write(Data(text.utf8), to: file) }
@@ -261,7 +261,7 @@ package final class GradesFolder {
         guard let copy = ownFile("history/\(name).last") else { return }
         if let data = FileManager.default.contents(atPath: "\(path)/\(name).csv") {
             notices.add(
-                .archived, "\(name).csv no longer applies, and is now \(try archive(data, as: name, suffix: ".csv"))")
+                .event, "\(name).csv no longer applies, and is now \(try archive(data, as: name, suffix: ".csv"))")
         }
         for file in ["\(path)/\(name).csv", copy] { unlink(file) }
     }

@@ -27,12 +27,13 @@ struct ClassExports {
             let system: CourseSystem = try Self.feedbackSystem(of: grades)
             let made = try FeedbackArchive.make(for: system, sheets: grades.records.map(\.sheet), match: grades.match)
             feedback = made.archive
+            let isReady: Bool = grades.obstacles.isEmpty && gradebook?.obstacles.isEmpty != false && made.count > 0
             let advice: Notice =
                 Notice(
                     .feedback,
                     "\(all.folder.path)/feedback.zip has \(counted(made.count, "sheet"))"
                         + (grades.open.isEmpty ? "" : ", without those of open grades")
-                        + "; upload it to \(system.name)")
+                        + (isReady ? "; upload it to \(system.name)" : ""))
             notices[grades.assignment.key, default: []].insert(contentsOf: made.report + [advice], at: 0)
         }
     }

@@ -1,7 +1,7 @@
 import CourseFile
 import GradePolicy
 
-/// Keeps an assignment's grades in the column that they went into, and warns of a column that may not take them well.
+/// Keeps an assignment's grades in the column that they went into, and doubts a column that may not take them well.
 /// It looks only at titles, numbers and maxima, never at the students' cells.
 struct ColumnCheck {
     let own: Gradebook.Column
@@ -48,14 +48,17 @@ struct ColumnCheck {
         }
     }
 
-    /// Nil unless the grades must wait until the instructor names or changes their column.
-    var question: Notice? {
-        move
-            ?? obstacle.map {
-                Notice(
-                    .column,
-                    "\(own.grades.name) would go into \(column.shown), \($0), and pass a new export with --roster.")
-            }
+    /// The lines about the column. It gets no grades while one of them is a doubt.
+    /// - Parameter taken: the columns of all the folder's assignments.
+    func report(taken: Set<Int>) -> [Notice] {
+        if let move { return [move] }
+        guard let obstacle else { return remarks(taken: taken) }
+        return [
+            Notice(
+                .column,
+                "\(own.grades.name) would go into \(column.shown), \(obstacle), and pass a new export with --roster.",
+                holding: .export, confirmable: nil)
+        ]
     }
 
     private var move: Notice? {
@@ -65,41 +68,48 @@ struct ColumnCheck {
         return Notice(
             .column,
             "\(own.grades.name) went into \(last.title.debugDescription) before, but would now go into "
-                + "\(column.shown). Pass a roster that has the earlier column, or run labs merge with --assignment "
-                + "\(own.grades.assignment.key) and --roster-column TITLE."
-        )
+                + "\(column.shown). Pass a roster that has the earlier column, or --roster-column TITLE.",
+            holding: .export, confirmable: nil)
     }
 
-    /// - Parameter taken: the columns of all the folder's assignments.
-    func report(taken: Set<Int>) -> [Notice] {
-        var problems: [String] = []
+    private func remarks(taken: Set<Int>) -> [Notice] {
+        let start: String = "\(own.grades.name) goes into \(column.shown),"
+        var notes: [Notice] = []
+        var problems: [(text: String, subject: String)] = []
         if let last, hasMoved, roster.header.contains(last.title) {
-            problems.append(
-                "but went into \(last.title.debugDescription) before. Clear that column if it no longer counts.")
+            let title: String = last.title.debugDescription
+            notes.add(.event, "\(start) but went into \(title) before. Clear that column if it no longer counts.")
         } else if isAddedAgain, !isNamed {
-            problems.append("but an earlier roster had that column. If you have renamed it, pass --roster-column.")
+            notes.add(
+                .event, "\(start) but an earlier roster had that column. If you have renamed it, pass --roster-column.")
         } else if hasOldWorth, let worth = last?.worth {
-            problems.append("which was worth \(decimalText(worth)) points in a newer roster. Export the roster again.")
+            let old: String = decimalText(worth)
+            problems.append(("which was worth \(old) points in a newer roster. Export the roster again.", "was \(old)"))
         } else if let rival = roster.header.indices.first(where: { !taken.contains($0) && isRival($0) }) {
             let title: String = roster.header[rival].debugDescription
-            problems.append("but the roster also has \(title). Pass --roster-column with the right title.")
+            problems.append(("but the roster also has \(title). Pass --roster-column with the right title.", title))
         }
         let effect: String = column.worth.map { "scaled to \(decimalText($0)) as before" } ?? "not scaled"
         if column.lacksWorth {
             // An empty cell of another column looks like a shifted row, but Canvas also exports those.
             let cell: String? = column.index.flatMap { roster.pointsPossible?[$0] }
             let isUnclear: Bool = cell?.contains(where: \.isNumber) == true
-            problems.append(
-                "whose Points Possible are missing or damaged in \(roster.path). The grades are \(effect), "
-                    + "and an import sets the column's maximum. Export the roster again."
-                    + (isUnclear
-                        ? " If \(cell ?? "") is right, put 0 into the empty cells of the other assignments." : ""))
+            let text: String =
+                "whose Points Possible are missing or damaged in \(roster.path). The grades would be \(effect), "
+                + "and an import sets the column's maximum. Export the roster again."
+                + (isUnclear ? " If \(cell ?? "") is right, put 0 into the empty cells of the other assignments." : "")
+            problems.append((text, "damaged \(cell ?? "")"))
         } else if column.record.isWorthless == true, !column.record.isChosen || last?.isWorthless != true {
-            problems.append(
-                "which is worth 0 points. The grades are \(effect), and the maximum stays 0. Give the column "
-                    + "its points, or confirm it with --roster-column.")
+            let text: String =
+                "which is worth 0 points. The grades would be \(effect), and the maximum would stay 0. Give the "
+                + "column its points, and export the roster again."
+            problems.append((text, "worthless"))
         }
-        return problems.map { Notice(.column, "\(own.grades.name) goes into \(column.shown), \($0)") }
+        let place: String = "\(own.grades.assignment.key) \(column.title) \(effect)"
+        return notes
+            + problems.map {
+                Notice(.column, "\(start) \($0.text)", holding: .export, confirmable: "\(place) \($0.subject)")
+            }
     }
 
     private func isRival(_ index: Int) -> Bool {
@@ -111,6 +121,8 @@ struct ColumnCheck {
         }
         // A new column that the instructor has named is questioned only once.
         return (!column.record.isChosen || isNewRequest) && roster.pointsPossible?[index].letters != "readonly"
-            && GradeColumn.rest(of: title, after: wanted) != nil
+            && [wanted, GradeColumn.nameAtMIT(of: wanted)].compactMap(\.self).contains {
+                GradeColumn.name(title) == GradeColumn.name($0) || GradeColumn.rest(of: title, after: $0) != nil
+            }
     }
 }

@@ -13,6 +13,8 @@ struct ExportLog: Codable {
         var change: Change?
         /// True if the cell is not what an advised import should have made it.
         var isBehind: Bool?
+        /// A manual edit that an earlier roster showed, and that a roster of doubtful age lacks.
+        var lostEdit: String?
     }
 
     /// Nil in older folders.

@@ -34,7 +34,7 @@ enum FeedbackArchive {
                 report.insert(Notice(.noFeedback, "\(student.shown) has several submissions"))
                 continue
             }
-            // The line `open` has said why.
+            // Another line has said why.
             if own[0].isWaiting || sheet.isOpen { continue }
             if system == .moodle {
                 // Each team member gets a copy, because Moodle treats the number in a file name as a participant ID,

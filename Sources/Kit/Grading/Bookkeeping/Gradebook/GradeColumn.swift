@@ -83,11 +83,22 @@ struct GradeColumn {
         }
         // Grades that have gone into a new column must not move to one that only resembles it.
         let looksFurther: Bool = allowsSubtitle && matches.isEmpty && known?.exists != false
-        let subtitled: [Int] = roster.header.indices.filter { index in
-            let rest: Substring? = looksFurther ? Self.rest(of: roster.header[index], after: wanted) : nil
-            return [":", " :", " - ", " \u{2013}", " \u{2014}"].contains { rest?.hasPrefix($0) == true }
+        func columns(titled name: String) -> [Int] {
+            let same: [Int] = roster.header.indices.filter { Self.name(roster.header[$0]) == Self.name(name) }
+            guard same.isEmpty else { return same }
+            return roster.header.indices.filter { index in
+                let rest: Substring? = Self.rest(of: roster.header[index], after: name)
+                return [":", " :", " - ", " \u{2013}", " \u{2014}"].contains { rest?.hasPrefix($0) == true }
+            }
         }
-        let index: Int? = matches.first ?? (subtitled.count == 1 ? subtitled[0] : nil)
+        var similar: [Int] = looksFurther ? columns(titled: wanted) : []
+        // If the course also has the kit's own lab of that number, the column may be that lab's.
+        if looksFurther, similar.isEmpty, facts.column == nil, let name = Self.nameAtMIT(of: wanted),
+            facts.selection?.parts.contains(where: { LabName.lab(of: $0) == LabName.lab(of: name) }) == false
+        {
+            similar = columns(titled: name)
+        }
+        let index: Int? = matches.first ?? (similar.count == 1 ? similar[0] : nil)
         try self.init(in: roster, at: index, request: request, last: facts.lastColumn)
     }
 
@@ -143,6 +154,11 @@ struct GradeColumn {
     /// and Brightspace " Points Grade <Numeric MaxPoints:10>".
     static func name(_ title: String) -> String {
         title.precomposedStringWithCompatibilityMapping.replacing(additions, with: "").letters
+    }
+
+    /// What MIT calls a lab or part of its track, such as `Lab3A` for `MIT3A`; nil for any other name.
+    static func nameAtMIT(of name: String) -> String? {
+        LabName(name).flatMap { $0.track == .mit ? LabName.Track.standard.rawValue + $0.folder : nil }
     }
 
     /// Stored, because a literal is parsed again at each use.

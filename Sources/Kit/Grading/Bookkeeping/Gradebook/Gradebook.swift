@@ -29,11 +29,16 @@ struct Gradebook {
     private(set) var report: [Notice] = []
     /// The column that each assignment's facts should remember, by its key.
     private(set) var records: [String: GradeColumn.Record] = [:]
-    /// Whether a chosen assignment is left out because of its column.
-    private(set) var lacksColumn: Bool = false
+    /// The doubts that leave a chosen assignment without a column.
+    private(set) var obstacles: [Notice] = []
     let roster: Roster
     private let renaming: Renaming
     private(set) var export: GradebookExport
+
+    /// Whether a doubt about the class holds back one of these assignments.
+    func holdsBack(_ chosen: [Assignment]) -> Bool {
+        !obstacles.isEmpty || columns.contains { !$0.grades.obstacles.isEmpty && chosen.contains($0.grades.assignment) }
+    }
 
     var csv: String { export.csv }
     var summary: String {
@@ -92,22 +97,23 @@ struct Gradebook {
                 throw Problem(
                     "\(roster.path): \(own.column.shown) holds the grades of \(owner.grades.name). Pass "
                         + "--roster-column with the title of the column for \(next.name).")
-            } else if let question = check.question {
-                report.append(question)
-                lacksColumn = lacksColumn || isChosen
             } else {
-                report += check.report(taken: Set(all.compactMap(\.column.index)))
+                var lines: [Notice] = check.report(taken: Set(all.compactMap(\.column.index)))
                 if let holder {
-                    report.add(
-                        .column, "\(next.name) goes into \(own.column.shown), which holds \(holder.grades.name).")
+                    let text: String = "\(next.name) goes into \(own.column.shown), which holds \(holder.grades.name)."
+                    lines.add(.column, text, holding: .export, confirmable: text)
                 }
+                let doubts: [Notice] = lines.doubts(besides: grades.confirmed)
+                report += doubts.isEmpty ? lines.filter { $0.doubt == nil } : doubts
+                if isChosen { obstacles += doubts }
+                guard doubts.isEmpty else { continue }
                 records[next.assignment.key] = check.record
                 columns.append(own)
             }
         }
         self.columns = columns.sorted { $0.grades.assignment.key < $1.grades.assignment.key }
         renaming = Renaming(to: roster, from: view.rosters)
-        export = GradebookExport(roster)
+        export = GradebookExport(roster, isFresh: view.isFresh, confirmed: grades.options.confirmedCodes)
     }
 
     /// The warnings of a dry run about a column.
@@ -159,12 +165,9 @@ struct Gradebook {
                 )
             }
             log.apply(renaming, in: own.column.name)
-            let ungraded: [Int] = own.grades.match.roster.students.indices.filter {
-                own.grades.outcomes[$0] == nil && !own.grades.disputed.contains($0)
-            }
+            let ungraded: [Int] = own.grades.match.roster.students.indices.filter { own.grades.outcomes[$0] == nil }
             lines[assignment.key] = export.fill(
                 own.column, with: outcomes, ungraded: Set(ungraded.compactMap { row(of: $0, in: own.grades) }),
-                disputed: Set(own.grades.disputed.compactMap { row(of: $0, in: own.grades) }),
                 open: Set(own.grades.open.compactMap { row(of: $0, in: own.grades) }),
                 maximum: maxima.first ?? 0, log: &log, overwrites: overwriting.contains(assignment))
             // A student without a row has probably left, so one request is enough.

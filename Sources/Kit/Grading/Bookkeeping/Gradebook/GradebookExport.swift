@@ -12,10 +12,8 @@ struct GradebookExport {
         var cells: [Int: String] = [:]
         /// The students whose cells `--overwrite` would fill.
         var protected: Set<Int> = []
-        /// The students whose cells somebody may have raised on purpose. Only a new roster settles that.
-        var lowered: Set<Int> = []
-        /// The students whose grades are open.
-        let open: Set<Int>
+        /// The students whose cells stay as they are, because of a doubt.
+        var open: Set<Int>
         /// What the course system holds in the cells that get no grade.
         var kept: [Int: String] = [:]
         /// The changed grades that the file cannot enter; nil for one that is withdrawn.
@@ -23,41 +21,57 @@ struct GradebookExport {
     }
 
     private let roster: Roster
+    /// Whether no earlier command has passed the roster, so that it shows the cells as they are now.
+    private let isFresh: Bool
+    /// The codes that this command confirms.
+    private let confirmed: Set<String>
     private(set) var columns: [Filled] = []
     /// Whether there is a new excuse that the course system cannot import.
     private(set) var lacksExcuse: Bool = false
 
     /// Whether a course system would get nothing from this export.
-    var isEmpty: Bool { roster.system != .plain && !lacksExcuse && columns.allSatisfy(\.cells.isEmpty) }
+    var isEmpty: Bool { !lacksExcuse && rows.isEmpty }
 
-    init(_ roster: Roster) {
+    /// Whether the file leaves out students whose grades the course system should already have.
+    var isPartial: Bool { !Set(columns.flatMap(\.cells.keys)).isSubset(of: rows) }
+
+    /// The students in the file. Without a fresh roster, a row that has not changed could only undo an unseen edit.
+    private var rows: [Int] {
+        roster.students.indices.filter { index in
+            roster.system == .plain
+                || columns.contains { $0.cells[index] != nil && (isFresh || $0.cells[index] != $0.kept[index]) }
+        }
+    }
+
+    init(_ roster: Roster, isFresh: Bool, confirmed: Set<String>) {
         self.roster = roster
+        self.isFresh = isFresh
+        self.confirmed = confirmed
     }
 
     /// Adds an assignment's grades. A cell that somebody else has filled keeps its value.
     /// - Parameters:
     ///   - outcomes: by the index on the roster.
     ///   - ungraded: the students who have no grade, and wait for none.
-    ///   - disputed: the students who wait for the choice of a submission.
     ///   - open: the students whose cells stay as they are until their grades are settled.
     ///   - maximum: what the assignment is worth here.
     ///   - overwrites: whether numbers that somebody else entered are replaced.
     /// - Returns: warnings for the instructor.
     mutating func fill(
-        _ column: GradeColumn, with outcomes: [Int: Outcome], ungraded: Set<Int>, disputed: Set<Int>, open: Set<Int>,
-        maximum: Int, log: inout ExportLog,
-        overwrites: Bool
+        _ column: GradeColumn, with outcomes: [Int: Outcome], ungraded: Set<Int>, open: Set<Int>, maximum: Int,
+        log: inout ExportLog, overwrites: Bool
     ) -> [Notice] {
         var filled = Filled(column: column, maximum: maximum, open: open)
-        var report: [Notice] = []
         let scale = maximum > 0 ? column.worth.map { $0 / Double(maximum) } ?? 1 : 1
+        let grades: [Int: String] = outcomes.mapValues { $0.result.map { decimalText($0 * scale) } ?? "EX" }
+        var report: [Notice] = holdEditedCells(in: &filled, from: grades, scale: scale, log: &log)
         for (index, student) in roster.students.enumerated() {
             let entry: ExportLog.Entry = log[student.shown, in: column.name] ?? ExportLog.Entry()
             let cell: GradeColumn.Cell = entry.cell
             let hasChanged: Bool = entry.change != nil
-            filled.kept[index] = cell.text
-            if open.contains(index) { continue }
-            guard let outcome = outcomes[index] else {
+            filled.kept[index] = entry.lostEdit ?? cell.text
+            if filled.open.contains(index) { continue }
+            guard let outcome = outcomes[index], let new = grades[index] else {
                 guard let old = cell.text else { continue }
                 // A course system ignores an empty cell, but the instructor's own table is replaced as a whole.
                 if cell.isOwn, roster.system == .plain, ungraded.contains(index) || column.index == nil {
@@ -65,7 +79,6 @@ struct GradebookExport {
                     report.add(.replaced, "\(student.shown): \(old) will become no grade")
                     continue
                 }
-                if disputed.contains(index) { continue }
                 if ungraded.contains(index), cell.isOwn || hasChanged { filled.gaps[index] = .some(nil) }
                 if cell.isOwn {
                     let remedy: String =
@@ -82,13 +95,9 @@ struct GradebookExport {
                 // An empty cell shows no wrong grade, so the rest of the class need not wait for it.
                 if hasChanged, cell.text != nil { filled.gaps[index] = "excused" }
                 let remedy: String = "\(roster.system.name) cannot import that, so enter it there"
-                report.append(
-                    hasChanged && cell.text == nil
-                        ? Notice(.byHand, "\(student.shown) is excused; \(remedy)")
-                        : Notice(.excused, "\(student.shown); \(remedy)"))
+                report.add(.excused, "\(student.shown); \(remedy)")
                 continue
             }
-            let new = outcome.result.map { decimalText($0 * scale) } ?? "EX"
             if let old = cell.text, old != new {
                 let grade: String = Double(old).map { "a score of \(decimalText($0 / scale))" } ?? "that grade"
                 guard cell.mayBeReplaced(overwriting: overwrites) else {
@@ -103,13 +112,7 @@ struct GradebookExport {
                         .kept, "\(student.shown) has \(old) in the gradebook, which labs did not write; \(remedy)")
                     continue
                 }
-                if cell.isManual || entry.isBehind == true, Double(new) ?? .infinity < Double(old) ?? 0 {
-                    if cell.isOwn { filled.lowered.insert(index) }
-                    report.add(
-                        .lowered,
-                        "\(student.shown) has \(old) in the gradebook, which will become \(new); to keep it, give "
-                            + "\(grade) in \(Adjustments.fileName)")
-                } else if column.index != nil || cell.isManual {
+                if column.index != nil || cell.isManual {
                     report.add(.replaced, "\(student.shown): \(old) will become \(new)")
                 }
             }
@@ -123,13 +126,55 @@ struct GradebookExport {
         return report
     }
 
+    /// Leaves alone the cells in which the file might undo an edit, although the last roster shows none.
+    /// - Returns: the lines that ask about them.
+    private func holdEditedCells(
+        in filled: inout Filled, from grades: [Int: String], scale: Double, log: inout ExportLog
+    )
+        -> [Notice]
+    {
+        let column: String = filled.column.name
+        var cases: [Doubt.Kind: [(index: Int, text: String)]] = [:]
+        for (index, student) in roster.students.enumerated() where !filled.open.contains(index) {
+            guard let entry = log[student.shown, in: column] else { continue }
+            if let edit = entry.lostEdit {
+                cases[.oldRoster, default: []].append((index, "the \(edit) that somebody entered for \(student.shown)"))
+            } else if entry.isBehind == true, entry.cell.isOwn, let text = entry.cell.text, let old = Double(text),
+                let new = grades[index], Double(new) ?? .infinity < old
+            {
+                let change: String = "\(text) in the gradebook (a score of \(decimalText(old / scale))), not \(new)"
+                cases[.lowered, default: []].append((index, "\(student.shown) has \(change)"))
+            }
+        }
+        return cases.sorted { $0.key.rawValue < $1.key.rawValue }.flatMap { kind, own -> [Notice] in
+            let items: [String] = own.map(\.text)
+            let list: String = items.prefix(10).joined(separator: "; ") + (own.count > 10 ? "; and more" : "")
+            let text: String =
+                kind == .oldRoster
+                ? "the last roster may be an old export. It lacks \(list). Pass a new export."
+                : "\(list). If somebody has raised a cell on purpose, give that score in \(Adjustments.fileName)."
+            let hold: Doubt.Hold = .grades(of: own.map(\.index), in: roster)
+            let doubts: [Notice] = [Notice(kind, text, holding: hold, confirmable: "\(column) \(items)")]
+                .doubts(besides: confirmed)
+            guard doubts.isEmpty else {
+                filled.open.formUnion(own.map(\.index))
+                return doubts
+            }
+            for name in own.map({ roster.students[$0.index].shown }) {
+                log[name, in: column]?.lostEdit = nil
+                log[name, in: column]?.isBehind = nil
+            }
+            return []
+        }
+    }
+
     /// Records what the course system holds once it has imported the file.
     func recordImport(in log: inout ExportLog) {
         for filled in columns {
             for (index, student) in roster.students.enumerated() where !filled.open.contains(index) {
                 log[student.shown, in: filled.column.name]?.change = nil
                 let text: String? = filled.cells[index]
-                guard text != nil || filled.kept[index] == nil, !filled.lowered.contains(index) else { continue }
+                guard text != nil || filled.kept[index] == nil else { continue }
                 log[student.shown, in: filled.column.name] = ExportLog.Entry(
                     cell: .init(text: text, isOwn: text != nil))
             }
@@ -168,8 +213,8 @@ struct GradebookExport {
                     $0.column.record.isWorthless == true ? "0" : decimalText($0.column.worth ?? Double($0.maximum))
                 })
         }
-        for (index, student) in roster.students.enumerated()
-        where roster.system == .plain || columns.contains(where: { $0.cells[index] != nil }) {
+        for index in self.rows {
+            let student: Roster.Student = roster.students[index]
             rows.append(row(student.cells) { $0.cells[index] ?? $0.column.text(keeping: $0.kept[index], of: student) })
         }
         // Excel needs a byte order mark to recognise UTF-8.

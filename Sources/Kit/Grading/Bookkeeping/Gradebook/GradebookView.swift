@@ -57,7 +57,8 @@ struct GradebookView {
             }
             // A first grade is no change, but most systems need an excuse entered by hand.
             let excused: [String] = grades.outcomes.values.filter(\.isExcused).map(\.student)
-            for student in all.changes[grades.assignment.key]?.map(\.student) ?? excused {
+            let changed: [String]? = all.changes[grades.assignment.key]?.filter { !$0.isOnlySettled }.map(\.student)
+            for student in changed ?? excused {
                 log[student, in: column.name]?.change = .open
             }
         }
@@ -112,13 +113,8 @@ struct GradebookView {
             let cell: GradeColumn.Cell = column.cell(of: student, log: &log)
             isEmpty = isEmpty && cell.text == nil
             guard let known = log[student.shown, in: column.name] else { continue }
-            if age == .doubtful, known.cell.isManual, let edit = known.cell.text, edit != cell.text {
-                report.add(
-                    .oldRoster,
-                    "\(roster.path) may be an old export. It lacks the \(edit) that somebody entered for "
-                        + "\(grades.name) of \(student.shown). If the gradebook still has that, pass a new export "
-                        + "before you import.")
-            }
+            let edit: String? = known.cell.isManual ? known.cell.text : known.lostEdit
+            log[student.shown, in: column.name]?.lostEdit = age == .doubtful && edit != cell.text ? edit : nil
             log[student.shown, in: column.name]?.cell = cell
             guard graded.contains(row), !cell.isManual, cell.text != known.cell.text || known.isBehind == true else {
                 continue
@@ -131,9 +127,8 @@ struct GradebookView {
         // Nobody clears a whole column by hand.
         guard !behind.isEmpty, !isEmpty else { return }
         report.add(
-            .check,
+            .event,
             "\(roster.path) lacks \(counted(behind.count, "exported grade")) of \(grades.name), which its next "
-                + "import enters. If somebody undid one on purpose, first record that in \(Adjustments.fileName): "
-                + roster.shown(behind))
+                + "import enters: \(roster.shown(behind))")
     }
 }

@@ -7,10 +7,8 @@ struct ImportAdvice {
     private(set) var pending: [String] = []
     /// Warnings about the grades that the file or the course system lacks.
     private(set) var warnings: [Notice] = []
-    /// Nil if there is nothing to say about a gradebook.
-    private var conclusion: String?
-    /// Ends the conclusion if the file can be imported.
-    private var instruction: String?
+    /// The command's last line; nil if there is nothing to say about a gradebook.
+    private(set) var lastLine: String?
     private let merge: String
 
     /// - Parameters:
@@ -37,49 +35,45 @@ struct ImportAdvice {
         // The next command replaces the file, so its own columns stay pending unless it is imported now.
         pending = due.map(\.assignment.key)
         let start: String = gradebook.map { $0.columns.isEmpty ? "" : "\($0.summary); " } ?? ""
-        let questions: [Notice.Kind] = gradebook?.columns.flatMap(\.grades.questions).map(\.kind) ?? []
-        if gradebook?.lacksColumn == true {
-            conclusion = "\(start)\(file) is not ready; do what the line \"column\" above says"
+        let notReady: String =
+            "\(start)\(file) is not ready; settle the lines below \"Needs attention\", and repeat this command"
+        if gradebook?.holdsBack(grades.chosen) == true {
+            lastLine = notReady
             warnings = view.report
-        } else if let kind = questions.first {
-            let task: String = kind == .duplicate ? "choose one submission for" : "settle"
-            conclusion =
-                "\(start)\(file) is not ready; \(task) each line \"\(kind.label)\" above, and repeat this command"
         } else if let index = missing.firstIndex(where: { hasChanged($0) || grades.isChosen($0.assignment) }) {
-            conclusion = start + lack(missing[index])
+            lastLine = start + lack(missing[index])
             warnings.remove(at: index)
         } else if let gradebook, !gradebook.gaps.isEmpty {
             let remedy: String = remedy(forGapsIn: gradebook, of: grades, log: &log)
-            conclusion = "\(start)\(file) lacks \(counted(gradebook.gaps.count, "changed grade")); \(remedy)"
+            lastLine = "\(start)\(file) lacks \(counted(gradebook.gaps.count, "changed grade")); \(remedy)"
             pending = Set(pending + gradebook.gaps.map(\.column.grades.assignment.key)).sorted()
-        } else if let export = gradebook?.export, export.openCount > 0, export.columns.allSatisfy(\.cells.isEmpty),
-            !export.lacksExcuse
+        } else if let export = gradebook?.export, export.openCount > 0,
+            export.isEmpty || export.columns.allSatisfy(\.cells.isEmpty) && !export.lacksExcuse
         {
-            conclusion = "\(start)\(file) is not ready; settle each line \"open\" above, and repeat this command"
-        } else if let gradebook, gradebook.export.isEmpty, missing.isEmpty {
-            conclusion = "\(start)\(file) is empty"
+            lastLine = notReady
+        } else if let gradebook, gradebook.export.isEmpty {
+            let cause: String =
+                gradebook.export.isPartial ? ", because no grade has changed since the last import \(Self.allRows)" : ""
+            let next: String = missing.first.map { "; run \(command(for: $0))" } ?? ""
+            lastLine = "\(start)\(file) is empty\(cause)\(next)"
             gradebook.export.recordImport(in: &log)
-            pending = []
+            pending = missing.map(\.assignment.key)
         } else if let gradebook {
             // The instructor's own table takes its other columns from this roster, even if there was a newer one.
             let export: String =
                 gradebook.roster.system == .plain ? "you exported \(gradebook.roster.path)" : "your last export"
-            let risk: String = view.isFresh ? "" : " (it undoes edits since \(export), unless you pass a new --roster)"
+            let undoing: String = " (it undoes edits since \(export), unless you pass a new --roster)"
+            let partial: String = ", which has only the changes since the last import \(Self.allRows)"
+            let risk: String = gradebook.export.isPartial ? partial : view.isFresh ? "" : undoing
             let excuses: String = gradebook.export.lacksExcuse ? ", and enter each new excuse by hand" : ""
             let next: String = missing.first.map { ", and then run \(command(for: $0))" } ?? ""
-            (conclusion, instruction) = (start, "import \(file)\(risk)\(excuses)\(next)")
+            lastLine = "\(start)import \(file)\(risk)\(excuses)\(next)"
             gradebook.export.recordImport(in: &log)
             pending = missing.map(\.assignment.key)
         }
     }
 
-    /// The command's last line, which follows these.
-    func lastLine(after notices: [Notice]) -> String? {
-        guard let conclusion, let instruction else { return conclusion }
-        let labels: String = Notice.Kind.doubts.filter(notices.map(\.kind).contains).map { "\"\($0.label)\"" }.joined(
-            separator: " and ")
-        return conclusion + (labels.isEmpty ? "" : "check each line \(labels) above before you ") + instruction
-    }
+    private static let allRows: String = "(if you have skipped one, pass a new --roster)"
 
     private func command(for grades: AssignmentGrades) -> String {
         "\(merge) --assignment \(grades.assignment.key.shellQuoted)"
@@ -114,7 +108,7 @@ struct ImportAdvice {
             warnings.add(
                 .byHand,
                 "the file cannot set \(gap.column.grades.name) of \(gap.student) to "
-                    + "\(gap.grade ?? "no grade"). \(remedy)")
+                    + "\(gap.grade ?? "no grade"). \(remedy)", holding: .export, confirmable: nil)
         }
         // With --assignment, today's roster would replace the one with which the work was graded.
         let needsAssignment: Bool = gradebook.roster.system == .moodle || !grades.all.allSatisfy(\.facts.hasRoster)

@@ -9,11 +9,13 @@ extension AssignmentGrades {
         return records.compactMap { record in
             let lost: [Substring] = record.sheet.lines.filter { $0.verdict?.failure?.kind == TestResult.unrepeatedKind }
                 .map { TestName($0.test.name).method }
-            guard !lost.isEmpty else { return nil }
+            let students: [String] = (record.sheet.outcomes ?? []).map(\.student)
+            guard !lost.isEmpty, !students.isEmpty else { return nil }
             return Notice(
                 .check,
                 "the moves of \(record.sheet.name) do not repeat, and earn nothing, in "
-                    + "\(lost.joined(separator: ", ")). If they were saved with another kit, grade with that kit.")
+                    + "\(lost.joined(separator: ", ")). If they were saved with another kit, grade with that kit.",
+                holding: .grades(Set(students)), confirmable: "moves of \(record.sheet.name) in \(lost)")
         }
     }
 }

@@ -23,13 +23,17 @@ struct AssignmentGrades {
     private(set) var unmatchedRows: [Int: String] = [:]
     /// The late hours spent on this assignment and on those with earlier deadlines.
     private(set) var lateHours: LateHoursLedger
-    /// Warnings for the instructor.
+    /// The lines that need no action.
     private(set) var report: [Notice] = []
+    /// The lines that need action unless they are confirmed. Pass those to `hold`.
+    private(set) var doubts: [Notice] = []
+    /// The doubts that hold back the whole class.
+    private(set) var obstacles: [Notice] = []
     /// The sheets by submission name, with the current points and each student's adjusted result.
     private var sheets: [String: ScoreSheet] = [:]
     /// The students whose submissions give different grades.
-    private(set) var disputed: Set<Int> = []
-    /// The students whose grades are not exported. See `Settlement`.
+    private var disputed: Set<Int> = []
+    /// The students whose grades are not exported.
     private(set) var open: Set<Int> = []
     /// The adjustment that calls the class punctual.
     private(set) var classRow: Adjustments.Row?
@@ -63,7 +67,7 @@ struct AssignmentGrades {
             match = RosterMatch(
                 roster, submissions, title: assignment.title, corrections: corrections?.students ?? [:],
                 sharesWithTeams: facts.sharesWithTeams == true,
-                dropped: facts.dropped(from: roster))
+                dropped: facts.dropped(from: roster), acceptsNames: adjustments?.acceptsNames(in: assignment) == true)
             report = roster.report + (corrections?.report ?? [])
             self.corrections = corrections?.students ?? [:]
         } else {
@@ -91,24 +95,47 @@ struct AssignmentGrades {
         report +=
             found.report + times.report + match.report
             + match.duplicates(of: Set(match.attempts.keys).subtracting(disputed))
-        report += match.absences(besides: outcomes.keys) + results
+        report += match.absences(besides: outcomes.keys) + results + match.disputes(of: disputed)
+        report += match.departures.questions(about: match, sharesWithTeams: facts.sharesWithTeams == true)
+        doubts = report.filter { $0.doubt != nil }.map { $0.limited(to: assignment) }
+        report.removeAll { $0.doubt != nil }
     }
 
-    /// Marks the grades that are open, without changing their values.
-    /// - Returns: the lines that report them.
-    mutating func apply(_ settlement: Settlement) -> [Notice] {
-        let reasons: [Int: String] = settlement.reasons
-        open = Set(reasons.keys)
-        lateHours.leaveOpen(settlement.mayBeLate(among: open))
-        let names: Set<String> = Set(open.map { match.roster.students[$0].shown })
+    /// Opens the grades that these lines doubt, without changing their values. A doubt about the class opens them all.
+    /// - Returns: the lines, without those that only doubt students who are excused.
+    mutating func hold(_ lines: [Notice]) -> [Notice] {
+        guard !lines.isEmpty else { return [] }
+        let roster: Roster = match.roster
+        let excused: Set<Int> = Set(outcomes.filter(\.value.isExcused).keys)
+        var held: [Notice] = []
+        for line in lines {
+            var students: Set<Int> = []
+            if case .grades(let names) = line.doubt?.hold {
+                students = Set(roster.students.indices.filter { names.contains(roster.students[$0].shown) })
+            }
+            if students.isEmpty {
+                let names: Set<String> = Set(listed.map(\.student))
+                students = Set(roster.students.indices.filter { names.contains(roster.students[$0].shown) })
+                obstacles.append(line)
+            } else {
+                students.subtract(excused)
+                if students.isEmpty { continue }
+            }
+            open.formUnion(students)
+            held.append(line)
+        }
+        leaveLateHoursOpen(of: open.intersection(times.lateStudents).sorted())
+        let names: Set<String> = Set(open.map { roster.students[$0].shown })
         for index in listed.indices where names.contains(listed[index].student) { listed[index].state = .open }
         for name in open.flatMap({ match.submissions[$0] ?? [] }).map(\.name) {
             for (index, outcome) in (sheets[name]?.outcomes ?? []).enumerated() where names.contains(outcome.student) {
                 sheets[name]?.outcomes?[index].isOpen = true
             }
         }
-        return settlement.report(reasons)
+        return held
     }
+
+    mutating func leaveLateHoursOpen(of students: [Int]) { lateHours.leaveOpen(students) }
 
     /// Digests of what decides whose a submission is, by the name that explains a changed grade.
     var matchInputs: [String: Int] {
@@ -121,18 +148,6 @@ struct AssignmentGrades {
             MatchingFile.name: corrections.map { $0 + roster.shown($1) },
         ]
         return texts.mapValues { crc32($0.sorted().joined().utf8) }
-    }
-
-    /// What the instructor must decide before these grades are imported.
-    var questions: [Notice] {
-        match.departures.questions(about: match, sharesWithTeams: facts.sharesWithTeams == true)
-            .map { Notice(.undecided, "\(name): \($0)") }
-            + match.duplicates(of: disputed).map {
-                Notice(
-                    .duplicate,
-                    "\(name): \($0.text), which give different grades. Give all but one to nobody in "
-                        + "\(MatchingFile.name).")
-            }
     }
 
     /// The records as reports show them.
@@ -204,7 +219,7 @@ struct AssignmentGrades {
         let isPending = own.contains { $0.record == nil }
         // Only work that has a grade spends late hours. A dry run expects that new work will get one.
         let spent: Int = outcomes[index] != nil || isPending ? all[0].lateHours?.used ?? 0 : 0
-        if all[0].lateHours != nil { lateHours.spend(spent, of: index) }
+        var lines: [Notice] = all[0].lateHours == nil ? [] : lateHours.spend(spent, of: index)
         for position in all.indices { all[position].lateHours?.used = spent }
         for (submission, outcome) in zip(own, all) {
             let others: [Outcome] = sheets[submission.name]?.outcomes ?? []
@@ -221,7 +236,6 @@ struct AssignmentGrades {
                 maximum: maximum, inputs: inputs,
                 rows: named.map { .init($0, isOfTeam: !$0.isPersonal(in: match.roster)) }
                     + teammates.map { .init($0, isOfTeam: true) }))
-        var lines: [Notice] = []
         let isFinished: Bool = !isPending && !own.contains { $0.record?.sheet.status == .incomplete }
         if !agree, isFinished, match.roster.table != nil {
             disputed.insert(index)
@@ -234,6 +248,7 @@ struct AssignmentGrades {
         let isUnapplied: Bool = all[0].result == nil && !all[0].isExcused && rows.contains { $0.change.kind == .points }
         let result: String = "\(student): \(steps); result: \(all[0].resultText)\(left)"
         if !isPending { return lines + [Notice(isUnapplied ? .unapplied : .adjusted, result)] }
-        return [Notice(.adjusted, "\(student): \(all[0].steps.compactMap(\.reason).joined(separator: "; "))\(left)")]
+        let reasons: String = all[0].steps.compactMap(\.reason).joined(separator: "; ")
+        return lines + [Notice(.adjusted, "\(student): \(reasons)\(left)")]
     }
 }

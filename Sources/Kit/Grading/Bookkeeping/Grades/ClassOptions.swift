@@ -4,6 +4,8 @@ import GradePolicy
 /// A command's options for a class. Omitted options keep the values stored in the grades folder.
 package struct ClassOptions {
     package var course: Course
+    /// The folder of the course file; nil if there is no such file.
+    package var courseFolder: String?
     /// The labs and parts that the kit has.
     package var names: [String]
     package var roster: Roster?
@@ -21,13 +23,18 @@ package struct ClassOptions {
     package var overwrites: Bool = false
     /// Whether the submission times of earlier rosters are forgotten.
     package var resetsTimes: Bool = false
-    /// The hidden tests that count although they are in doubt.
+    /// The values of `--confirm`: the codes of doubts, and the names of hidden tests.
     package var confirmed: [String] = []
     package var writesFeedbackArchive: Bool = false
     /// False for a shard, which lacks most of the students that the adjustments name.
     package var isWholeClass: Bool = true
     /// The values of the options with which the tests run; nil if the command runs none.
     package var testOptions: [String: [String]]?
+
+    /// A sentence for each group of hidden tests that the command would skip.
+    package var skippedTests: [String] = []
+
+    var confirmedCodes: Set<String> { Set(confirmed.filter(Doubt.isCode).map { $0.lowercased() }) }
 
     /// The options of `testOptions` whose values are paths.
     package static let pathOptions: [String] = ["--hidden", "--seeds-file"]

@@ -51,7 +51,9 @@ struct DeadlineChecks {
                 "\(start) times for one submission. Keep one of them in \(Adjustments.fileName). To spare a "
                     + "member the penalty, give an extension.")
         }
-        return lines.map { Notice(.check, $0) }
+        let hold: Doubt.Hold = .grades(of: team.map(\.student), in: match.roster)
+        let doubts: [Notice] = lines.map { Notice(.check, $0, holding: hold, confirmable: nil) }
+        return team.contains(where: \.isLate) ? doubts : doubts.map(\.asNote)
     }
 
     private mutating func checkStandingExtension(of member: Member) {
@@ -67,7 +69,8 @@ struct DeadlineChecks {
         lines.add(
             .check,
             "the team's extension overrides the longer one of \(match.roster.shown([member.student])) in line "
-                + "\(row.line) of \(Adjustments.fileName). To choose, give that student a row for this assignment.")
+                + "\(row.line) of \(Adjustments.fileName). To choose, give that student a row for this assignment.",
+            holding: .grades(of: [member.student], in: match.roster), confirmable: nil)
     }
 
     private mutating func checkAttempts(of student: Int, rows: [Adjustments.Row]) throws {
@@ -92,6 +95,6 @@ struct DeadlineChecks {
             .check,
             "the last attempt of \(name) is past the late limit and earns nothing, but it replaces "
                 + "\(attempts[accepted].name.debugDescription). To count that one, \(remedy). To keep the zero, "
-                + "set a score of 0 in \(Adjustments.fileName).")
+                + "set a score of 0 in \(Adjustments.fileName).", holding: .grade(of: name), confirmable: nil)
     }
 }

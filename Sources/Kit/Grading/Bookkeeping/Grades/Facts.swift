@@ -56,7 +56,7 @@ struct Facts: Codable, Equatable {
     var requestedParts: [String]?
     /// The labs and parts on the command line; empty for all. Nil in older facts.
     var command: [String]?
-    /// The keys of the hidden tests' faults that the instructor has accepted.
+    /// The codes of the doubts, and the keys of the hidden tests' faults, that the instructor has accepted.
     var confirmed: [String]?
     /// The instructor sets this to withdraw the assignment's grades. Grading it again resets it.
     var isWithdrawn: Bool? = false

@@ -41,6 +41,10 @@ struct GradeList: Codable {
     var isPartial: Bool?
     /// The changes, up or down, that still need a check; nil if there are none.
     var losses: [Surprise]?
+    /// What the open grades were when they were last settled; nil if there are none.
+    private(set) var settled: [ListedGrade]?
+    /// True while work that came in after a sheet showed the seeds is in doubt.
+    var doubtsSeeds: Bool?
     /// `GradeDifference.former`; nil if there are none.
     private var former: [Int]?
     /// `AssignmentGrades.matchInputs`. Nil in the lists of an earlier version.
@@ -57,13 +61,20 @@ struct GradeList: Codable {
         matchInputs = grades.matchInputs
     }
 
-    mutating func remember(_ last: GradeList?) {
+    /// - Parameter outdated: the students who have an outdated adjustment. The instructor is asked to change or delete
+    ///   it, so their earlier grades no longer count.
+    mutating func remember(_ last: GradeList?, besides outdated: Set<String>) {
         let exported: Set<String> = Set(
-            (last?.grades ?? []).filter { $0.state == .open || $0.state == nil && $0.value != nil }.map(\.student))
+            (last?.grades ?? []).filter { $0.state == .open || $0.state == nil && $0.value != nil }.map(\.student)
+        ).subtracting(outdated)
         for (index, grade) in grades.enumerated() where grade.state != nil && !exported.contains(grade.student) {
             grades[index].state = .neverSettled
         }
         guard let last else { return }
+        let open: Set<String> = Set(grades.filter { $0.state == .open }.map(\.student))
+        let earlier: [ListedGrade] = ((last.settled ?? []) + last.grades.filter { $0.state == nil })
+            .filter { open.contains($0.student) }
+        settled = earlier.isEmpty ? nil : earlier
         let keys: [[Int]] = [last, self].map {
             $0.grades.flatMap { $0.values.rows.map($0.key) + [$0.keyOfWork].compactMap(\.self) }
         }
@@ -76,6 +87,9 @@ struct GradeList: Codable {
             let label: String = renaming.label(for: grade.student)
             grades[index].student = label
             if label != grade.student { premises?.rename(grade.student, to: label) }
+        }
+        for (index, grade) in (settled ?? []).enumerated() {
+            settled?[index].student = renaming.label(for: grade.student)
         }
         for (index, loss) in (losses ?? []).enumerated() {
             losses?[index].grade.student = renaming.label(for: loss.grade.student)
@@ -116,7 +130,7 @@ struct GradeList: Codable {
             }
             let difference: GradeDifference = GradeDifference(
                 old: old, new: new, common: common, rematched: rematched, former: before.former ?? [])
-            let direction: Notice.Kind? =
+            let direction: Doubt.Kind? =
                 old?.value == nil || old?.state == .neverSettled ? nil : old?.direction(to: new)
             // Without a roster, a list holds the scores of submissions, which need not be any student's.
             var earlier: ListedGrade? =

@@ -46,8 +46,6 @@ struct LateHoursLedger {
     private var firstNew: Int = 0
     /// The students who have spent hours, but could not be found on the current roster.
     private var missing: [String] = []
-    /// Warnings for the instructor.
-    private(set) var notes: [Notice] = []
 
     var isEmpty: Bool { assignments.isEmpty }
 
@@ -101,18 +99,26 @@ struct LateHoursLedger {
         }
     }
 
-    func openAssignment(of student: Int) -> String? { current[student].flatMap { accounts[$0].open?.title } }
+    /// An earlier assignment whose open grade may change the hours that are left.
+    func openAssignment(of student: Int) -> String? {
+        current[student].flatMap { accounts[$0].open }.flatMap { $0 == assignments.last ? nil : $0.title }
+    }
 
-    mutating func spend(_ hours: Int, of student: Int) {
-        guard let index = current[student], let assignment = assignments.last else { return }
+    /// - Returns: a doubt if the student may have spent hours under another name.
+    mutating func spend(_ hours: Int, of student: Int) -> [Notice] {
+        guard let index = current[student], let assignment = assignments.last else { return [] }
         accounts[index].hours[assignment.key] = hours
         accounts[index].covered[assignment.key] = hours + balance(of: student).prepaid
-        guard hours > 0, index >= firstNew, !missing.isEmpty else { return }
+        guard hours > 0, index >= firstNew, !missing.isEmpty else { return [] }
         let others: String = missing.prefix(3).joined(separator: " or ") + (missing.count > 3 ? " or another" : "")
-        notes.add(
-            .check,
-            "\(accounts[index].student.shown) is new in \(assignment.title), and starts with all late hours. If "
-                + "this is \(others), grade the assignments with rosters that share a column of IDs.")
+        let name: String = accounts[index].student.shown
+        return [
+            Notice(
+                .check,
+                "\(name) is new in \(assignment.title), and starts with all late hours. If this is \(others), grade "
+                    + "the assignments with rosters that share a column of IDs.", holding: .grade(of: name),
+                confirmable: "\(name) is new")
+        ]
     }
 
     /// `late-hours.csv`: the hours that each student spent on each assignment, their sum, and the rest.

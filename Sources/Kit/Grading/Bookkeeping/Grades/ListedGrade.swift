@@ -26,7 +26,7 @@ struct ListedGrade: Codable, Equatable {
 
     enum State: String, Codable {
         case open
-        /// Open since the student first had a grade, so that no earlier value was exported.
+        /// Open, and without an earlier value to compare it with.
         case neverSettled
     }
 
@@ -98,7 +98,7 @@ struct ListedGrade: Codable, Equatable {
     }
 
     /// Whether a later grade is lower or higher; nil if it is neither. The margin keeps equal shares equal.
-    func direction(to later: ListedGrade?) -> Notice.Kind? {
+    func direction(to later: ListedGrade?) -> Doubt.Kind? {
         let difference: Double = (later?.share ?? -1) - share
         return abs(difference) < 1e-9 ? nil : difference < 0 ? .fell : .rose
     }

@@ -1,7 +1,7 @@
 import GradePolicy
 import Grading
 
-/// Decides which of an assignment's grades are open. Only the others are settled, and reach the gradebook.
+/// Finds the grades of an assignment that lack a fact: a final score, a time, or an adjustment that is up to date.
 struct Settlement {
     private let grades: AssignmentGrades
     /// The submissions that an interrupted command has yet to grade again.
@@ -30,7 +30,7 @@ struct Settlement {
     }
 
     /// Why each open grade is open and what settles it, by the student's index.
-    var reasons: [Int: String] {
+    private var reasons: [Int: String] {
         let listed: [String: ListedGrade] = Dictionary(grades.listed.map { ($0.student, $0) }) { first, _ in first }
         return roster.students.indices.reduce(into: [:]) { reasons, student in
             guard let grade = listed[roster.students[student].shown], student != roster.testStudent else { return }
@@ -38,25 +38,24 @@ struct Settlement {
         }
     }
 
-    /// The students whose late hours may change when their grades are settled.
+    /// The students whose work may yet turn out to be late.
     func mayBeLate(among open: some Sequence<Int>) -> [Int] {
-        open.filter {
-            grades.times.lateStudents.contains($0) || timeReason(of: $0) != nil
-                || outdated[roster.students[$0].shown] != nil
-        }
+        open.filter { timeReason(of: $0) != nil || outdated[roster.students[$0].shown] != nil }
     }
 
     /// A line for each reason.
-    func report(_ reasons: [Int: String]) -> [Notice] {
-        Dictionary(grouping: reasons.keys.sorted()) { reasons[$0] ?? "" }.sorted { $0.value[0] < $1.value[0] }.map {
-            reason, all in
+    var notices: [Notice] {
+        let reasons: [Int: String] = self.reasons
+        let groups: [String: [Int]] = Dictionary(grouping: reasons.keys.sorted()) { reasons[$0] ?? "" }
+        return groups.sorted { $0.value[0] < $1.value[0] }.map { reason, all in
             let names: [String] = all.prefix(Self.shownCount).map { roster.students[$0].shown }
             let rest: String = all.count > names.count ? "; and of \(all.count - names.count) more" : ""
             let name: String = all.count == 1 ? Self.name(of: roster.students[all[0]]) : "STUDENT"
             return Notice(
                 .open,
                 "\(grades.name) of \(names.joined(separator: "; of "))\(rest): "
-                    + reason.replacing(Self.anyStudent, with: name))
+                    + reason.replacing(Self.anyStudent, with: name),
+                holding: .grades(of: all, in: roster), confirmable: nil)
         }
     }
 

@@ -5,7 +5,7 @@ import Grading
 /// Determines submission times and due dates from the download, the stored receipts and the roster.
 struct SubmissionTimes {
     /// Why the time of some work is not settled.
-    struct Doubt {
+    struct Uncertainty {
         let cause: String
         /// What settles it, besides a row with the time.
         var remedy: String?
@@ -16,7 +16,7 @@ struct SubmissionTimes {
     /// What the rosters say about one submission.
     private struct Reading {
         var time, tagTime: Timestamp?
-        var doubt: Doubt?
+        var doubt: Uncertainty?
     }
 
     /// The stored receipts and the new ones from the roster, by submission name.
@@ -36,7 +36,7 @@ struct SubmissionTimes {
     private(set) var givenTimes: [String: [Adjustments.Row]] = [:]
     private var lines: [Notice] = []
     /// By the student's index.
-    private(set) var doubts: [Int: Doubt] = [:]
+    private(set) var doubts: [Int: Uncertainty] = [:]
     private(set) var lateStudents: Set<Int> = []
 
     init(_ match: RosterMatch, facts: Facts, rules: CourseRules, adjustments: Adjustments.Selection) throws {
@@ -65,8 +65,11 @@ struct SubmissionTimes {
         }
     }
 
-    /// Warnings for the instructor.
-    var report: [Notice] { (lines + checks.report).distinct }
+    /// The lines for the instructor.
+    var report: [Notice] {
+        var seen: Set<Notice> = []
+        return (lines + checks.report).filter { seen.insert($0).inserted }
+    }
 
     /// - Parameters:
     ///   - rows: the student's adjustments, which win over the roster.
@@ -107,14 +110,15 @@ struct SubmissionTimes {
         if let submission { try checks.add(submission, of: index, rows: rows, adjuster: result) }
         if result.needsTime, result.minutesLate != nil { lateStudents.insert(index) }
         if let submission, result.needsTime, !isGiven {
-            var doubt: Doubt? = reading.doubt ?? (time == nil ? missingTime(of: submission, isMarkedLate) : nil)
+            var doubt: Uncertainty? = reading.doubt ?? (time == nil ? missingTime(of: submission, isMarkedLate) : nil)
             if result.minutesLate != nil { doubt?.mayBePunctual = false }
             if let time, let tag = reading.tagTime {
                 let both: [Outcome] = [result, try adjuster(at: tag)].map {
                     $0.outcome(earned: score.earned, maximum: score.maximum)
                 }
                 if both[0].result != both[1].result || both[0].lateHours != both[1].lateHours {
-                    doubt = Doubt(cause: "the commit is dated \(time), but was tagged on \(tag)", mayBePunctual: false)
+                    doubt = Uncertainty(
+                        cause: "the commit is dated \(time), but was tagged on \(tag)", mayBePunctual: false)
                 }
             }
             doubts[index] = doubts[index] ?? doubt
@@ -125,23 +129,25 @@ struct SubmissionTimes {
             lines.add(
                 .check,
                 "\(source.path) has a score for \(student.shown) that was set by hand, but labs does not use that "
-                    + "file's scores. To keep it, give a score in \(Adjustments.fileName).")
+                    + "file's scores. To keep it, give a score in \(Adjustments.fileName).",
+                holding: .grade(of: student.shown), confirmable: "override of \(student.shown)")
         }
         if let line = result.lateLine, doubts[index] == nil, match.roster.table != nil || rules.policy.deadline != nil {
             lines.append(line)
         }
-        lines += result.doubts
+        lines += result.needsTime && submission != nil ? result.doubts : result.doubts.map(\.asNote)
         return result
     }
 
     /// Nil for work that Canvas did not mark as late.
-    private mutating func missingTime(of submission: Submitted, _ isMarkedLate: Bool) -> Doubt? {
+    private mutating func missingTime(of submission: Submitted, _ isMarkedLate: Bool) -> Uncertainty? {
         if isMarkedLate {
-            return Doubt(cause: "the course system marks the work as late, but gives no time", mayBePunctual: false)
+            return Uncertainty(
+                cause: "the course system marks the work as late, but gives no time", mayBePunctual: false)
         }
         // A name that was matched by its words fits Canvas's pattern only by chance.
         guard submission.author.system == .canvas, match.matches[submission.name]?.first?.status != .byWords else {
-            return Doubt(cause: Self.unknownTime)
+            return Uncertainty(cause: Self.unknownTime)
         }
         lines.add(
             .note,
@@ -176,7 +182,7 @@ struct SubmissionTimes {
         }
         let shown: Timestamp? = earliest(times)
         let tag: Timestamp? = earliest(rows.compactMap(source.tagTime))
-        var doubt: Doubt?
+        var doubt: Uncertainty?
         // The time of other code must not be stored, or it would outlast the right one.
         if graded.isEmpty, let listed = rows.compactMap(source.commit).first {
             let first: Facts.Receipt? = known.min { isAfter($1.time, $0.time) }
@@ -190,7 +196,7 @@ struct SubmissionTimes {
             isAfter(first, shown) || valid.map(\.time).contains(shown)
         {
             // This time predates the change to the sources, so do not store it for the new version.
-            doubt = Doubt(
+            doubt = Uncertainty(
                 cause: "the work has changed since \(shown), the roster's time",
                 remedy: "Pass a newer --roster, or --reset-times if an earlier download was the wrong one")
         } else if let shown {
@@ -200,12 +206,11 @@ struct SubmissionTimes {
         guard let time = earliest(times + known.map(\.time)) else { return Reading() }
         if isNeeded, time != shown, !rows.isEmpty, timeColumn != nil {
             lines.add(
-                .check,
+                .event,
                 "the exports disagree about unchanged work, so the earlier time counts. If an earlier export was "
-                    + "wrong, repeat this command with --reset-times. If the work was only handed in again, do "
-                    + "nothing, or settle its time in \(Adjustments.fileName), with the kind submitted.")
+                    + "wrong, repeat this command with --reset-times.")
             lines.add(
-                .unchangedWork,
+                .event,
                 "the work of \(author) has not changed since \(time), although the roster shows "
                     + (shown?.description ?? "no time"))
         }
@@ -223,13 +228,13 @@ struct SubmissionTimes {
     }
 
     /// - Parameter listed: the commit to which the roster's time belongs.
-    private static func doubt(about submission: Submitted, listed: Substring) -> Doubt {
+    private static func doubt(about submission: Submitted, listed: Substring) -> Uncertainty {
         guard let graded = submission.author.commit else {
-            return Doubt(
+            return Uncertainty(
                 cause: "the commit of the work cannot be read, so the listed time may belong to other code",
                 remedy: "Grade clones that were made with git's --ref-format=files")
         }
-        return Doubt(
+        return Uncertainty(
             cause: "\(submission.name.debugDescription) is at \(graded.prefix(7)), but its time belongs to "
                 + listed.prefix(7), remedy: "Collect the scores and grade a download into a new folder")
     }
@@ -252,7 +257,11 @@ struct SubmissionTimes {
         let cell = stated ? String(until) : dueColumn.map { student.cells[$0] } ?? ""
         guard let date = try timestamp(cell, of: student, isNeeded: true), isAfter(date, deadline) else { return [] }
         guard stated || hasOverrides else {
-            lines.add(.unused, "the roster's due date is \(date), but the deadline in \(Course.fileName) applies")
+            let doubt = Notice(
+                .unused,
+                "the roster's due date is \(date), but the deadline in \(Course.fileName) applies to late work",
+                holding: .grade(of: student.shown), confirmable: "due date \(date), not \(deadline)")
+            lines.append(rules.policy.penalty == nil && rules.policy.limit == nil ? doubt.asNote : doubt)
             return []
         }
         return [.init(line: 0, student: "", assignment: nil, change: .extendedTo(date), reason: "granted in Moodle")]

@@ -1,7 +1,7 @@
 import GradePolicy
 
-/// A grade that fell, rose or vanished, although the instructor did not ask for that (see `GradeDifference`). It needs
-/// a check until the change is undone or explained, or a new roster shows that the gradebook has it.
+/// A grade that fell, rose or vanished, although the instructor did not ask for that (see `GradeDifference`). It is
+/// open until the change is undone, explained or confirmed.
 struct Surprise: Codable {
     /// The grade before the change.
     var grade: ListedGrade
@@ -10,19 +10,19 @@ struct Surprise: Codable {
     /// The number of students that a line names.
     private static let shownCount: Int = 10
 
-    /// Compares each grade with the last one that needed no check, or that the instructor has imported.
-    /// - Parameter gradebook: the command's roster, if no earlier command has passed it.
-    static func all(in grades: AssignmentGrades, as list: GradeList, since last: GradeList, gradebook: Roster?)
-        -> [Surprise]
-    {
-        let open: [Surprise] = (last.losses ?? []).filter { own in
-            gradebook.map { !own.isEntered(in: $0, of: grades, listed: last.grades + list.grades) } ?? true
-        }
+    /// Compares each grade with the last one that needed no check.
+    static func all(in grades: AssignmentGrades, as list: GradeList, since last: GradeList) -> [Surprise] {
+        let open: [Surprise] = last.losses ?? []
         var accepted: GradeList = last
-        accepted.grades = open.map(\.grade) + last.grades.filter { own in !open.contains { $0.isOf(own) } }
-        let dropped: Set<String> = Set(grades.facts.dropped(from: grades.match.roster).map(\.shown))
+        // No value was exported while a grade was open, so correcting such a value is no surprise.
+        let earlier: [ListedGrade] =
+            open.map(\.grade) + (last.settled ?? []).filter { own in !open.contains { $0.isOf(own) } }
+        let replaced: Set<String> = Set(earlier.map(\.student))
+        accepted.grades = earlier + last.grades.filter { !replaced.contains($0.student) }
+        let students: Set<String> = Set(grades.match.roster.students.map(\.shown))
+            .subtracting(list.grades.filter { $0.state == .neverSettled }.map(\.student))
         return list.changes(since: accepted, cause: nil).compactMap(\.surprise)
-            .filter { !dropped.contains($0.grade.student) }.map { new in
+            .filter { students.contains($0.grade.student) }.map { new in
                 // Only the command that made a change knows all of its cause.
                 let isSame: Bool =
                     last.grades.first(where: new.isOf)?.value == list.grades.first(where: new.isOf)?.value
@@ -30,40 +30,36 @@ struct Surprise: Codable {
             }
     }
 
-    /// A line for each direction and cause.
-    static func report(_ all: [Surprise], in grades: AssignmentGrades) -> [Notice] {
-        var items: [Notice: [String]] = [:]
-        for own in all {
-            let now: ListedGrade? = grades.listed.first(where: own.isOf)
-            // An open grade is not exported, so its check can wait.
-            guard now?.state == nil else { continue }
-            items[Notice(own.grade.direction(to: now) ?? .fell, own.cause), default: []].append(
-                "\(own.grade.student) from \(own.grade.value ?? "") to \(now?.value ?? "no grade")")
+    /// - Returns: the surprises that are not confirmed, and a line for each of their directions and causes.
+    static func report(_ all: [Surprise], in grades: AssignmentGrades, besides confirmed: Set<String>)
+        -> (open: [Surprise], lines: [Notice])
+    {
+        let roster: Roster = grades.match.roster
+        let waiting: Set<String> = Set(grades.open.map { roster.students[$0].shown })
+        // A grade that is open anyway may change again, so its check can wait.
+        var open: [Surprise] = all.filter { waiting.contains($0.grade.student) }
+        var lines: [Notice] = []
+        func now(_ own: Surprise) -> ListedGrade? { grades.listed.first(where: own.isOf) }
+        func direction(_ own: Surprise) -> Doubt.Kind { own.grade.direction(to: now(own)) ?? .fell }
+        let groups: [String: [Surprise]] = Dictionary(grouping: all.filter { !waiting.contains($0.grade.student) }) {
+            "\(direction($0)) \($0.cause)"
         }
-        return items.sorted { $0.key < $1.key }.map { cause, own in
+        for (_, own) in groups.sorted(by: { $0.key < $1.key }) {
+            let items: [String] = own.map {
+                "\($0.grade.student) from \($0.grade.value ?? "") to \(now($0)?.value ?? "no grade")"
+            }
             let rest: String = own.count > shownCount ? "; and of \(own.count - shownCount) more" : ""
-            return Notice(
-                cause.kind,
-                "\(grades.name) of \(own.prefix(shownCount).joined(separator: "; of "))\(rest), because "
-                    + "\(cause.text). Undo that change unless you intend it.")
+            let line = Notice(
+                direction(own[0]),
+                "\(grades.name) of \(items.prefix(shownCount).joined(separator: "; of "))\(rest), because "
+                    + own[0].cause, holding: .grades(Set(own.map(\.grade.student))),
+                confirmable: "\(grades.assignment.key) \(items)")
+            guard ![line].doubts(besides: confirmed).isEmpty else { continue }
+            open += own
+            lines.append(line)
         }
+        return (open, lines)
     }
 
     func isOf(_ other: ListedGrade) -> Bool { other.student == grade.student }
-
-    /// Whether the gradebook has the changed grade.
-    /// - Parameter listed: the grades of the last command and of this one.
-    private func isEntered(in gradebook: Roster, of grades: AssignmentGrades, listed: [ListedGrade]) -> Bool {
-        // A Moodle worksheet shows only its own assignment.
-        guard gradebook.system != .moodle || gradebook.table == grades.facts.roster,
-            let column = try? GradeColumn(in: gradebook, for: grades)
-        else { return false }
-        let own: Roster = grades.match.roster
-        guard let index = own.find(grade.student, as: [.shown]).first, let row = gradebook.row(of: own.students[index])
-        else { return true }
-        let cell: String? = column.cell(of: gradebook.students[row]).text
-        let cells: [String?] = listed.filter(isOf).map { $0.cell(worth: column.worth) }
-        return column.index != nil && cell != grade.cell(worth: column.worth)
-            && (cells.contains(cell) || cell == nil && cells.count < 2)
-    }
 }

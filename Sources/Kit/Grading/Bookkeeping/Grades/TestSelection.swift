@@ -1,6 +1,7 @@
 import CourseFile
 import GradePolicy
 import Grading
+import KitSupport
 
 /// The settings of a course that decide which runs take place. Only `labs grade` can apply a change to them.
 struct TestSelection: Codable, Equatable {
@@ -9,6 +10,13 @@ struct TestSelection: Codable, Equatable {
     let parts: [String]
     /// The tests to which the course gives points, which adds them to the profile.
     var tests: [String]
+    /// The tests that the course turns off, and the parts and folders that it scales. Nil in older facts.
+    private let others: [String]?
+    /// The names of the forms in which submissions are read. Nil in older facts.
+    private let forms: [String]?
+
+    /// What the course file named, and the command could see.
+    var namedInCourse: [String] { tests + (others ?? []) }
 
     /// Nil without a course file.
     init?(_ options: ClassOptions) {
@@ -18,9 +26,11 @@ struct TestSelection: Codable, Equatable {
         seeds = course.seeds
         parts = options.names.filter { LabName($0)?.isPart == true && course.includes(part: $0) }
         tests = course.testPoints.keys.sorted()
+        others = course.testsOff.union(course.partPoints.keys).sorted()
+        forms = course.forms.map(\.name).sorted()
     }
 
-    /// A warning for each setting that a new grading would follow, but the stored results do not.
+    /// A doubt for each setting that a new grading would follow, but the stored results do not.
     static func warnings(about grades: AssignmentGrades, among all: [Assignment], options: ClassOptions) -> [Notice] {
         let records: [GradeRecord] = grades.records
         let assignment: Assignment = grades.assignment
@@ -56,6 +66,14 @@ struct TestSelection: Codable, Equatable {
         let added: [String] = Set(now.tests).subtracting(then?.tests ?? []).subtracting(records.testNames.map(\.key))
             .filter { key in assignment.parts.contains { key.hasPrefix("\($0)/") } }.sorted()
         if !added.isEmpty { lines.append("lacks \(added.joined(separator: " and ")), so grade it again") }
-        return lines.map { Notice(.stale, "\(grades.name) \($0)") }
+        if let old = then?.forms, let new = now.forms, old != new,
+            TestedProgram.labs.contains(where: assignment.overlaps)
+        {
+            lines.append(
+                "was graded with the forms \(old.joined(separator: ", ")), but the course has "
+                    + "\(new.joined(separator: ", ")). To follow it, grade it again")
+        }
+        // One confirmation serves all assignments that were graded before the same change.
+        return lines.map { Notice(.stale, "\(grades.name) \($0)", holding: .export, confirmable: $0) }
     }
 }

@@ -32,22 +32,28 @@ struct Departures {
     }
 
     /// A line for each loss of grades that the instructor must confirm or undo.
-    func questions(about match: RosterMatch, sharesWithTeams: Bool) -> [String] {
+    func questions(about match: RosterMatch, sharesWithTeams: Bool) -> [Notice] {
         let count: Int = Set(orphans.map(\.author.shown)).count
         let others: Int = Set(match.submissions.values.joined().map(\.name)).count
         // Few students leave after they have submitted, so this is more likely the roster of one section.
         if count > 1, count * 10 > count + others {
             return [
-                "\(match.roster.path) lacks \(count) students who submitted. Pass the whole class's --roster. If "
-                    + "they have left, give their submissions to nobody in \(MatchingFile.name)."
+                Notice(
+                    .undecided,
+                    "\(match.roster.path) lacks \(count) students who submitted. Unless they have left, pass the whole "
+                        + "class's --roster.", holding: .export,
+                    confirmable: "\(orphans.map(\.author.shown).sorted()) have left")
             ]
         }
         return orphans.compactMap { submission, author in
             guard sharesWithTeams, let team = author.value(.team) else { return nil }
             let rest: [Int] = match.roster.team(team).members.filter { match.submissions[$0] == nil }
             guard !rest.isEmpty else { return nil }
-            return "\(author.shown) has left, so \(submission.debugDescription) no longer counts for "
-                + "\(match.roster.shown(rest)). Give it to \(team) or to nobody in \(MatchingFile.name)."
+            return Notice(
+                .undecided,
+                "\(author.shown) has left, so \(submission.debugDescription) no longer counts for "
+                    + "\(match.roster.shown(rest)). Give it to \(team) or to nobody in \(MatchingFile.name).",
+                holding: .grades(of: rest, in: match.roster), confirmable: nil)
         }
     }
 }

@@ -5,8 +5,15 @@ import GradePolicy
 struct Matcher {
     /// The result of looking up one author in the roster.
     struct Match {
-        /// One of `matched`, `team`, `corrected`, `byName`, `byWords`, `ambiguous`, `conflict` and `unknown`.
-        var status: Notice.Kind
+        /// The raw value is what `matching.csv` shows.
+        enum Status: String {
+            case matched, team, corrected, ambiguous, conflict
+            case byName = "matched by name only"
+            case byWords = "matched by words in its name"
+            case unknown = "not on the roster"
+        }
+
+        var status: Status
         /// The roster indices of the students who get the grade or, if the match is in doubt, of the possible authors.
         var candidates: [Int] = []
         var evidence: String

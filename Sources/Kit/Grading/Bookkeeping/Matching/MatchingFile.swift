@@ -55,7 +55,11 @@ struct MatchingFile {
         for row in rows where row.isCorrection && row.belongs(to: assignment) {
             let place = "\(path):\(row.line): "
             guard let name = names[row.submission] else {
-                report.add(.unused, "\(place)there is no submission \(row.submission.debugDescription)")
+                let text: String = "\(place)there is no submission \(row.submission.debugDescription)"
+                // A row that labs has written is for work that has left. Only a typed name can be wrong.
+                report.append(
+                    row.evidence.isEmpty
+                        ? Notice(.unused, text, holding: .export, confirmable: row.submission) : Notice(.unused, text))
                 continue
             }
             do {
@@ -78,11 +82,12 @@ struct MatchingFile {
         return (students, report)
     }
 
-    /// A line for each correction that belongs to none of these assignments.
-    func unused(by assignments: [Assignment]) -> [Notice] {
-        rows.filter { $0.isCorrection && !assignments.contains(where: $0.belongs) }.map {
+    /// A doubt for each correction whose assignment has a wrong name.
+    func corrections(where isMisnamed: (String) -> Bool) -> [Notice] {
+        rows.filter { $0.isCorrection && isMisnamed($0.assignment) }.map {
             Notice(
-                .unused, "\(path):\($0.line): no assignment \($0.assignment.debugDescription) is graded with this file")
+                .unused, "\(path):\($0.line): no assignment \($0.assignment.debugDescription) is graded",
+                holding: .export, confirmable: "corrections of \($0.assignment)")
         }
     }
 
@@ -109,7 +114,7 @@ struct MatchingFile {
             return Row(
                 assignment: sharesTitle ? assignment.key : assignment.title, submission: submission.name,
                 student: correction ?? proposed, proposed: correction == proposed ? old?.proposed ?? "" : proposed,
-                evidence: matches.map { "\($0.status.label): \($0.evidence)" }.joined(separator: "; ").capped,
+                evidence: matches.map { "\($0.status.rawValue): \($0.evidence)" }.joined(separator: "; ").capped,
                 others: old?.others ?? otherTitles.map { _ in "" })
         }
     }

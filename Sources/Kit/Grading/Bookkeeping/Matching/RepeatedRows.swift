@@ -1,8 +1,8 @@
 /// Joins the rows of a student whom a roster lists more than once, as a course system does for each section.
 struct RepeatedRows {
     private(set) var table: CSVTable
-    /// A line for each row that contradicts an earlier one of the same student. Both stay.
-    private(set) var report: [Notice] = []
+    /// A sentence for each row that contradicts an earlier one of the same student, with its line. Both rows stay.
+    private(set) var conflicts: [(sentence: String, lines: [Int])] = []
 
     /// - Parameter ids: the columns that hold IDs.
     init(_ original: CSVTable, ids: [Int]) {
@@ -21,10 +21,10 @@ struct RepeatedRows {
                 !ids.contains($0) && !row.cells[$0].isEmpty && row.cells[$0] != first.cells[$0]
             }
             if let column = different.first(where: { !first.cells[$0].isEmpty && original.titles[$0] != "section" }) {
-                report.add(
-                    .check,
+                let sentence: String =
                     "lines \(first.line) and \(row.line) of \(original.path) have the same IDs, but differ in "
-                        + "\(original.header[column].debugDescription). Correct or delete one of them.")
+                    + "\(original.header[column].debugDescription). Correct or delete one of them."
+                conflicts.append((sentence, [first.line, row.line]))
                 rows.append(row)
                 continue
             }

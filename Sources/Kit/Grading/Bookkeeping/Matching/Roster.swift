@@ -44,7 +44,7 @@ package struct Roster {
     private(set) var table: CSVTable?
     /// When its file was saved, in seconds since 1970; nil for a stored copy.
     private(set) var modificationTime: Double?
-    /// A line for each row that names no student.
+    /// A line for each row that names no student, or contradicts another.
     private(set) var report: [Notice] = []
     private(set) var system: CourseSystem = .plain
     private(set) var students: [Student] = []
@@ -112,8 +112,13 @@ package struct Roster {
         if system == .moodle, let column = index(of: "identifier") { kinds[column] = .moodle }
         let ids: [Int] = kinds.indices.filter { (Kind.lasting + [.moodle]).map(Optional.some).contains(kinds[$0]) }
         let joined: RepeatedRows = RepeatedRows(table, ids: ids)
-        (self.table, report) = (joined.table, joined.report)
+        self.table = joined.table
         for row in joined.table.rows { try add(row, kinds: kinds) }
+        for (sentence, lines) in joined.conflicts {
+            let cells: [[String]] = joined.table.rows.filter { lines.contains($0.line) }.map(\.cells)
+            let names: [String] = students.filter { cells.contains($0.cells) }.map(\.shown)
+            report.add(.check, sentence, holding: .grades(Set(names)), confirmable: nil)
+        }
         guard !students.isEmpty else { throw Problem("\(path) has a header, but no students.") }
         // If several rows look like it, they are real students with such logins.
         let suspects: [Int] = system == .canvas ? students.indices.filter { Self.isLikeTestStudent(students[$0]) } : []

@@ -26,9 +26,10 @@ struct RosterMatch {
     ///   - corrections: the students that the instructor named for some submissions.
     ///   - sharesWithTeams: whether a student's submission also counts for the rest of the team.
     ///   - dropped: the students who were on an earlier roster of this assignment only.
+    ///   - acceptsNames: whether the instructor has accepted the matches by a name or by words.
     init(
         _ roster: Roster, _ all: [Submitted], title: String, corrections: [String: [Int]], sharesWithTeams: Bool,
-        dropped: [Roster.Student]
+        dropped: [Roster.Student], acceptsNames: Bool
     ) {
         self.roster = roster
         let matcher = Matcher(roster, authors: all.map(\.author), title: title)
@@ -36,7 +37,7 @@ struct RosterMatch {
         doubtNamesakes(among: all.filter { corrections[$0.name] == nil })
         var found: [Int: [Submitted]] = [:]
         departures = Departures(dropped, among: all, title: title)
-        var lines: [Notice.Kind: [Notice]] = [:]
+        var lines: [Matcher.Match.Status: [Line]] = [:]
         for submission in all {
             let corrected = corrections[submission.name].map {
                 [Matcher.Match(status: .corrected, candidates: $0, evidence: "")]
@@ -48,8 +49,8 @@ struct RosterMatch {
             if sharesWithTeams, corrected == nil {
                 let all = Set(students + students.flatMap(teammates)).sorted()
                 if all.count > Set(students).count {
-                    lines[.team, default: []].add(
-                        .team, "\(submission.name.debugDescription) counts for \(roster.shown(all))")
+                    lines[.team, default: []].append(
+                        ("\(submission.name.debugDescription) counts for \(roster.shown(all))", all))
                 }
                 students = all
             }
@@ -65,8 +66,9 @@ struct RosterMatch {
                             + submission.name.debugDescription)
                     continue
                 }
-                lines[match.status, default: []].add(
-                    match.status, text(for: match, of: submission.name, isOneOf: own.count))
+                let affected: [Int] = match.candidates + (sharesWithTeams ? match.candidates.flatMap(teammates) : [])
+                lines[match.status, default: []].append(
+                    (text(for: match, of: submission.name, isOneOf: own.count), affected))
                 if match.students.isEmpty { doubted.formUnion(match.candidates) }
             }
         }
@@ -77,28 +79,52 @@ struct RosterMatch {
         for (status, own) in lines {
             // Summarise routine matches when there are many, so that they do not bury the ones that need attention.
             let isRoutine = [.byName, .byWords, .team].contains(status) && own.count > 10
-            let shown: [Notice] =
-                isRoutine ? [Notice(status, "\(own.count) submissions; see \(MatchingFile.name)")] : own
-            report += status == .byName && hasOnlyNames ? shown.map { Notice(.note, $0.line) } : shown
+            let shown: [Line] =
+                isRoutine ? [("\(own.count) submissions; see \(MatchingFile.name)", own.flatMap(\.students))] : own
+            let isAccepted: Bool = acceptsNames || status == .byName && hasOnlyNames
+            report += shown.compactMap { notice(status, $0, isAccepted: isAccepted, title: title) }
         }
         if roster.kinds.contains(.repository), lines[.byWords] != nil,
             all.allSatisfy({ roster.find($0.name, as: [.repository]).isEmpty })
         {
             // An assignment keeps its teams' repositories, so they need not be this roster's.
-            report.append(
+            let text: String =
                 roster.kinds.contains(.team)
-                    ? Notice(
-                        .check,
-                        "no submission is a repository of the teams of \(title). If they came from another "
-                            + "assignment's export, pass the right one to labs merge with --teams, --assignment and "
-                            + "--reset-times.")
-                    : Notice(
-                        .check, "no submission is a repository of \(roster.path). Is it another assignment's export?"))
+                ? "no submission is a repository of the teams of \(title). If they came from another assignment's "
+                    + "export, pass the right one to labs merge with --teams, --assignment and --reset-times."
+                : "no submission is a repository of \(roster.path), which may be another assignment's export."
+            report.add(.check, text, holding: .export, confirmable: "other repositories")
         }
         choose(among: found)
         report.sort()
         if found.isEmpty, !all.isEmpty, corrections.isEmpty {
-            report.add(.nobodyMatches, "\(matcher.likelyCause(authors: all.map(\.author)))")
+            let cause: String = matcher.likelyCause(authors: all.map(\.author))
+            report.add(.nobodyMatches, cause, holding: .export, confirmable: "nobody")
+        }
+    }
+
+    /// What is said about a match, and the students whose grades depend on it.
+    private typealias Line = (text: String, students: [Int])
+
+    private func notice(_ status: Matcher.Match.Status, _ line: Line, isAccepted: Bool, title: String) -> Notice? {
+        let hold: Doubt.Hold = .grades(of: line.students, in: roster)
+        switch status {
+        case .matched: return nil
+        case .team: return Notice(.team, line.text)
+        case .corrected: return Notice(.corrected, line.text)
+        case .unknown: return Notice(.unknown, line.text)
+        case .ambiguous, .conflict:
+            return Notice(
+                status == .ambiguous ? .ambiguous : .conflict,
+                "\(line.text.hasSuffix(".") ? line.text : line.text + ".") Name its student in \(MatchingFile.name).",
+                holding: hold, confirmable: nil)
+        case .byName, .byWords:
+            guard !isAccepted else { return Notice(.note, "\(status.rawValue): \(line.text)") }
+            return Notice(
+                status == .byName ? .byName : .byWords,
+                "\(line.text). Correct \(MatchingFile.name), or accept all such matches with the "
+                    + "\(Adjustments.fileName) row \(Adjustments.rowAcceptingNames(in: title)).", holding: hold,
+                confirmable: nil)
         }
     }
 
@@ -188,7 +214,9 @@ struct RosterMatch {
     private func absence(of student: Int) -> Notice {
         let shown = roster.students[student].shown
         if doubted.contains(student) {
-            return Notice(.unclear, "\(shown) may have a submission; settle it in \(MatchingFile.name)")
+            return Notice(
+                .unclear, "\(shown) may have a submission; settle it in \(MatchingFile.name)",
+                holding: .grade(of: shown), confirmable: nil)
         }
         guard let mate = teammates(of: student).first(where: { submissions[$0] != nil }) else {
             return Notice(.noSubmission, "\(shown)")
@@ -196,15 +224,32 @@ struct RosterMatch {
         return Notice(.noSubmission, "\(shown); with --teams, that of \(roster.shown([mate])) would count")
     }
 
-    /// A line for each student or team with several submissions.
+    /// A line for each student or team with several submissions, of which the last counts, or which agree.
     func duplicates(of students: Set<Int>) -> [Notice] {
-        guard roster.table != nil else { return [] }
-        return Dictionary(grouping: students.sorted()) { attempts[$0, default: []].map(\.name) }.map { names, own in
-            let text: String =
-                "\(roster.shown(own)) submitted \(names.map(\.debugDescription).joined(separator: " and "))"
-            return submissions[own[0]]?.count == 1
+        sharingAttempts(students).map { text, own in
+            submissions[own[0]]?.count == 1
                 ? Notice(.laterAttempt, "\(text); the last attempt counts") : Notice(.duplicate, text)
-        }.sorted()
+        }
+    }
+
+    /// A doubt for each student or team whose submissions give different grades.
+    func disputes(of students: Set<Int>) -> [Notice] {
+        sharingAttempts(students).map { text, own in
+            Notice(
+                .duplicate, "\(text), which give different grades. Give all but one to nobody in \(MatchingFile.name).",
+                holding: .grades(of: own, in: roster), confirmable: nil)
+        }
+    }
+
+    private func sharingAttempts(_ students: Set<Int>) -> [Line] {
+        guard roster.table != nil else { return [] }
+        let groups: [[String]: [Int]] = Dictionary(grouping: students.sorted()) {
+            attempts[$0, default: []].map(\.name)
+        }
+        let lines: [Line] = groups.map { names, own in
+            ("\(roster.shown(own)) submitted \(names.map(\.debugDescription).joined(separator: " and "))", own)
+        }
+        return lines.sorted { $0.text < $1.text }
     }
 
     /// A student's last attempt, or all submissions if their order is unknown.

@@ -1,0 +1,158 @@
+import CourseFile
+import GradePolicy
+import XCTest
+
+@testable import Bookkeeping
+
+/// Each line that needs action holds something back, until one row or option settles it. `TermTests` has more causes.
+final class DoubtTests: ClassTestCase {
+    private let work = ["doejo_12_1_a.zip": "30", "roeal_13_2_a.zip": "22"]
+
+    /// The last cell of each student's row in the gradebook.
+    private func cells(skipping headers: Int = 2) throws -> [String] {
+        try lines("Grades/gradebook.csv").dropFirst(headers).map { $0.components(separatedBy: ",").last ?? "" }
+    }
+
+    func testOneConfirmationAcceptsABonusUntilItChanges() throws {
+        try useRoster(canvas())
+        try adjust("12,2A,points,9,contest", "13,2A,points,9,contest")
+        try grade(work)
+        XCTAssertEqual(try cells(), [])
+        XCTAssertEqual(Set(codes()).count, 1)
+        try confirming { try grade() }
+        XCTAssertEqual(try cells(), ["39", "31"])
+        try useRoster(canvas(["39", "31", ""]))
+        try adjust("14,2A,score,0,missing", "12,2A,points,9,contest", "13,2A,points,90,contest")
+        try merge([grades], to: "\(folder)/Merged")
+        XCTAssertEqual(attention.filter { $0.hasPrefix("check:") }.map { $0.contains("Roe") }, [true], "\(output)")
+    }
+
+    func testAWrongCodeSettlesNothing() throws {
+        try useRoster(canvas())
+        try adjust("12,2A,points,500,typo")
+        try confirming(["0123abcd"]) { try grade(work) }
+        XCTAssertEqual(try cells(), ["22"])
+        assertProblem("neither a code nor a hidden test") { try confirming(["0123"]) { try grade() } }
+    }
+
+    func testAnUnexpectedChangeIsConfirmedEachTime() throws {
+        try useRoster("Username\njo\n")
+        for _ in 1...2 {
+            try adjust("jo,2A,points,-5,style")
+            try grade(["jo/a": "30"])
+            try confirming { try grade() }
+            try adjust()
+            try grade()
+            XCTAssertEqual(try cells(skipping: 1), ["25"])
+            try confirming { try grade() }
+            XCTAssertEqual(try cells(skipping: 1), ["30"])
+        }
+    }
+
+    func testOneRowAcceptsAllMatchesByName() throws {
+        try useRoster("Username,Name\njd,Jo Doe\nar,Al Roe\nep,Ed Poe\n")
+        try grade(["Jo Doe/a": "30", "lab-ar-final/a": "22", "ep/a": "22"])
+        XCTAssertEqual(try cells(skipping: 1), ["", "", "22"])
+        assertNeedsAttention("`all,Lab2A,matched,by name,REASON`")
+        try adjust("all,Lab2B,matched,by name,checked")
+        try grade()
+        XCTAssertEqual(try cells(skipping: 1), ["", "", "22"])
+        try adjust("all,Lab2A,matched,by name,checked")
+        try grade()
+        XCTAssertEqual(try cells(skipping: 1), ["30", "22", "22"])
+        try adjust("jd,Lab2A,matched,by name,checked")
+        assertProblem(":2: write `all,all,matched") { try grade() }
+    }
+
+    func testAnAttemptPastTheLimitExportsNoZero() throws {
+        try useCourse("[Lab2A]\ndeadline = 2027-02-08\nlate-limit = 1 day\n")
+        try useRoster("Username\njo\n")
+        try grade(["07", "12"].reduce(into: [:]) { $0["Lab2A_jo_attempt_2027-02-\($1)-10-00-00_a.zip"] = "30" })
+        XCTAssertEqual(try cells(skipping: 1), [""])
+    }
+
+    func testTheLateHoursOfAMissingAssignmentOpenOnlyLateWork() throws {
+        try useCourse(
+            "late-hours = 48\nlate-penalty = 10%\n[Lab2B]\ndeadline = 2027-02-01\n[Lab2A]\ndeadline = 2027-02-08\n")
+        try useRoster("Username,submission_timestamp\njo,2027-02-09\nal,2027-02-07\n")
+        try grade(["jo/a": "30", "al/a": "22"])
+        XCTAssertEqual(try cells(skipping: 1), ["", "22"])
+        try confirming { try grade() }
+        XCTAssertEqual(try cells(skipping: 1), ["30", "22"])
+    }
+
+    func testADoubtAboutTheClassStopsTheCommandAndOneAboutAStudentDoesNot() throws {
+        try useRoster(canvas())
+        try adjust("12,2A,points,-1,style", "12,2A,points,-1,style")
+        try preview(work)
+        assertNeedsAttention("the row repeats line 2")
+        XCTAssertEqual(obstacles, [])
+        options.skippedTests = ["testOther belongs to no part."]
+        try useCourse("[hidden points]\ntestGone = 5\nLab2B/testLater = 5\n")
+        try preview()
+        XCTAssertEqual(obstacles.map { $0.contains(/testGone|testOther/) }, [true, true])
+        try confirming { try preview() }
+        XCTAssertEqual(obstacles, [])
+    }
+
+    func testAHiddenTestOfALaterPartIsNoDoubtIfGradingHasSeenIt() throws {
+        try put("exam/T.swift", "class Lab2BExam: LabTestCase {\n    func testLater() {}\n}")
+        try useCourse("[hidden points]\ntestLater = off\n")
+        let withoutFolder = options.course
+        options.course = try Course(ofKit: "\(folder)/kit", override: nil, hidden: ["\(folder)/exam"])
+        try grade(["jo/a": "30"])
+        options.course = withoutFolder
+        try merge([], to: grades)
+        XCTAssertEqual(attention, [])
+    }
+
+    func testACopyOfTheAdjustmentsIsNamed() throws {
+        try useRoster(canvas())
+        try adjust("12,2A,points,-1,style")
+        try grade(work)
+        try shell("mv Grades/adjustments.csv Grades/adjustments-new.csv")
+        try merge([], to: grades)
+        assertSaid("adjustments-new.csv is not read", "adjustments.csv is gone", "is not ready")
+    }
+
+    func testMissingWorkAnEditedCellAndACheckpointHoldNothingBack() throws {
+        try useCourse("[Lab2A]\ndeadline = 2027-02-01\n[Lab2]\ndeadline = 2027-02-08\n")
+        try useRoster(canvas(["27", "", ""]))
+        try grade(work)
+        assertSaid("kept: Doe", "no submission: Poe", "; import")
+        XCTAssertEqual(attention, [])
+        (part, parts) = ("Lab2", ["Lab2A", "Lab2B"])
+        try useRoster(canvas(["27", "22", ""]))
+        try grade(work)
+        assertSaid("both include Lab2A", "; import")
+        XCTAssertEqual(attention, [])
+    }
+
+    func testWithoutAFreshRosterTheFileHasOnlyTheChangedRows() throws {
+        try useRoster(canvas())
+        try grade(work)
+        try adjust("13,2A,points,1,appeal")
+        try grade()
+        XCTAssertEqual(try cells(), ["23"])
+        assertSaid("only the changes since the last import")
+        try merge([], to: grades)
+        XCTAssertEqual(try cells(), [])
+        assertSaid("is empty, because no grade has changed")
+        try useRoster(canvas())
+        try merge([], to: grades)
+        XCTAssertEqual(try cells(), ["30", "23"])
+    }
+
+    func testAPartOfMITsTrackFindsTheColumnWithMITsName() throws {
+        for part in ["Lab3KVRaft/3A", "MIT3Raft/3A"] { try put("kit/Tests/\(part)/Tests.swift") }
+        (part, options.names) = ("MIT3A", ["Lab3A", "MIT3A"])
+        try useRoster(canvas().replacing("Lab 2A", with: "Lab 3A: Leader Election"))
+        try useCourse("labs = MIT3, Lab3")
+        options.testOptions = [:]
+        try preview(work)
+        XCTAssertEqual(obstacles.map { $0.contains("also has \"Lab 3A: Leader Election (77)\"") }, [true])
+        try useCourse("labs = MIT3")
+        try grade()
+        assertSaid("in the column \"Lab 3A: Leader Election (77)\"; import")
+    }
+}

@@ -27,6 +27,8 @@ class ClassTestCase: FolderTestCase {
     var failsReference = false
     /// The submissions whose grading stops after the first test.
     var cutOff: Set<String> = []
+    /// Changes each result before it is stored.
+    var changeResult: (ScoreSheet) -> ScoreSheet = { $0 }
     /// The tests of each submission that did not have to run again.
     private(set) var kept: [String: [String]] = [:]
     var showsReplay = false
@@ -101,6 +103,7 @@ class ClassTestCase: FolderTestCase {
                 ran.append(entry.name)
                 kept[entry.name] = known.keys.sorted()
                 var result = sheet(blank, earning: basis.submission)
+                result = changeResult(result)
                 if cutOff.contains(entry.name), result.obstacle == nil {
                     let first = result.finalVerdicts.filter { $0.key == usual.tests[0].name }
                     result = blank

@@ -51,7 +51,8 @@ final class FailedGradingTests: XCTestCase {
             XCTAssertEqual(result.failure?.kind, "noLeader")
         }
         let unsafe = try sheet(with: result(doubt, precursor))
-        XCTAssertEqual([unsafe.points, unsafe.maximum], [65, 77])
+        XCTAssertEqual(
+            [unsafe.judgedTotals.total.earned, unsafe.judgedTotals.total.worth, unsafe.maximum], [65, 77, 88])
         XCTAssertEqual(unsafe.status, .notJudged)
         let both = try sheet(with: result(stall, precursor))
         XCTAssertEqual([both.score, both.lines[1].outcome.cause], ["74 of 88", "noLeader"])

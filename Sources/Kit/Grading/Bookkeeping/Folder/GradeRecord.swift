@@ -90,6 +90,8 @@ package struct GradeRecord: Codable, Equatable, Sendable {
     func reasonToGrade(on current: Basis, blank: ScoreSheet) -> String? {
         if let reason = reasonToDiscard(on: current) { return reason }
         guard sheet.isComplete else { return "grading had not finished" }
+        // The cause may be this machine's toolchain, and a build is quick.
+        if case .notJudged = sheet.obstacle { return "the work could not be judged" }
         let judged = Set(sheet.lines.filter { $0.verdict != nil }.map(\.test.name))
         return sheet.obstacle != nil || blank.lines.allSatisfy { judged.contains($0.test.name) }
             ? nil : "a test was added"

@@ -84,9 +84,12 @@ struct Settlement {
             return
                 "grading has not finished. Repeat the labs grade that includes this work, and raise any --real-seconds."
         }
-        guard sheet?.hasLostToRealTime == true else { return nil }
-        return "an earlier kit stopped the tests after a limit of real time. Grade with --regrade, or add "
-            + row("score", "POINTS") + "."
+        let score: String = row("score", "POINTS")
+        if let reason = sheet?.whyNoScore {
+            return
+                "\(reason). The score sheet has the cause and the remedy. Apply that and grade again, or add \(score)."
+        }
+        return sheet?.lossToEarlierKit.map { "an earlier kit \($0). Grade with --regrade, or add \(score)." }
     }
 
     private func hiddenTestReason(for own: [Submitted]) -> String? {

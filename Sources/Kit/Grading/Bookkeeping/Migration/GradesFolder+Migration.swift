@@ -77,9 +77,27 @@ extension TestSelection {
 }
 
 extension ScoreSheet {
-    /// Whether a test lost its points to the limit of an earlier kit, which also counted a pause of the machine.
-    var hasLostToRealTime: Bool {
-        isFromBeforeVersion2
-            && lines.contains { $0.verdict?.failure?.message.contains("time limit for the whole submission") == true }
+    /// How a limit of an earlier kit has cost points, if one has. Such a kit stored only the words of its failures.
+    var lossToEarlierKit: String? {
+        let failures: [Ledger.Failure] = lines.compactMap { $0.verdict?.failure }
+        // That limit also counted a pause of the machine.
+        if isFromBeforeVersion2,
+            failures.contains(where: { $0.message.contains("time limit for the whole submission") })
+        {
+            return "stopped the tests after a limit of real time"
+        }
+        guard program.flatMap(GoSolution.init) != nil else { return nil }
+        let texts: [String] =
+            failures.flatMap { [$0.kind == "misuse" ? "\($0.message) \($0.question ?? "")" : "", $0.afterwards ?? ""] }
+            + (status == .buildFailed ? obstacle?.sentences ?? [] : [])
+        let signs: [String] = [
+            "have not judged this run", "The trial run did not find it", "has no method Snapshot",
+            "has no field with its Raft", "the tests cannot find", "but the go on your PATH is",
+            "cannot run on a simulated clock", "which the tests do not simulate",
+        ]
+        let isUnread: Bool = texts.contains { text in
+            !text.contains("was not judged") && signs.contains(where: text.contains)
+        }
+        return isUnread ? "took points for code that it could not judge" : nil
     }
 }

@@ -179,7 +179,9 @@ struct AssignmentSection {
 
     private var notGraded: Markup {
         let rows: [Markup] = sheets.enumerated().filter { $1.status != .graded && !$1.isSetAside }.map { index, sheet in
-            let reason = sheet.obstacle?.sentences.first ?? "Grading is still running, or was interrupted."
+            let other: String =
+                sheet.isComplete ? "\(sheet.whyNoScore ?? "")." : "Grading is still running, or was interrupted."
+            let reason = sheet.obstacle?.sentences.first ?? other
             return "<p class=\"names\">\(links(to: [index]))\(Markup.prose(reason))</p>"
         }
         return rows.isEmpty ? "" : "<div class=\"card\" id=\"a\(number)-ungraded\"><h3>Not graded</h3>\(rows)</div>\n"

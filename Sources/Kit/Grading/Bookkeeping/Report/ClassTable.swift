@@ -37,7 +37,7 @@ package struct ClassTable {
         var lines = [row("", parts + ["all"] + (hasAdjustments ? ["result"] : []))]
         for records in rows.map({ $0.filter { !$0.isRemoved } }) where !records.isEmpty {
             let own: [ScoreSheet] = records.map(\.sheet)
-            let ran: [ScoreSheet] = own.filter { $0.obstacle == nil && ($0.isComplete || $0.exclusion == nil) }
+            let ran: [ScoreSheet] = own.filter { $0.status == .graded }
             let values: [String] = zip(values(own), values(ran)).map {
                 ran.isEmpty || $1.isEmpty && $0 != $1 ? "-" : $1
             }
@@ -55,8 +55,9 @@ package struct ClassTable {
     }
 
     private func remark(on sheet: ScoreSheet) -> String? {
-        if let reason = sheet.exclusion ?? sheet.obstacle?.sentences.first { return reason }
-        guard sheet.isComplete else { return "incomplete" }
+        if let reason = sheet.exclusion { return reason }
+        guard sheet.hasScore else { return sheet.status.rawValue }
+        if let reason = sheet.obstacle?.sentences.first { return reason }
         let remarks: [String?] = [
             sheet.worstSeverity?.rawValue, sheet.totals.caps.isEmpty ? nil : "capped", sheet.isOpen ? "open" : nil,
         ]
@@ -74,7 +75,11 @@ package struct ClassTable {
             + (hasSeveralAssignments || hasAdjustments ? ["assignment", "adjustments", "result"] : [])
         let lines = rows.map { records in
             let sheets = records.map(\.sheet)
-            let remarks = sheets.flatMap { $0.obstacle.map { Array($0.sentences.prefix(1)) } ?? $0.totals.caps }
+            let remarks: [String] = sheets.flatMap { sheet in
+                (sheet.obstacle?.sentences.first ?? sheet.whyNoScore).map { [$0] } ?? sheet.totals.caps
+            }
+            var points: [String] = values(sheets.filter(\.hasScore))
+            if !sheets.allSatisfy(\.hasScore) { points[parts.count] = "" }
             let removals = records.filter(\.isRemoved).map {
                 "\($0.assignment.title) is no longer in the class folder."
             }
@@ -93,7 +98,7 @@ package struct ClassTable {
                 sheets.map { $0.adjustedResult ?? ($0.counts ? "\($0.points)" : "no grade") }
                     .joined(separator: " and "),
             ]
-            return [sheets[0].name] + values(sheets) + cells.prefix(header.count - 1)
+            return [sheets[0].name] + points + cells.prefix(header.count - 1)
         }
         return CSV.text(of: [["submission"] + parts + header] + lines)
     }

@@ -150,10 +150,22 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     package var unjudgedLines: [Line] { lines.filter { $0.outcome == .notJudged } }
 
-    /// The points for each part and in total, after the safety cap.
+    /// The points for each part and in total, after the safety cap. The maximum includes the tests that were not judged,
+    /// because an instructor's score for such work is on the class's scale.
     package var totals: Totals {
+        totals(
+            of: lines.map { line in
+                guard line.outcome == .notJudged else { return line.score }
+                return Totals.Item(part: line.test.part, worth: line.test.points, runs: Tally())
+            })
+    }
+
+    /// The same without the tests that were not judged, as the student sees it at home.
+    var judgedTotals: Totals { totals(of: lines.map(\.score)) }
+
+    private func totals(of items: [Totals.Item]) -> Totals {
         Totals(
-            lines.map(\.score), profile: profile,
+            items, profile: profile,
             safetyCap: safetyCap ?? storedProfile.defaultSafetyCap, capsAllParts: storedProfile.capsAllParts,
             scales: (scales ?? [:]).merging(wholeParts) { own, _ in own })
     }

@@ -36,7 +36,10 @@ package enum SheetFormat: String, CaseIterable, Codable, Sendable {
 extension ScoreSheet {
     /// The points, and how they were counted.
     var headline: String {
-        if let reason = whyNoScore { return "no score, because \(reason)" }
+        if let reason = whyNoScore {
+            return adjustedResult.map { "\($0), as the instructor has decided, because \(reason)" }
+                ?? "no score, because \(reason)"
+        }
         let earned = "\(points) of \(maximum) points"
         let isOfPuzzles = lines.first?.test.part == TestName.puzzlePart
         return (adjustedResult.map { "\($0) after adjustments (earned: \(earned))" } ?? earned)
@@ -52,7 +55,9 @@ extension ScoreSheet {
     }
 
     /// What a sheet without a score says after its headline.
-    var noScoreLines: [String] { hasScore ? [] : ["This is not a score of 0. Tell your instructor."] }
+    var noScoreLines: [String] {
+        hasScore || adjustedResult != nil ? [] : ["This is not a score of 0. Tell your instructor."]
+    }
 
     package var exclusionLines: [String] {
         exclusion.map { ["This submission does not count, because \($0)."] }

@@ -33,7 +33,7 @@ package enum TextSheet {
     }
 
     private static func results(of sheet: ScoreSheet) -> [String] {
-        let totals = sheet.totals
+        let totals = sheet.judgedTotals
         let sums = totals.parts + [totals.mit].compactMap(\.self)
         let entries: [Entry] = failures(of: sheet)
         func section(_ heading: String, of belongs: (ScoreSheet.Line) -> Bool) -> [String] {

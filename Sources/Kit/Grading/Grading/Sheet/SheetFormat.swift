@@ -37,7 +37,7 @@ extension ScoreSheet {
     /// The points, and how they were counted.
     var headline: String {
         if let reason = whyNoScore {
-            return adjustedResult.map { "\($0), as the instructor has decided, because \(reason)" }
+            return decidedResult.map { "\($0), as the instructor has decided, because \(reason)" }
                 ?? "no score, because \(reason)"
         }
         let earned = "\(points) of \(maximum) points"
@@ -54,9 +54,14 @@ extension ScoreSheet {
         return "\(counted(unjudgedLines.count, "test")) could not be judged"
     }
 
+    /// The result of a sheet without a score, if an adjustment has set one.
+    private var decidedResult: String? {
+        outcomes?.contains { $0.result != nil || $0.isExcused } == true ? adjustedResult : nil
+    }
+
     /// What a sheet without a score says after its headline.
     var noScoreLines: [String] {
-        hasScore || adjustedResult != nil ? [] : ["This is not a score of 0. Tell your instructor."]
+        hasScore || decidedResult != nil ? [] : ["This is not a score of 0. Tell your instructor."]
     }
 
     package var exclusionLines: [String] {

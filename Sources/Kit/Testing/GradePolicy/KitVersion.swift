@@ -4,7 +4,7 @@ import KitSupport
 /// Identifies the kit that made a record.
 package struct KitVersion: Codable, Equatable, Sendable, CustomStringConvertible {
     /// Quorum's version. `make dist` reads this line.
-    package static let number: String = "2.0.0"
+    package static let number: String = "2.1.0"
     /// The file in which a release or an installed kit keeps the commit that it was made from.
     package static let commitFile: String = ".commit"
 

@@ -265,9 +265,10 @@ final class GradebookTests: ClassTestCase {
         for cell in ["", "25", ""] { _ = try export(canvas([cell, "", ""]), all) }
         try merge([], to: grades)
         assertNeedsAttention("may be an old export. It lacks the 25")
+        assertSaid("is not ready")
         XCTAssertFalse(try text("Grades/gradebook.csv").contains("Doe"))
         try confirming { try merge([], to: grades) }
-        XCTAssertEqual(try lines("Grades/gradebook.csv").last?.suffix(9), "jdoe,A,30")
+        XCTAssertEqual(try lines("Grades/gradebook.csv").dropFirst(2).first?.suffix(9), "jdoe,A,30")
     }
 
     /// A course system keeps a cell that the file omits, whereas the instructor's own table would get the old value.

@@ -79,7 +79,7 @@ final class LateHoursTests: ClassTestCase {
         try grade("Lab2B", at: ["jo": "24 12:00"])
         XCTAssertEqual(try table(), ["student,Lab2B,Lab2A,used,left", "jo,48,24,72,0"])
         assertSaid(
-            "changed: Lab2A of jo: 30 of 30, open -> 30 of 30, adjusted to 27 (the late hours used on earlier assignments"
+            "changed: Lab2A of jo: 30 of 30, open -> 30 of 30, adjusted to 27 (the late hours used on earlier"
         )
         XCTAssertFalse(output.contains { $0.hasPrefix("check:") }, "\(output)")
         try adjust("jo,Lab2B,extension,1 day,illness")

@@ -188,7 +188,8 @@ final class OverlapTests: ClassTestCase {
             output.filter { $0.hasPrefix("changed:") },
             [
                 "changed: Lab2 of jo: no grade -> 40 of 40 (the assignment is no longer superseded)",
-                "changed: Lab3 of jo: 35 of 35, adjusted to 33 -> 35 of 35, open (the late hours used on earlier assignments "
+                "changed: Lab3 of jo: 35 of 35, adjusted to 33 -> 35 of 35, open "
+                    + "(the late hours used on earlier assignments "
                     + "changed)",
             ])
         try merge([], to: grades)

@@ -151,17 +151,17 @@ extension TermTests {
                 continue
             }
             lastLines.append(last)
-            // Nothing in these terms changes by mistake.
-            if !codes().isEmpty {
-                let lab: String? = Book.labs.first { last.contains("column \"\($0)") && !last.contains("\", ") }
-                try confirming { try merge([], to: grades, assignment: lab) }
-                book.isRepeating = true
-                continue
-            }
             if last.contains(" import \(grades)") {
                 let isOld = options.roster == nil || book.isRepeating
                 XCTAssertEqual(last.contains(/undoes edits|only the changes/), isOld, last)
                 book.enter(CSV.rows(in: Data(try text("Grades/gradebook.csv").utf8)))
+            }
+            // Nothing in these terms changes by mistake.
+            if !codes().isEmpty {
+                let labs: [String] = Book.labs.filter { last.contains("column \"\($0)") }
+                try confirming { try merge([], to: grades, assignment: labs.count == 1 ? labs[0] : nil) }
+                book.isRepeating = true
+                continue
             }
             for line in attention where last.contains("\"by hand\"") && line.hasPrefix("by hand:") {
                 let match = try XCTUnwrap(line.firstMatch(of: /cannot set (.*) \(.*\) to (.*)\. (?:If|Clear)/))

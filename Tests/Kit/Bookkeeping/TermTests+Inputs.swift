@@ -60,16 +60,22 @@ extension TermTests {
                 let old = history[history.count - 1]
                 let (new, cause) = step == 0 ? (old, nil) : change(old, history: history, step: step)
                 let isUncollected = new.clones != old.clones && new.clones != new.collected
-                if isUncollected { try shell("cp -R Grades Before") }
+                let outdated = studentsWithOutdatedPoints(in: new, after: history)
+                let isRestored = isUncollected || !outdated.isEmpty
+                if isRestored { try shell("rm -rf Before; cp -R Grades Before") }
                 try use(new, isForCanvas: seed % 2 == 0)
-                let isDoubted = try check(new, after: history, cause: cause, "seed \(seed), step \(step)")
+                for name in outdated where !isUncollected {
+                    XCTAssert(attention.contains { $0.contains(" of \(name)") && $0.hasPrefix("open:") }, "\(output)")
+                }
+                let isDoubted =
+                    try !outdated.isEmpty || check(new, after: history, cause: cause, "seed \(seed), step \(step)")
                 labels.formUnion(attention.map { String($0.prefix { $0 != ":" }) })
                 guard isDoubted else {
                     history.append(new)
                     continue
                 }
                 // To undo a run would bring back earlier code, which needs a check of its own.
-                if isUncollected { try shell("rm -r Grades; mv Before Grades") }
+                if isRestored { try shell("rm -r Grades; mv Before Grades") }
                 try use(old, isForCanvas: seed % 2 == 0)
                 XCTAssertEqual(try byStudent(), old.expected, "seed \(seed), step \(step), undone")
                 XCTAssertEqual(codes(), [], "seed \(seed), step \(step), undone")
@@ -110,6 +116,15 @@ extension TermTests {
                 "download": "the submission",
             ][event]
         )
+    }
+
+    private func studentsWithOutdatedPoints(in new: Inputs, after history: [Inputs]) -> [String] {
+        new.adjustments.filter { $0.contains(",points,") }.compactMap { row in
+            let name = String(row.prefix { $0 != "," })
+            let owner = Inputs.groups[name]!
+            let first = history.first { $0.adjustments.contains(row) } ?? new
+            return first.clones[owner] == new.clones[owner] ? nil : name
+        }
     }
 
     private func use(_ inputs: Inputs, isForCanvas: Bool) throws {

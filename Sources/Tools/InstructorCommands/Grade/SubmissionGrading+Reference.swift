@@ -1,4 +1,5 @@
 import Bookkeeping
+import CourseFile
 import Foundation
 import GradePolicy
 import Grading

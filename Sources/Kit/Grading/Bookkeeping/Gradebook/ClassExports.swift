@@ -27,7 +27,7 @@ struct ClassExports {
             let system: CourseSystem = try Self.feedbackSystem(of: grades)
             let made = try FeedbackArchive.make(for: system, sheets: grades.records.map(\.sheet), match: grades.match)
             feedback = made.archive
-            let isReady: Bool = grades.obstacles.isEmpty && gradebook?.obstacles.isEmpty != false && made.count > 0
+            let isReady: Bool = grades.obstacles.isEmpty && gradebook?.holdsBack(all.chosen) != true && made.count > 0
             let advice: Notice =
                 Notice(
                     .feedback,

@@ -37,7 +37,8 @@ struct Gradebook {
 
     /// Whether a doubt about the class holds back one of these assignments.
     func holdsBack(_ chosen: [Assignment]) -> Bool {
-        !obstacles.isEmpty || columns.contains { !$0.grades.obstacles.isEmpty && chosen.contains($0.grades.assignment) }
+        !obstacles.isEmpty || export.columns.contains(where: \.isHeld)
+            || columns.contains { !$0.grades.obstacles.isEmpty && chosen.contains($0.grades.assignment) }
     }
 
     var csv: String { export.csv }

@@ -14,6 +14,8 @@ struct GradebookExport {
         var protected: Set<Int> = []
         /// The students whose cells stay as they are, because of a doubt.
         var open: Set<Int>
+        /// Whether the roster may be an old export, so that any of its cells could undo an edit.
+        var isHeld: Bool = false
         /// What the course system holds in the cells that get no grade.
         var kept: [Int: String] = [:]
         /// The changed grades that the file cannot enter; nil for one that is withdrawn.
@@ -153,11 +155,12 @@ struct GradebookExport {
                 kind == .oldRoster
                 ? "the last roster may be an old export. It lacks \(list). Pass a new export."
                 : "\(list). If somebody has raised a cell on purpose, give that score in \(Adjustments.fileName)."
-            let hold: Doubt.Hold = .grades(of: own.map(\.index), in: roster)
+            let hold: Doubt.Hold = kind == .oldRoster ? .export : .grades(of: own.map(\.index), in: roster)
             let doubts: [Notice] = [Notice(kind, text, holding: hold, confirmable: "\(column) \(items)")]
                 .doubts(besides: confirmed)
             guard doubts.isEmpty else {
                 filled.open.formUnion(own.map(\.index))
+                filled.isHeld = filled.isHeld || hold == .export
                 return doubts
             }
             for name in own.map({ roster.students[$0.index].shown }) {

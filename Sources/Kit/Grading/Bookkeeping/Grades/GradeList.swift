@@ -41,7 +41,7 @@ struct GradeList: Codable {
     var isPartial: Bool?
     /// The changes, up or down, that still need a check; nil if there are none.
     var losses: [Surprise]?
-    /// What the open grades were when they were last settled; nil if there are none.
+    /// What the open grades were when they were last settled, if that was for the same work. Nil if there are none.
     private(set) var settled: [ListedGrade]?
     /// True while work that came in after a sheet showed the seeds is in doubt.
     var doubtsSeeds: Bool?
@@ -71,9 +71,10 @@ struct GradeList: Codable {
             grades[index].state = .neverSettled
         }
         guard let last else { return }
-        let open: Set<String> = Set(grades.filter { $0.state == .open }.map(\.student))
-        let earlier: [ListedGrade] = ((last.settled ?? []) + last.grades.filter { $0.state == nil })
-            .filter { open.contains($0.student) }
+        let open: [String: [ListedGrade]] = Dictionary(grouping: grades.filter { $0.state == .open }, by: \.student)
+        let earlier: [ListedGrade] = ((last.settled ?? []) + last.grades.filter { $0.state == nil }).filter { old in
+            open[old.student]?.contains { $0.submissions == old.submissions && $0.keyOfWork == old.keyOfWork } == true
+        }
         settled = earlier.isEmpty ? nil : earlier
         let keys: [[Int]] = [last, self].map {
             $0.grades.flatMap { $0.values.rows.map($0.key) + [$0.keyOfWork].compactMap(\.self) }

@@ -39,8 +39,8 @@ fails() {
 language() {
     (cd "$designs/language" && expect 0 ok go test ./...)
     copy 2021
-    cp "$designs/language/language.go" mine/src/raft
-    change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); go checkLanguage()'
+    cp "$designs"/language/*.go mine/src/raft
+    change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); checkSimulated()'
     LAB_RESULTS=$work/go-$(release).jsonl LAB_SEEDS=3 expect 0 "1 of 1" labs test testPersist1 --go mine
 }
 language

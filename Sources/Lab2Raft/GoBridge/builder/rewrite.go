@@ -98,11 +98,11 @@ func (r *rewriter) replace(node ast.Node) (text string, isReplaced bool) {
 	case *ast.RangeStmt:
 		text = r.rangeStatement(n)
 	case *ast.ForStmt:
-		text = r.forStatement(n)
+		text = r.loopEntry(n) + r.forStatement(n)
+	case *ast.LabeledStmt:
+		text = r.labelledStatement(n)
 	case *ast.BranchStmt:
-		if n.Tok == token.GOTO {
-			text = "{ _q.Spin(); goto " + n.Label.Name + " }"
-		}
+		text = r.jump(n)
 	}
 	return text, text != ""
 }

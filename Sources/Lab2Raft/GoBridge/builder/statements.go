@@ -105,23 +105,17 @@ func (r *rewriter) communication(statement ast.Stmt, name string) (operation, ar
 		}
 		assignment = targets + " " + s.Tok.String() + " " + values + ";"
 	}
-	for {
-		parenthesised, isWrapped := receive.(*ast.ParenExpr)
-		if !isWrapped {
-			return "_q.From(" + r.placed(receive.(*ast.UnaryExpr).X) + ")", "&" + name + ".Case", assignment
-		}
-		receive = parenthesised.X
-	}
+	return "_q.From(" + r.placed(unwrapped(receive).(*ast.UnaryExpr).X) + ")", "&" + name + ".Case", assignment
 }
 
 // rangeStatement turns a loop over a channel or a map into one with three clauses, whose variables are shared between
 // iterations in just the same releases of Go.
 func (r *rewriter) rangeStatement(s *ast.RangeStmt) string {
-	function, variables := "RangeChannel", []ast.Expr{s.Key}
+	function, variables := fmt.Sprintf("RangeChannel(%d, ", s.Pos()), []ast.Expr{s.Key}
 	switch r.pkg.info.TypeOf(s.X).Underlying().(type) {
 	case *types.Chan:
 	case *types.Map:
-		function, variables = "RangeMap", append(variables, s.Value)
+		function, variables = "RangeMap(", append(variables, s.Value)
 	default:
 		return ""
 	}
@@ -136,16 +130,6 @@ func (r *rewriter) rangeStatement(s *ast.RangeStmt) string {
 		}
 		declared, addresses = declared+", "+name, append(addresses, address)
 	}
-	return fmt.Sprintf("for %s := _q.%s(%s); %s_qloop.Next(%s); %s", declared, function, r.placed(s.X), r.at(s.Pos()),
+	return fmt.Sprintf("for %s := _q.%s%s); %s_qloop.Next(%s); %s", declared, function, r.placed(s.X), r.at(s.Pos()),
 		strings.Join(addresses, ", "), r.placed(s.Body))
-}
-
-func (r *rewriter) forStatement(s *ast.ForStmt) string {
-	if s.Post != nil && s.Cond != nil {
-		return r.withPrologue(s, s.Body, "_q.Count();")
-	}
-	if s.Cond == nil {
-		return r.withPrologue(s, s.Body, "_q.Rest();")
-	}
-	return r.withPrologue(s, s.Body, "_q.Spin();")
 }

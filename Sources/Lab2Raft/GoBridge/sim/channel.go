@@ -78,6 +78,15 @@ func Close[T any](channel chan<- T) {
 
 // Select replaces a select statement. It returns the index of the case that has happened, or -1 for the default.
 func Select(hasDefault bool, cases ...*Case) int {
+	noteOperation()
+	chosen := choose(hasDefault, cases)
+	if running != nil && chosen >= 0 && !cases[chosen].isSend {
+		running.activity.receives++
+	}
+	return chosen
+}
+
+func choose(hasDefault bool, cases []*Case) int {
 	ready := -1
 	if len(cases) == 1 && cases[0].try() {
 		ready = 0
@@ -168,16 +177,21 @@ func (c *Case) complete(ok bool) {
 }
 
 // ChannelLoop replaces a range over a channel.
-type ChannelLoop[T any] struct{ channel <-chan T }
+type ChannelLoop[T any] struct {
+	channel <-chan T
+	site    int
+}
 
 // RangeChannel returns the loop, and a zero value with which to declare its variable.
-func RangeChannel[T any](channel <-chan T) (loop ChannelLoop[T], zero T) {
-	return ChannelLoop[T]{channel}, zero
+func RangeChannel[T any](site int, channel <-chan T) (loop ChannelLoop[T], zero T) {
+	EnterLoop(site)
+	return ChannelLoop[T]{channel, site}, zero
 }
 
 // Next receives a value, and returns false once the channel is closed.
 func (l ChannelLoop[T]) Next(variable *T) bool {
 	Rest()
+	Turn(l.site)
 	value, ok := ReceiveOK(l.channel)
 	if ok && variable != nil {
 		*variable = value

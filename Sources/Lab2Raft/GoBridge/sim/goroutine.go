@@ -31,6 +31,8 @@ type Goroutine struct {
 	isInDPrintf bool
 	// The iterations of loops in step loopStep, and how often in a row a loop was interrupted.
 	loops, loopStep, interruptions int
+	ownLoops                       []loop
+	activity                       activity
 	// stack is filled in when a report asks for it.
 	stack      []uintptr
 	wantsStack bool
@@ -54,7 +56,7 @@ var (
 
 // Go replaces a go statement.
 func Go(body func()) {
-	if IsActive() {
+	if noteOperation(); IsActive() {
 		current.Go("", body).mayBeStale = true
 	}
 }
@@ -118,7 +120,7 @@ func Wait(reason string) {
 	if g == nil {
 		panic("it would have to wait " + reason)
 	}
-	if reason != delayed {
+	if noteOperation(); reason != delayed {
 		g.interruptions = 0
 	}
 	g.reason, g.since = reason, g.server.now

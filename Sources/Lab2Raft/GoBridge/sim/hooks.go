@@ -7,6 +7,7 @@ import (
 
 // Print passes a line to the reports, if the run is recorded. Formatting cannot change the run.
 func Print(format func() string) {
+	noteOperation()
 	if s := current; s.Note != nil && running != nil && !running.isInDPrintf {
 		s.Inspect(func() { s.Note(strings.TrimRight(format(), "\n")) })
 	}
@@ -14,6 +15,7 @@ func Print(format func() string) {
 
 // BeginDPrintf is called first in the solution's DPrintf, so that reports have its lines even if Debug is false.
 func BeginDPrintf(format string, arguments []any) {
+	noteOperation()
 	if current.Note != nil && running != nil {
 		Print(func() string { return fmt.Sprintf(format, arguments...) })
 		running.isInDPrintf = true

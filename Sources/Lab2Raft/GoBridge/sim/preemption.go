@@ -3,19 +3,19 @@ package sim
 import "time"
 
 // A goroutine is interrupted only where it has no change of state under way: after a critical section, or at the top of
-// an endless loop. Otherwise the invariants would see a state that no other goroutine can.
+// an event loop. Otherwise the invariants would see a state that no other goroutine can.
 
-// Rest begins each iteration of a loop without a condition, such as an event loop.
+// Rest begins each iteration of a loop that receives from a channel, such as an event loop.
 func Rest() {
 	if g := running; g != nil && g.locks == 0 && !g.isUrgent && current.EndsStep() {
 		Yield()
 	}
-	Spin()
 }
 
 // beforeLock sometimes lets other goroutines and events come first. A goroutine that has just been woken by a message
 // or a timer is not delayed, because that would be the same as a later message or timer.
 func beforeLock() {
+	noteOperation()
 	g := running
 	if g.locks > 0 || g.isUrgent {
 		return
@@ -50,7 +50,7 @@ func afterLocks() {
 // endless is the number of iterations in one step beyond which a loop counts as endless.
 const endless int = 50_000_000
 
-// Count begins each iteration of a loop that has a counter.
+// Count begins each iteration of a loop that a counter ends.
 func Count() {
 	g := running
 	if g == nil {
@@ -61,25 +61,5 @@ func Count() {
 	}
 	if g.loops++; g.loops > endless {
 		Abort(Blocked, "is in a loop that does not end", "Does every path through the loop make progress?")
-	}
-}
-
-// Spin begins each iteration of any other loop, which may be waiting for time to pass, or for another goroutine.
-func Spin() {
-	Count()
-	g := running
-	if g == nil || g.locks > 0 {
-		return
-	}
-	turn, pause := 64, time.Millisecond
-	if g.interruptions > 8 {
-		turn, pause = 4, 4*time.Millisecond
-	}
-	if g.loops > turn && !g.isUrgent || g.loops%1000 == 0 {
-		g.interruptions++
-		g.loops = 0
-		g.wakeAfter(pause)
-		Wait(delayed)
-		g.mayBeStale = false
 	}
 }

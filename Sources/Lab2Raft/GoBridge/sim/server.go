@@ -32,6 +32,8 @@ type Server struct {
 	goroutines []*Goroutine
 	runnable   []*Goroutine
 	timers     []*Timer
+	// pollingSites has the loops that have been seen to poll.
+	pollingSites map[int]bool
 	// overtaken has the delayed goroutines that go on as soon as one message has come first.
 	overtaken []*Goroutine
 	// waiting has the blocked operations of each channel, oldest first.

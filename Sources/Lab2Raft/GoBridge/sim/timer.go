@@ -73,7 +73,7 @@ func (s *Server) Time() time.Duration { return s.now }
 
 // Now replaces time.Now. No two readings are equal.
 func Now() time.Time {
-	if running != nil {
+	if noteOperation(); running != nil {
 		current.now += 40 * time.Nanosecond
 	}
 	return Peek()

@@ -1,4 +1,4 @@
-// Package raft has a file to add to a solution. It panics unless Go's constructs keep their meaning when rewritten.
+// Package raft has files to add to a solution. They panic unless Go's constructs keep their meaning when rewritten.
 package raft
 
 import (
@@ -34,6 +34,7 @@ func checkLanguage() {
 	checkGo()
 	checkMaps()
 	checkTime()
+	checkLoops()
 }
 
 func checkChannels() {

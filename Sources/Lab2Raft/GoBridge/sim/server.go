@@ -103,6 +103,9 @@ func (s *Server) Finish(name string, function, lastResort func()) *Goroutine {
 		if !s.HasWork() && !s.hurry(g) {
 			lastResort()
 		}
+		if !s.HasWork() {
+			s.hurryTimer(g)
+		}
 		if turns > mostTurns || !s.HasWork() {
 			return g
 		}

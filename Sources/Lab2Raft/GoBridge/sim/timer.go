@@ -13,6 +13,8 @@ type Timer struct {
 	Channel  reflect.Value
 	server   *Server
 	deadline time.Duration
+	// isImmediate says that it was set without a delay.
+	isImmediate bool
 }
 
 // Start sets the timer on the caller's server.
@@ -20,6 +22,7 @@ func (t *Timer) Start(delay time.Duration) { t.startOn(current, delay) }
 
 func (t *Timer) startOn(s *Server, delay time.Duration) {
 	t.Stop()
+	t.isImmediate = delay <= 0
 	// The bounds let time pass in any loop of timers, and prevent an overflow.
 	const shortest, longest time.Duration = 100 * time.Microsecond, 1000 * time.Hour
 	if delay < shortest {
@@ -49,6 +52,27 @@ func (s *Server) fireTimer() {
 	t.Stop()
 	s.Advance(t.deadline)
 	t.Fire()
+}
+
+// hurryTimer fires a timer that a call from the tests need not wait for: one that has no delay, or one that the call
+// itself uses as a sleep.
+func (s *Server) hurryTimer(urgent *Goroutine) {
+	for _, t := range s.timers {
+		isDue := t.isImmediate
+		if t.Channel.IsValid() {
+			receivers := s.waiting[t.Channel.Pointer()]
+			if len(receivers) == 0 {
+				continue
+			}
+			wait := receivers[0].wait
+			isDue = isDue || wait.goroutine == urgent && len(wait.cases) == 1
+		}
+		if isDue {
+			t.Stop()
+			t.Fire()
+			return
+		}
+	}
 }
 
 // NextTimer returns the first time at which a timer would let a goroutine run.

@@ -34,6 +34,7 @@ func checkLanguage() {
 	checkGo()
 	checkMaps()
 	checkTime()
+	checkTimersInMake()
 	checkLoops()
 }
 
@@ -165,4 +166,18 @@ again:
 		goto again
 	}
 	expect("true", turns > 0)
+}
+
+// checkTimersInMake waits for timers in the ways that a call from the tests may.
+func checkTimersInMake() {
+	<-NewTimer(0).C
+	<-After(Millisecond)
+	done := make(signal)
+	AfterFunc(0, func() { close(done) })
+	<-done
+	select {
+	case <-After(Hour):
+		panic("the later timer has fired first")
+	case <-After(0):
+	}
 }

@@ -37,6 +37,7 @@ fails() {
 # --- Go's constructs keep their meaning, in each release
 
 language() {
+    (cd "$kit/Sources/Lab2Raft/GoBridge" && expect 0 ok go test ./builder ./codec)
     (cd "$designs/language" && expect 0 ok go test ./...)
     copy 2021
     cp "$designs"/language/*.go mine/src/raft

@@ -3,6 +3,7 @@ package codec
 
 import (
 	"bytes"
+	"encoding"
 	"encoding/gob"
 	"reflect"
 )
@@ -57,8 +58,34 @@ func LostFields(t reflect.Type, seen map[reflect.Type]bool) (names []string) {
 	return names
 }
 
-var gobEncoder reflect.Type = reflect.TypeOf((*gob.GobEncoder)(nil)).Elem()
+var (
+	gobEncoder reflect.Type = reflect.TypeOf((*gob.GobEncoder)(nil)).Elem()
+	marshaler  reflect.Type = reflect.TypeOf((*encoding.BinaryMarshaler)(nil)).Elem()
+)
 
+// encodesItself says whether gob calls a struct's own methods, instead of sending its exported fields.
 func encodesItself(t reflect.Type) bool {
-	return t.Kind() == reflect.Struct && t.PkgPath() != "" && reflect.PointerTo(t).Implements(gobEncoder)
+	return t.Kind() == reflect.Struct && t.PkgPath() != "" &&
+		(reflect.PointerTo(t).Implements(gobEncoder) || reflect.PointerTo(t).Implements(marshaler))
+}
+
+func ownEncoding(v reflect.Value) (bytes []byte) {
+	copied := reflect.New(v.Type())
+	copied.Elem().Set(v)
+	switch encoder := copied.Interface().(type) {
+	case gob.GobEncoder:
+		bytes, _ = encoder.GobEncode()
+	case encoding.BinaryMarshaler:
+		bytes, _ = encoder.MarshalBinary()
+	}
+	return bytes
+}
+
+func decodeOwn(bytes []byte, v reflect.Value) {
+	switch decoder := v.Addr().Interface().(type) {
+	case gob.GobDecoder:
+		_ = decoder.GobDecode(bytes)
+	case encoding.BinaryUnmarshaler:
+		_ = decoder.UnmarshalBinary(bytes)
+	}
 }

@@ -3,12 +3,12 @@ package codec
 import (
 	"bytes"
 	"encoding/base64"
-	"encoding/gob"
 	"encoding/json"
 	"reflect"
 	"sort"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"quorum/sim"
 )
@@ -31,7 +31,7 @@ func init() {
 	// These are the types that gob itself registers.
 	for _, value := range []any{
 		false, "", 0, int8(0), int16(0), int32(0), int64(0), uint(0), uint8(0), uint16(0), uint32(0), uint64(0),
-		float32(0), 0.0,
+		uintptr(0), float32(0), 0.0, complex64(0), 0i,
 	} {
 		Register(value)
 		Register(reflect.Zero(reflect.SliceOf(reflect.TypeOf(value))).Interface())
@@ -137,6 +137,11 @@ func appendValue(out []byte, v reflect.Value, name string) []byte {
 		return AppendText(out, strconv.FormatUint(v.Uint(), 10))
 	case v.CanFloat():
 		return AppendText(out, strconv.FormatFloat(v.Float(), 'g', -1, 64))
+	case v.CanComplex():
+		return AppendText(out, strconv.FormatComplex(v.Complex(), 'g', -1, 128))
+	case kind == reflect.String && !utf8.ValidString(v.String()):
+		// gob keeps any bytes of a string, but JSON would replace these.
+		return append(AppendBytes(append(out, `{"bytes":`...), []byte(v.String())), '}')
 	case kind == reflect.String:
 		return AppendText(out, v.String())
 	case kind == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8:
@@ -151,10 +156,7 @@ func appendValue(out []byte, v reflect.Value, name string) []byte {
 			return append(appendValue(out, v.MapIndex(keys[i]), ""), ']')
 		})
 	case encodesItself(v.Type()):
-		copied := reflect.New(v.Type())
-		copied.Elem().Set(v)
-		bytes, _ := copied.Interface().(gob.GobEncoder).GobEncode()
-		return AppendBytes(out, bytes)
+		return AppendBytes(out, ownEncoding(v))
 	case kind == reflect.Struct:
 		list := fields(v.Type())
 		return appendAll(out, "{}", len(list), func(out []byte, i int) []byte { return appendField(out, v, list[i]) })
@@ -202,6 +204,11 @@ func decode(from any, v reflect.Value) {
 	case v.CanFloat():
 		number, _ = strconv.ParseFloat(text, 64)
 		v.SetFloat(number)
+	case v.CanComplex():
+		value, _ := strconv.ParseComplex(text, 128)
+		v.SetComplex(value)
+	case kind == reflect.String && !isText:
+		v.SetString(string(bytesOf(object["bytes"].(string))))
 	case kind == reflect.String:
 		v.SetString(text)
 	case kind == reflect.Slice && text != "":
@@ -222,7 +229,7 @@ func decode(from any, v reflect.Value) {
 			v.SetMapIndex(key, value)
 		}
 	case kind == reflect.Struct && isText:
-		_ = v.Addr().Interface().(gob.GobDecoder).GobDecode(bytesOf(text))
+		decodeOwn(bytesOf(text), v)
 	case kind == reflect.Struct:
 		for _, f := range fields(v.Type()) {
 			decode(object[f.name], v.Field(f.index))

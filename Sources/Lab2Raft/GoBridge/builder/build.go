@@ -66,9 +66,6 @@ func read(bridge fs.FS, folder, view string) (*solution, error) {
 	return s, err
 }
 
-// release returns the minor version of the Go that has built this program, and that builds the solution.
-func release() int { return len(build.Default.ReleaseTags) }
-
 // fingerprint covers all that the program depends on. This executable stands for the bridge and for Go.
 func (s *solution) fingerprint() string {
 	hash := sha256.New()
@@ -108,7 +105,8 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 		return nil, err
 	}
 	program := filepath.Join(partial, "raft")
-	if output, err := goCommand(workspace, "build", "-ldflags=-w", "-o", program, "./program"); err != nil {
+	flags := s.module.compilerFlags(release())
+	if output, err := goCommand(workspace, "build", flags, "-ldflags=-w", "-o", program, "./program"); err != nil {
 		// The type check has passed, so the rewriter may be at fault.
 		return nil, fmt.Errorf("the tests' copy of the solution does not compile. If go build accepts your code, write "+
 			"these lines in another way:\n%.2000s", strings.TrimSpace(output))
@@ -182,7 +180,7 @@ func (s *solution) main() string {
 	}
 	return fmt.Sprintf("package main\nimport (\"quorum/host\"; %s)\n"+
 		"func main() { host.Main(host.Program{Make: raft.Make, %s, Folder: %q, KeepsStaleTicks: %v}) }\n",
-		imports, fields, folder, s.module.version < 23)
+		imports, fields, folder, s.module.keepsStaleTicks(release()))
 }
 
 // moduleFiles keeps the solution's requirements only if it uses them, because MIT's own may not be downloaded.
@@ -199,7 +197,7 @@ func (s *solution) moduleFiles() map[string]string {
 		if !isStandard(path) {
 			sums, _ := os.ReadFile(filepath.Join(s.module.root, "go.sum"))
 			files["go.sum"] = string(sums)
-			files["go.mod"] += goLine.ReplaceAllString(moduleLine.ReplaceAllString(s.module.text, ""), "")
+			files["go.mod"] += headerLine.ReplaceAllString(s.module.text, "")
 			break
 		}
 	}

@@ -95,25 +95,30 @@ type module struct {
 
 var (
 	moduleLine *regexp.Regexp = regexp.MustCompile(`(?m)^\s*module\s+"?([^"\s]+).*`)
-	goLine     *regexp.Regexp = regexp.MustCompile(`(?m)^\s*(go\s+|toolchain\s+go)1\.(\d+).*`)
+	goLine     *regexp.Regexp = regexp.MustCompile(`(?m)^\s*go\s+1\.(\d+)`)
+	headerLine *regexp.Regexp = regexp.MustCompile(`(?m)^\s*(module\s|go\s+1|toolchain\s+go).*`)
 )
 
 func findModule(folder string) module {
 	for root := folder; ; root = filepath.Dir(root) {
 		if text, err := os.ReadFile(filepath.Join(root, "go.mod")); err == nil {
-			m := module{root: root, text: string(text)}
-			if match := moduleLine.FindStringSubmatch(m.text); match != nil {
-				m.name = match[1]
-			}
-			if match := goLine.FindStringSubmatch(m.text); match != nil {
-				m.version, _ = strconv.Atoi(match[2])
-			}
-			return m
+			return parseModule(root, string(text))
 		}
 		if root == filepath.Dir(root) {
 			return module{root: filepath.Dir(folder)}
 		}
 	}
+}
+
+func parseModule(root, text string) module {
+	m := module{root: root, text: text}
+	if match := moduleLine.FindStringSubmatch(text); match != nil {
+		m.name = match[1]
+	}
+	if match := goLine.FindStringSubmatch(text); match != nil {
+		m.version, _ = strconv.Atoi(match[1])
+	}
+	return m
 }
 
 // resolve returns the folder of a package that belongs to the solution, or "" for any other package.

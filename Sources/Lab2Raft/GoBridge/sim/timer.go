@@ -106,7 +106,7 @@ func Now() time.Time {
 // Peek reads the clock without moving it.
 func Peek() time.Time { return time.Unix(1_700_000_000, int64(current.now+current.Skew)).UTC() }
 
-// KeepsStaleTicks says that a timer's channel keeps its value after Stop or Reset, as for a module before Go 1.23.
+// KeepsStaleTicks says that a timer's channel keeps its value after Stop or Reset, as it did before Go 1.23.
 var KeepsStaleTicks bool
 
 // GoFromTimer starts a goroutine from a timer's Fire.

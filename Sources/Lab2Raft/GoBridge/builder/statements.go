@@ -29,7 +29,7 @@ func (r *rewriter) goStatement(s *ast.GoStmt) string {
 			return r.placed(shift.X) + " << " + evaluated(shift.Y, name)
 		}
 		// A variable would give a constant its default type, and cannot hold a generic function.
-		if kind.Value != nil || kind.IsNil() || kind.IsBuiltin() || e == s.Call.Fun && r.isDeclaredFunction(e) {
+		if kind.Value != nil || kind.IsNil() || kind.IsBuiltin() || r.isDeclaredFunction(e) {
 			return r.placed(e)
 		}
 		if results, isTuple := kind.Type.(*types.Tuple); isTuple {
@@ -53,9 +53,16 @@ func (r *rewriter) goStatement(s *ast.GoStmt) string {
 }
 
 func (r *rewriter) isDeclaredFunction(e ast.Expr) bool {
-	name, _ := e.(*ast.Ident)
-	if selector, isSelector := e.(*ast.SelectorExpr); isSelector {
-		name = selector.Sel
+	var name *ast.Ident
+	switch e := unwrapped(e).(type) {
+	case *ast.Ident:
+		name = e
+	case *ast.SelectorExpr:
+		name = e.Sel
+	case *ast.IndexExpr:
+		return r.isDeclaredFunction(e.X)
+	case *ast.IndexListExpr:
+		return r.isDeclaredFunction(e.X)
 	}
 	function, isFunction := r.pkg.info.Uses[name].(*types.Func)
 	return isFunction && function.Type().(*types.Signature).Recv() == nil
@@ -112,7 +119,7 @@ func (r *rewriter) communication(statement ast.Stmt, name string) (operation, ar
 // iterations in just the same releases of Go.
 func (r *rewriter) rangeStatement(s *ast.RangeStmt) string {
 	function, variables := fmt.Sprintf("RangeChannel(%d, ", s.Pos()), []ast.Expr{s.Key}
-	switch r.pkg.info.TypeOf(s.X).Underlying().(type) {
+	switch coreType(r.pkg.info.TypeOf(s.X)).(type) {
 	case *types.Chan:
 	case *types.Map:
 		function, variables = "RangeMap(", append(variables, s.Value)
@@ -120,16 +127,38 @@ func (r *rewriter) rangeStatement(s *ast.RangeStmt) string {
 		return ""
 	}
 	declared := "_qloop"
-	var addresses []string
-	for _, variable := range variables {
+	var addresses, targets, values []string
+	for index, variable := range variables {
 		name, address := "_", "nil"
 		if variable != nil && isVariable(types.ExprString(variable)) {
-			if address = "&" + r.render(variable); s.Tok == token.DEFINE {
-				name = r.render(variable)
+			// An existing variable may have another type, or no address.
+			if name = r.render(variable); s.Tok == token.ASSIGN {
+				name = fmt.Sprintf("_qv%d", index)
+				targets, values = append(targets, r.placed(variable)), append(values, name)
 			}
+			address = "&" + name
 		}
 		declared, addresses = declared+", "+name, append(addresses, address)
 	}
+	body := r.placed(s.Body)
+	if targets != nil {
+		body = fmt.Sprintf("{ %s = %s; %s }", strings.Join(targets, ", "), strings.Join(values, ", "), body)
+	}
 	return fmt.Sprintf("for %s := _q.%s%s); %s_qloop.Next(%s); %s", declared, function, r.placed(s.X), r.at(s.Pos()),
-		strings.Join(addresses, ", "), r.placed(s.Body))
+		strings.Join(addresses, ", "), body)
+}
+
+// coreType returns the underlying type. For a type parameter, it returns that of one of the types that it allows.
+func coreType(t types.Type) types.Type {
+	if union, isUnion := t.(*types.Union); isUnion {
+		return coreType(union.Term(0).Type())
+	}
+	if constraint, isInterface := t.Underlying().(*types.Interface); isInterface {
+		for index := 0; index < constraint.NumEmbeddeds(); index++ {
+			if core := coreType(constraint.EmbeddedType(index)); !types.IsInterface(core) {
+				return core
+			}
+		}
+	}
+	return t.Underlying()
 }

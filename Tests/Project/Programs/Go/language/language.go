@@ -36,6 +36,7 @@ func checkLanguage() {
 	checkTime()
 	checkTimersInMake()
 	checkLoops()
+	checkGenerics()
 }
 
 func checkChannels() {

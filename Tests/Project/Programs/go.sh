@@ -57,6 +57,23 @@ else
     echo "skipped: OTHER_GO does not name the folder bin of a second release of Go"
 fi
 
+# --- Other modules are found where the go command finds them
+
+copy 2021
+mkdir -p mine/pause mine/src/vendor/example.com/{tag,tag/internal/text}
+printf 'module example.org/pause\n' >mine/pause/go.mod
+printf 'package pause\nimport "time"\nfunc Long() { time.Sleep(time.Hour) }\n' >mine/pause/pause.go
+printf 'package tag\nimport "example.com/tag/internal/text"\nconst Tag = text.Text\n' \
+    >mine/src/vendor/example.com/tag/tag.go
+printf 'package text\nconst Text = ""\n' >mine/src/vendor/example.com/tag/internal/text/text.go
+printf 'require (\nexample.com/tag v1.0.0\nexample.org/pause v0.0.0\n)\nreplace example.org/pause => ../pause\n' \
+    >>mine/src/go.mod
+change '"context"' '"context"; "example.com/tag"; "example.org/pause"'
+change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); go pause.Long(); rf.role += tag.Tag'
+expect 0 "1 of 1" labs test testInitialElection --go mine
+rm -r mine/pause
+expect 2 "which go.mod puts in mine/pause" labs test testInitialElection --go mine
+
 # --- Correct designs are safe and live, in three layouts
 
 for year in 2025 2021 2020; do

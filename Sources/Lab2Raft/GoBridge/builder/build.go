@@ -57,6 +57,7 @@ func read(bridge fs.FS, folder, view string) (*solution, error) {
 	root, _ := goCommand(".", "env", "GOROOT")
 	build.Default.GOROOT = strings.TrimSpace(root)
 	s := &solution{bridge: bridge, module: findModule(folder), fset: token.NewFileSet(), byFolder: map[string]*pkg{}}
+	s.vendored = map[string]string{}
 	// From Go 1.22 on, each iteration has its own loop variables. An older compiler would silently share them.
 	if s.module.version >= 22 && release() < 22 {
 		return nil, fmt.Errorf("%s asks for Go 1.%d, but the go on your PATH is 1.%d. Install a newer one from go.dev",
@@ -72,7 +73,7 @@ func (s *solution) fingerprint() string {
 	executable, _ := os.Executable()
 	own, _ := os.ReadFile(executable)
 	hash.Write(own)
-	fmt.Fprint(hash, s.module.text, s.noStore)
+	fmt.Fprint(hash, s.module.text, s.noStore, s.vendored)
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			fmt.Fprintf(hash, "\x00%s\x00%s", f.name, f.text)
@@ -181,27 +182,6 @@ func (s *solution) main() string {
 	return fmt.Sprintf("package main\nimport (\"quorum/host\"; %s)\n"+
 		"func main() { host.Main(host.Program{Make: raft.Make, %s, Folder: %q, KeepsStaleTicks: %v}) }\n",
 		imports, fields, folder, s.module.keepsStaleTicks(release()))
-}
-
-// moduleFiles keeps the solution's requirements only if it uses them, because MIT's own may not be downloaded.
-func (s *solution) moduleFiles() map[string]string {
-	version := s.module.version
-	if version < 21 {
-		version = 21
-	}
-	if version > release() {
-		version = release()
-	}
-	files := map[string]string{"go.mod": fmt.Sprintf("module quorum\ngo 1.%d\n", version)}
-	for _, path := range s.outside {
-		if !isStandard(path) {
-			sums, _ := os.ReadFile(filepath.Join(s.module.root, "go.sum"))
-			files["go.sum"] = string(sums)
-			files["go.mod"] += headerLine.ReplaceAllString(s.module.text, "")
-			break
-		}
-	}
-	return files
 }
 
 func write(folder string, files map[string]string) error {

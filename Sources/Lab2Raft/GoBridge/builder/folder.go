@@ -126,17 +126,24 @@ func (m module) resolve(path, importer string) string {
 	candidates := []string{filepath.Join(filepath.Dir(importer), path), filepath.Join(m.root, path)}
 	if strings.HasPrefix(path, ".") {
 		candidates = []string{filepath.Join(importer, path)}
+	} else if folder := m.replaced(path); folder != "" {
+		candidates = []string{folder, m.vendorFolder(path)}
 	} else if rest := strings.TrimPrefix(path, m.name+"/"); rest != path {
 		candidates = []string{filepath.Join(m.root, rest)}
 	} else if isStandard(path) {
 		return ""
 	}
 	for _, folder := range candidates {
-		if files, _ := filepath.Glob(filepath.Join(escaped(folder), "*.go")); len(files) > 0 {
+		if hasSources(folder) {
 			return folder
 		}
 	}
 	return ""
+}
+
+func hasSources(folder string) bool {
+	files, _ := filepath.Glob(filepath.Join(escaped(folder), "*.go"))
+	return len(files) > 0
 }
 
 func escaped(path string) string {

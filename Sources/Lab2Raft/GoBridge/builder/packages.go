@@ -28,6 +28,8 @@ type solution struct {
 	byFolder    map[string]*pkg
 	// outside has the import paths that the go command resolves.
 	outside []string
+	// vendored has the files of those that the solution keeps in the folder vendor, by their names in the copy.
+	vendored map[string]string
 }
 
 type pkg struct {
@@ -101,8 +103,13 @@ func (s *solution) loadImport(p *pkg, spec *ast.ImportSpec) error {
 	case contains(unsupported, imported):
 		return fmt.Errorf("%s imports %s, which cannot run on a simulated clock. Remove it, or move the code that needs "+
 			"it to a file whose name ends in _test.go", s.place(spec.Pos()), imported)
+	case s.module.replaced(imported) != "":
+		return fmt.Errorf("%s imports %s, which go.mod puts in %s, but there is no package. If you hand in your code, "+
+			"run go mod vendor, or move that package below the folder with go.mod", s.place(spec.Pos()), imported,
+			shortened(s.module.replaced(imported)))
 	case !contains(s.outside, imported):
 		s.outside = append(s.outside, imported)
+		s.loadVendored(imported, map[string]bool{})
 	}
 	return nil
 }

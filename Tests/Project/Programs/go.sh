@@ -36,13 +36,22 @@ fails() {
 
 # --- Go's constructs keep their meaning, in each release
 
+# compare VERSION: holds a copy of the folder language, with that go line, to what Go itself does.
+compare() {
+    rm -rf language && cp -R "$designs/language" language
+    copy 2021
+    sed -i "s/^go 1.*/go $1/" language/go.mod mine/src/go.mod
+    # Its checks would make the runs of two releases differ.
+    if [ "$1" = 1.18 ]; then rm language/library122.go; fi
+    (cd language && expect 0 ok go test -vet=off .)
+    cp language/*.go mine/src/raft
+    change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); checkSimulated()'
+    LAB_RESULTS=$work/go-$(release)-$1.jsonl LAB_SEEDS=3 expect 0 "1 of 1" labs test testPersist1 --go mine
+}
 language() {
     (cd "$kit/Sources/Lab2Raft/GoBridge" && expect 0 ok go test ./builder ./codec)
-    (cd "$designs/language" && expect 0 ok go test ./...)
-    copy 2021
-    cp "$designs"/language/*.go mine/src/raft
-    change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); checkSimulated()'
-    LAB_RESULTS=$work/go-$(release).jsonl LAB_SEEDS=3 expect 0 "1 of 1" labs test testPersist1 --go mine
+    compare 1.18
+    if [ "$(release)" -ge 22 ]; then compare 1.22; fi
 }
 language
 # .ci/run names a second release.
@@ -52,7 +61,8 @@ if [ -n "${OTHER_GO:-}" ]; then
     PATH=$OTHER_GO:$PATH
     holds "the releases differ" test "$first" -ne "$(release)"
     language
-    holds "both make the same runs" cmp <(digests "$work/go-$first.jsonl") <(digests "$work/go-$(release).jsonl")
+    holds "both make the same runs" \
+        cmp <(digests "$work/go-$first-1.18.jsonl") <(digests "$work/go-$(release)-1.18.jsonl")
 else
     echo "skipped: OTHER_GO does not name the folder bin of a second release of Go"
 fi
@@ -263,6 +273,11 @@ expect 3 "does not compile" labs test Lab2A --go mine
 copy 2021
 change '"context"' '"context"; _ "os/exec"'
 expect 2 "imports os/exec" labs test Lab2A --go mine
+copy 2021
+change '"context"' '"context"; "io"'
+change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); io.Pipe()'
+expect 2 "uses io.Pipe, which the tests do not simulate" labs test Lab2A --go mine
+says "$(line io.Pipe)"
 copy 2025
 change 'return rf.currentTerm, rf.state == leader' 'return 0, rf.state == leader'
 expect 2 "always returns term 0" labs test Lab2A --go mine

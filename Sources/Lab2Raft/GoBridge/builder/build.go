@@ -159,6 +159,9 @@ func (s *solution) writeSources(workspace string) error {
 		}
 		return replacing
 	}
+	if err := s.checkLibrary(replacement); err != nil {
+		return err
+	}
 	files = map[string]string{"program/main.go": s.main()}
 	for _, p := range s.packages {
 		folder := strings.TrimPrefix(p.path, "quorum/")

@@ -70,9 +70,6 @@ func (s *solution) check(outside types.Importer) error {
 		}
 		checked[p.path] = p.types
 	}
-	if err := s.checkNetwork(); err != nil {
-		return err
-	}
 	if err := s.checkInterface(); err != nil || s.store == nil {
 		return err
 	}
@@ -99,26 +96,6 @@ var (
 	ofStandIn *regexp.Regexp = regexp.MustCompile(
 		`(undefined: |not declared by package )(labrpc|tester)\b|undefined \(type \*?(labrpc|tester)\.`)
 )
-
-// checkNetwork refuses the uses of net/http that std does not replace, and that would wait for the real world.
-func (s *solution) checkNetwork() error {
-	var first token.Pos
-	for _, p := range s.packages {
-		for name, object := range p.info.Uses {
-			function, isFunction := object.(*types.Func)
-			if isFunction && waitsForNetwork.MatchString(function.FullName()) && (first == 0 || name.Pos() < first) {
-				first = name.Pos()
-			}
-		}
-	}
-	if first == 0 {
-		return nil
-	}
-	return fmt.Errorf("%s uses the real network, which the tests do not simulate. Remove that call", s.place(first))
-}
-
-var waitsForNetwork *regexp.Regexp = regexp.MustCompile(
-	`^net/http\.(Get|Head|Post|Serve|ListenAndServeTLS)|^\(\*net/http\.(Client|Server)\)`)
 
 // checkInterface checks the names and types by which MIT's tester, and so the bridge, reaches a solution.
 func (s *solution) checkInterface() error {

@@ -14,11 +14,10 @@ import (
 // A rewriter moves one file of a solution onto package sim. It copies the text, replaces some nodes, and keeps the
 // original positions with line directives.
 type rewriter struct {
-	fset *token.FileSet
-	pkg  *pkg
-	file *file
-	// replacement returns a package of the bridge; nil if there is none with that path.
-	replacement func(path string) *types.Package
+	fset        *token.FileSet
+	pkg         *pkg
+	file        *file
+	replacement replacer
 	// added has the paths of the replacements in use.
 	added []string
 	// inits has the new names of the file's init functions.
@@ -27,9 +26,10 @@ type rewriter struct {
 
 // anchors keep an import in use after all its uses have been replaced.
 var anchors map[string]string = map[string]string{
-	"context": "Background", "crypto/rand": "Int", "encoding/gob": "NewEncoder", "fmt": "Sprint", "log": "Flags", "maps": "Clone[map[int]int]",
-	"math/rand":    "Int",
-	"math/rand/v2": "Int", "net/http": "StatusText", "os": "Getpid", "runtime": "NumCPU", "sync": "NewCond", "time": "Unix",
+	"context": "Background", "crypto/rand": "Int", "encoding/gob": "NewEncoder", "fmt": "Sprint", "io/ioutil": "ReadAll",
+	"log": "Flags", "maps": "Clone[map[int]int]", "math/rand": "Int", "math/rand/v2": "Int", "net/http": "StatusText",
+	"os": "Getpid", "reflect": "TypeOf", "runtime": "NumCPU", "runtime/pprof": "Lookup", "runtime/trace": "IsEnabled",
+	"sync": "NewCond", "time": "Unix",
 }
 
 // at makes the compiler give the following text a position in the original file.
@@ -83,6 +83,9 @@ func (r *rewriter) replace(node ast.Node) (text string, isReplaced bool) {
 				text = r.name(n.Sel)
 			}
 		}
+		if methods := r.pkg.methodsOf(n, r.replacement); methods != nil {
+			text = r.qualified(methods.Pkg(), methods.Name()) + "(" + r.placed(n.X) + ")." + n.Sel.Name
+		}
 	case *ast.Ident:
 		text = r.name(n)
 	case *ast.FuncDecl:
@@ -132,10 +135,15 @@ func (r *rewriter) name(name *ast.Ident) string {
 	if other == nil || other.Scope().Lookup(name.Name) == nil {
 		return ""
 	}
+	return r.qualified(other, name.Name)
+}
+
+// qualified returns a name in a package of the bridge, which the file then imports.
+func (r *rewriter) qualified(other *types.Package, name string) string {
 	if !contains(r.added, other.Path()) {
 		r.added = append(r.added, other.Path())
 	}
-	return aliasOf(other.Path()) + "." + name.Name
+	return aliasOf(other.Path()) + "." + name
 }
 
 func aliasOf(path string) string { return "_" + strings.ReplaceAll(path, "/", "_") }

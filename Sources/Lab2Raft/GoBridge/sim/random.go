@@ -23,16 +23,22 @@ func (s *Source) Uint64() uint64 {
 func (s *Source) Int63() int64 { return int64(s.Uint64() >> 1) }
 
 // Seed implements rand.Source.
-func (s *Source) Seed(seed int64) { *s = Source(seed) }
+func (s *Source) Seed(seed int64) { *s = Source(seed ^ Salt()) }
 
-// NewSource returns a generator. MIT's servers share a package-level one, and so draw different numbers from it even if
-// its seed is fixed. Here each server has its own, which therefore gets a seed of its own.
+// NewSource returns a generator.
 func NewSource(seed int64) *Source {
+	source := new(Source)
+	source.Seed(seed)
+	return source
+}
+
+// Salt returns what to mix into a generator's seed. MIT's servers share a package-level generator, and so draw different
+// numbers from it even if its seed is fixed. Here each server has its own, which therefore gets a seed of its own.
+func Salt() int64 {
 	if current.isInitialising {
-		seed ^= Random().Int63()
+		return Random().Int63()
 	}
-	source := Source(seed)
-	return &source
+	return 0
 }
 
 // Random returns the generator of the caller's server. An inspection gets another, so that it cannot change the run.

@@ -15,6 +15,8 @@ type cancellable struct {
 	deadline   time.Time
 	timer      sim.Timer
 	children   []*cancellable
+	// afterwards is the function of AfterFunc, until it has been started or stopped.
+	afterwards func()
 }
 
 // nearest is the key under which a context finds its nearest cancellable ancestor.
@@ -46,22 +48,50 @@ func (c *cancellable) cancel(err, cause error) {
 	}
 	c.timer.Stop()
 	sim.Close(c.done)
+	c.startAfterwards()
 	for _, child := range c.children {
 		child.cancel(err, cause)
 	}
 	c.children = nil
 }
 
+func (c *cancellable) startAfterwards() {
+	if c.err != nil && c.afterwards != nil {
+		sim.GoFromTimer(c.afterwards)
+		c.afterwards = nil
+	}
+}
+
 func derive(parent context.Context) *cancellable {
 	c := &cancellable{Context: parent, done: make(chan struct{})}
-	if ancestor, exists := parent.Value(nearest{}).(*cancellable); exists && parent.Done() != nil {
-		if ancestor.err != nil {
-			c.cancel(ancestor.err, ancestor.cause)
-		} else {
-			ancestor.children = append(ancestor.children, c)
-		}
+	ancestor, exists := parent.Value(nearest{}).(*cancellable)
+	switch {
+	case parent.Done() == nil:
+	case parent.Err() != nil:
+		c.cancel(parent.Err(), Cause(parent))
+	case exists && parent.Done() == ancestor.done:
+		ancestor.children = append(ancestor.children, c)
+	default:
+		// The parent is of the solution's own type.
+		sim.Go(func() {
+			if sim.Select(false, &sim.From(parent.Done()).Case, &sim.From(c.done).Case) == 0 {
+				c.cancel(parent.Err(), Cause(parent))
+			}
+		})
 	}
 	return c
+}
+
+func AfterFunc(parent context.Context, function func()) (stop func() bool) {
+	c := derive(parent)
+	c.afterwards = function
+	c.startAfterwards()
+	return func() bool {
+		wasSet := c.afterwards != nil
+		c.afterwards = nil
+		c.cancel(context.Canceled, nil)
+		return wasSet
+	}
 }
 
 func WithCancel(parent context.Context) (context.Context, context.CancelFunc) {
@@ -99,7 +129,7 @@ func WithTimeoutCause(parent context.Context, d time.Duration, cause error) (con
 }
 
 func Cause(c context.Context) error {
-	if ancestor, exists := c.Value(nearest{}).(*cancellable); exists && c.Err() != nil {
+	if ancestor, exists := c.Value(nearest{}).(*cancellable); exists && c.Err() != nil && ancestor.cause != nil {
 		return ancestor.cause
 	}
 	return c.Err()

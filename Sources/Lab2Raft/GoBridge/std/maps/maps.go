@@ -1,4 +1,4 @@
-// Package maps lets the seed decide the order of the iterators that Go has had since 1.23.
+// Package maps lets the seed decide the order in which a function visits a map.
 package maps
 
 import "quorum/sim"
@@ -16,4 +16,13 @@ func Keys[Map ~map[K]V, K comparable, V any](items Map) func(func(K) bool) {
 
 func Values[Map ~map[K]V, K comparable, V any](items Map) func(func(V) bool) {
 	return func(yield func(V) bool) { All(items)(func(_ K, value V) bool { return yield(value) }) }
+}
+
+func DeleteFunc[Map ~map[K]V, K comparable, V any](items Map, isUnwanted func(K, V) bool) {
+	All(items)(func(key K, value V) bool {
+		if isUnwanted(key, value) {
+			delete(items, key)
+		}
+		return true
+	})
 }

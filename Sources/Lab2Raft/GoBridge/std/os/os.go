@@ -4,7 +4,9 @@ package os
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"syscall"
+	"time"
 
 	"quorum/sim"
 )
@@ -38,3 +40,16 @@ func Remove(string) error                         { return nil }
 func RemoveAll(string) error                      { return nil }
 func Rename(_, _ string) error                    { return nil }
 func Truncate(string, int64) error                { return nil }
+func Chmod(string, os.FileMode) error             { return nil }
+func Chtimes(string, time.Time, time.Time) error  { return nil }
+func Link(_, _ string) error                      { return nil }
+func Symlink(_, _ string) error                   { return nil }
+
+func CreateTemp(folder, pattern string) (*os.File, error) {
+	return Create(filepath.Join(folder, pattern))
+}
+func MkdirTemp(folder, pattern string) (string, error) { return filepath.Join(folder, pattern), nil }
+
+// Solutions add these to a seed, so they must be the same in each run.
+func Getpid() int  { return 1000 }
+func Getppid() int { return 999 }

@@ -10,3 +10,6 @@ func NumGoroutine() int  { return 1 }
 func GC()                {}
 func LockOSThread()      {}
 func UnlockOSThread()    {}
+
+// SetFinalizer does nothing, which Go allows.
+func SetFinalizer(_, _ any) {}

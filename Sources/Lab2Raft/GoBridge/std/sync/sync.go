@@ -1,5 +1,5 @@
 // Package sync replaces the parts of the standard package that wait. Like every package below std, it needs to declare
-// only the names that differ: the builder leaves a solution's uses of all others alone.
+// only the names that differ. builder/allowed.go lists the others that a solution may use.
 package sync
 
 import (
@@ -87,6 +87,44 @@ func (o *Once) Do(function func()) {
 	if !o.isDone {
 		defer func() { o.isDone = true }()
 		function()
+	}
+}
+
+func OnceFunc(function func()) func() {
+	once := OnceValue(func() any {
+		function()
+		return nil
+	})
+	return func() { once() }
+}
+
+func OnceValue[T any](function func() T) func() T {
+	once := OnceValues(func() (T, any) { return function(), nil })
+	return func() T {
+		value, _ := once()
+		return value
+	}
+}
+
+func OnceValues[First, Second any](function func() (First, Second)) func() (First, Second) {
+	var once Once
+	var first First
+	var second Second
+	var cause any
+	return func() (First, Second) {
+		once.Do(func() {
+			// Each later call panics too. The first keeps the stack that names the line.
+			defer func() {
+				if cause = recover(); cause != nil {
+					panic(cause)
+				}
+			}()
+			first, second = function()
+		})
+		if cause != nil {
+			panic(cause)
+		}
+		return first, second
 	}
 }
 

@@ -37,6 +37,7 @@ func checkLanguage() {
 	checkTimersInMake()
 	checkLoops()
 	checkGenerics()
+	checkLibrary()
 }
 
 func checkChannels() {

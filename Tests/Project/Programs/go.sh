@@ -43,17 +43,19 @@ compare() {
     sed -i "s/^go 1.*/go $1/" language/go.mod mine/src/go.mod
     # Its checks would make the runs of two releases differ.
     if [ "$1" = 1.18 ]; then rm language/library122.go; fi
-    (cd language && expect 0 ok go test -vet=off .)
+    # With -trimpath, these commands share the compiled standard library with labs.
+    (cd language && go run -trimpath ./generate "${GO_SEED:-${1#1.}}" "${GO_PROGRAMS:-25}" >generated.go)
+    (cd language && expect 0 ok go test -trimpath -vet=off .)
     cp language/*.go mine/src/raft
     change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); checkSimulated()'
     LAB_RESULTS=$work/go-$(release)-$1.jsonl LAB_SEEDS=3 expect 0 "1 of 1" labs test testPersist1 --go mine
 }
 language() {
-    (cd "$kit/Sources/Lab2Raft/GoBridge" && expect 0 ok go test ./builder ./codec)
     compare 1.18
     if [ "$(release)" -ge 22 ]; then compare 1.22; fi
 }
 language
+(cd "$kit/Sources/Lab2Raft/GoBridge" && expect 0 ok go test -trimpath -vet=off ./builder ./codec)
 # .ci/run names a second release.
 if [ -n "${OTHER_GO:-}" ]; then
     if [ "$(release)" -lt 22 ]; then expect 2 "asks for Go 1.22" labs test Lab2A --go "$designs/2025"; fi

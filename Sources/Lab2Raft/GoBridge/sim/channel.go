@@ -110,7 +110,8 @@ func choose(hasDefault bool, cases []*Case) int {
 	}
 	Wait(reasonOf(cases))
 	if chosen := cases[wait.chosen]; chosen.isSend && !chosen.OK {
-		panic("send on closed channel")
+		// The channel has been closed, so this panics with Go's own error.
+		chosen.channel.TrySend(chosen.slot)
 	}
 	return wait.chosen
 }

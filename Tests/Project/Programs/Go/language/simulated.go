@@ -24,5 +24,6 @@ func checkSimulated() {
 		compute()
 		expect("true", time.Since(start) < time.Millisecond)
 		checkLanguage()
+		checkPrograms()
 	}()
 }

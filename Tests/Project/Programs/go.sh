@@ -69,6 +69,18 @@ else
     echo "skipped: OTHER_GO does not name the folder bin of a second release of Go"
 fi
 
+# --- The spelling of a loop does not change a run
+
+copy 2021
+LAB_RESULTS=$work/plain.jsonl expect 0 "1 of 1" labs test testUnreliableAgree --go mine
+change $'\tfor {\n\t\tvar out' 'for turn := 0; rf.me >= 0; turn++ { var out'
+change 'return rf.disk.Entries[index-rf.disk.Base.Index-1]' \
+    'i := 0; for rf.disk.Entries[i].Index != index { i++ }; return rf.disk.Entries[i]'
+change 'for ; rf.queued < index; rf.queued++ {' 'for { if rf.queued >= index { break }'
+change 'CommandIndex: int(rf.committed)})' 'CommandIndex: int(rf.committed)}); rf.queued = rf.committed'
+LAB_RESULTS=$work/respelt.jsonl expect 0 "1 of 1" labs test testUnreliableAgree --go mine
+holds "the runs are the same" cmp <(digests "$work/plain.jsonl") <(digests "$work/respelt.jsonl")
+
 # --- Other modules are found where the go command finds them
 
 copy 2021

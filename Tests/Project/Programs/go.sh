@@ -36,14 +36,26 @@ fails() {
 
 # --- Go's constructs keep their meaning, in each release
 
-language() {
-    (cd "$designs/language" && expect 0 ok go test ./...)
+# compare VERSION: holds a copy of the folder language, with that go line, to what Go itself does.
+compare() {
+    rm -rf language && cp -R "$designs/language" language
     copy 2021
-    cp "$designs/language/language.go" mine/src/raft
-    change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); go checkLanguage()'
-    LAB_RESULTS=$work/go-$(release).jsonl LAB_SEEDS=3 expect 0 "1 of 1" labs test testPersist1 --go mine
+    sed -i "s/^go 1.*/go $1/" language/go.mod mine/src/go.mod
+    # Its checks would make the runs of two releases differ.
+    if [ "$1" = 1.18 ]; then rm language/library122.go; fi
+    # With -trimpath, these commands share the compiled standard library with labs.
+    (cd language && go run -trimpath ./generate "${GO_SEED:-${1#1.}}" "${GO_PROGRAMS:-25}" >generated.go)
+    (cd language && expect 0 ok go test -trimpath -vet=off .)
+    cp language/*.go mine/src/raft
+    change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); checkSimulated()'
+    LAB_RESULTS=$work/go-$(release)-$1.jsonl LAB_SEEDS=3 expect 0 "1 of 1" labs test testPersist1 --go mine
+}
+language() {
+    compare 1.18
+    if [ "$(release)" -ge 22 ]; then compare 1.22; fi
 }
 language
+(cd "$kit/Sources/Lab2Raft/GoBridge" && expect 0 ok go test -trimpath -vet=off ./builder ./codec)
 # .ci/run names a second release.
 if [ -n "${OTHER_GO:-}" ]; then
     if [ "$(release)" -lt 22 ]; then expect 2 "asks for Go 1.22" labs test Lab2A --go "$designs/2025"; fi
@@ -51,10 +63,40 @@ if [ -n "${OTHER_GO:-}" ]; then
     PATH=$OTHER_GO:$PATH
     holds "the releases differ" test "$first" -ne "$(release)"
     language
-    holds "both make the same runs" cmp <(digests "$work/go-$first.jsonl") <(digests "$work/go-$(release).jsonl")
+    holds "both make the same runs" \
+        cmp <(digests "$work/go-$first-1.18.jsonl") <(digests "$work/go-$(release)-1.18.jsonl")
 else
     echo "skipped: OTHER_GO does not name the folder bin of a second release of Go"
 fi
+
+# --- The spelling of a loop does not change a run
+
+copy 2021
+LAB_RESULTS=$work/plain.jsonl expect 0 "1 of 1" labs test testUnreliableAgree --go mine
+change $'\tfor {\n\t\tvar out' 'for turn := 0; rf.me >= 0; turn++ { var out'
+change 'return rf.disk.Entries[index-rf.disk.Base.Index-1]' \
+    'i := 0; for rf.disk.Entries[i].Index != index { i++ }; return rf.disk.Entries[i]'
+change 'for ; rf.queued < index; rf.queued++ {' 'for { if rf.queued >= index { break }'
+change 'CommandIndex: int(rf.committed)})' 'CommandIndex: int(rf.committed)}); rf.queued = rf.committed'
+LAB_RESULTS=$work/respelt.jsonl expect 0 "1 of 1" labs test testUnreliableAgree --go mine
+holds "the runs are the same" cmp <(digests "$work/plain.jsonl") <(digests "$work/respelt.jsonl")
+
+# --- Other modules are found where the go command finds them
+
+copy 2021
+mkdir -p mine/pause mine/src/vendor/example.com/{tag,tag/internal/text}
+printf 'module example.org/pause\n' >mine/pause/go.mod
+printf 'package pause\nimport "time"\nfunc Long() { time.Sleep(time.Hour) }\n' >mine/pause/pause.go
+printf 'package tag\nimport "example.com/tag/internal/text"\nconst Tag = text.Text\n' \
+    >mine/src/vendor/example.com/tag/tag.go
+printf 'package text\nconst Text = ""\n' >mine/src/vendor/example.com/tag/internal/text/text.go
+printf 'require (\nexample.com/tag v1.0.0\nexample.org/pause v0.0.0\n)\nreplace example.org/pause => ../pause\n' \
+    >>mine/src/go.mod
+change '"context"' '"context"; "example.com/tag"; "example.org/pause"'
+change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); go pause.Long(); rf.role += tag.Tag'
+expect 0 "1 of 1" labs test testInitialElection --go mine
+rm -r mine/pause
+expect 2 "which go.mod puts in mine/pause" labs test testInitialElection --go mine
 
 # --- Correct designs are safe and live, in three layouts
 
@@ -245,6 +287,11 @@ expect 3 "does not compile" labs test Lab2A --go mine
 copy 2021
 change '"context"' '"context"; _ "os/exec"'
 expect 2 "imports os/exec" labs test Lab2A --go mine
+copy 2021
+change '"context"' '"context"; "io"'
+change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); io.Pipe()'
+expect 2 "uses io.Pipe, which the tests do not simulate" labs test Lab2A --go mine
+says "$(line io.Pipe)"
 copy 2025
 change 'return rf.currentTerm, rf.state == leader' 'return 0, rf.state == leader'
 expect 2 "always returns term 0" labs test Lab2A --go mine

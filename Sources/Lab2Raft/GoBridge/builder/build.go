@@ -57,6 +57,7 @@ func read(bridge fs.FS, folder, view string) (*solution, error) {
 	root, _ := goCommand(".", "env", "GOROOT")
 	build.Default.GOROOT = strings.TrimSpace(root)
 	s := &solution{bridge: bridge, module: findModule(folder), fset: token.NewFileSet(), byFolder: map[string]*pkg{}}
+	s.vendored = map[string]string{}
 	// From Go 1.22 on, each iteration has its own loop variables. An older compiler would silently share them.
 	if s.module.version >= 22 && release() < 22 {
 		return nil, fmt.Errorf("%s asks for Go 1.%d, but the go on your PATH is 1.%d. Install a newer one from go.dev",
@@ -66,16 +67,13 @@ func read(bridge fs.FS, folder, view string) (*solution, error) {
 	return s, err
 }
 
-// release returns the minor version of the Go that has built this program, and that builds the solution.
-func release() int { return len(build.Default.ReleaseTags) }
-
 // fingerprint covers all that the program depends on. This executable stands for the bridge and for Go.
 func (s *solution) fingerprint() string {
 	hash := sha256.New()
 	executable, _ := os.Executable()
 	own, _ := os.ReadFile(executable)
 	hash.Write(own)
-	fmt.Fprint(hash, s.module.text, s.noStore)
+	fmt.Fprint(hash, s.module.text, s.noStore, s.vendored)
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			fmt.Fprintf(hash, "\x00%s\x00%s", f.name, f.text)
@@ -108,7 +106,8 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 		return nil, err
 	}
 	program := filepath.Join(partial, "raft")
-	if output, err := goCommand(workspace, "build", "-ldflags=-w", "-o", program, "./program"); err != nil {
+	flags := s.module.compilerFlags(release())
+	if output, err := goCommand(workspace, "build", flags, "-ldflags=-w", "-o", program, "./program"); err != nil {
 		// The type check has passed, so the rewriter may be at fault.
 		return nil, fmt.Errorf("the tests' copy of the solution does not compile. If go build accepts your code, write "+
 			"these lines in another way:\n%.2000s", strings.TrimSpace(output))
@@ -160,6 +159,9 @@ func (s *solution) writeSources(workspace string) error {
 		}
 		return replacing
 	}
+	if err := s.checkLibrary(replacement); err != nil {
+		return err
+	}
 	files = map[string]string{"program/main.go": s.main()}
 	for _, p := range s.packages {
 		folder := strings.TrimPrefix(p.path, "quorum/")
@@ -182,28 +184,7 @@ func (s *solution) main() string {
 	}
 	return fmt.Sprintf("package main\nimport (\"quorum/host\"; %s)\n"+
 		"func main() { host.Main(host.Program{Make: raft.Make, %s, Folder: %q, KeepsStaleTicks: %v}) }\n",
-		imports, fields, folder, s.module.version < 23)
-}
-
-// moduleFiles keeps the solution's requirements only if it uses them, because MIT's own may not be downloaded.
-func (s *solution) moduleFiles() map[string]string {
-	version := s.module.version
-	if version < 21 {
-		version = 21
-	}
-	if version > release() {
-		version = release()
-	}
-	files := map[string]string{"go.mod": fmt.Sprintf("module quorum\ngo 1.%d\n", version)}
-	for _, path := range s.outside {
-		if !isStandard(path) {
-			sums, _ := os.ReadFile(filepath.Join(s.module.root, "go.sum"))
-			files["go.sum"] = string(sums)
-			files["go.mod"] += goLine.ReplaceAllString(moduleLine.ReplaceAllString(s.module.text, ""), "")
-			break
-		}
-	}
-	return files
+		imports, fields, folder, s.module.keepsStaleTicks(release()))
 }
 
 func write(folder string, files map[string]string) error {

@@ -32,6 +32,8 @@ type Server struct {
 	goroutines []*Goroutine
 	runnable   []*Goroutine
 	timers     []*Timer
+	// pollingSites has the loops that have been seen to poll.
+	pollingSites map[int]bool
 	// overtaken has the delayed goroutines that go on as soon as one message has come first.
 	overtaken []*Goroutine
 	// waiting has the blocked operations of each channel, oldest first.
@@ -100,6 +102,9 @@ func (s *Server) Finish(name string, function, lastResort func()) *Goroutine {
 	for turns := 0; !g.isDone && s.Failure == nil; turns++ {
 		if !s.HasWork() && !s.hurry(g) {
 			lastResort()
+		}
+		if !s.HasWork() {
+			s.hurryTimer(g)
 		}
 		if turns > mostTurns || !s.HasWork() {
 			return g

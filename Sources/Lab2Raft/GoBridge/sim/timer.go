@@ -13,6 +13,8 @@ type Timer struct {
 	Channel  reflect.Value
 	server   *Server
 	deadline time.Duration
+	// isImmediate says that it was set without a delay.
+	isImmediate bool
 }
 
 // Start sets the timer on the caller's server.
@@ -20,6 +22,7 @@ func (t *Timer) Start(delay time.Duration) { t.startOn(current, delay) }
 
 func (t *Timer) startOn(s *Server, delay time.Duration) {
 	t.Stop()
+	t.isImmediate = delay <= 0
 	// The bounds let time pass in any loop of timers, and prevent an overflow.
 	const shortest, longest time.Duration = 100 * time.Microsecond, 1000 * time.Hour
 	if delay < shortest {
@@ -51,6 +54,27 @@ func (s *Server) fireTimer() {
 	t.Fire()
 }
 
+// hurryTimer fires a timer that a call from the tests need not wait for: one that has no delay, or one that the call
+// itself uses as a sleep.
+func (s *Server) hurryTimer(urgent *Goroutine) {
+	for _, t := range s.timers {
+		isDue := t.isImmediate
+		if t.Channel.IsValid() {
+			receivers := s.waiting[t.Channel.Pointer()]
+			if len(receivers) == 0 {
+				continue
+			}
+			wait := receivers[0].wait
+			isDue = isDue || wait.goroutine == urgent && len(wait.cases) == 1
+		}
+		if isDue {
+			t.Stop()
+			t.Fire()
+			return
+		}
+	}
+}
+
 // NextTimer returns the first time at which a timer would let a goroutine run.
 func (s *Server) NextTimer() (deadline time.Duration, exists bool) {
 	for _, t := range s.timers {
@@ -73,7 +97,7 @@ func (s *Server) Time() time.Duration { return s.now }
 
 // Now replaces time.Now. No two readings are equal.
 func Now() time.Time {
-	if running != nil {
+	if noteOperation(); running != nil {
 		current.now += 40 * time.Nanosecond
 	}
 	return Peek()
@@ -82,7 +106,7 @@ func Now() time.Time {
 // Peek reads the clock without moving it.
 func Peek() time.Time { return time.Unix(1_700_000_000, int64(current.now+current.Skew)).UTC() }
 
-// KeepsStaleTicks says that a timer's channel keeps its value after Stop or Reset, as for a module before Go 1.23.
+// KeepsStaleTicks says that a timer's channel keeps its value after Stop or Reset, as it did before Go 1.23.
 var KeepsStaleTicks bool
 
 // GoFromTimer starts a goroutine from a timer's Fire.

@@ -1,4 +1,4 @@
-// Package raft has a file to add to a solution. It panics unless Go's constructs keep their meaning when rewritten.
+// Package raft has files to add to a solution. They panic unless Go's constructs keep their meaning when rewritten.
 package raft
 
 import (
@@ -34,6 +34,10 @@ func checkLanguage() {
 	checkGo()
 	checkMaps()
 	checkTime()
+	checkTimersInMake()
+	checkLoops()
+	checkGenerics()
+	checkLibrary()
 }
 
 func checkChannels() {
@@ -164,4 +168,18 @@ again:
 		goto again
 	}
 	expect("true", turns > 0)
+}
+
+// checkTimersInMake waits for timers in the ways that a call from the tests may.
+func checkTimersInMake() {
+	<-NewTimer(0).C
+	<-After(Millisecond)
+	done := make(signal)
+	AfterFunc(0, func() { close(done) })
+	<-done
+	select {
+	case <-After(Hour):
+		panic("the later timer has fired first")
+	case <-After(0):
+	}
 }

@@ -107,6 +107,39 @@ copy 2025
 change 'if index > rf.lastIncludedIndex {' 'if index > rf.lastIncludedIndex+15 {'
 fails "not judged" testSnapshotBasic
 
+# --- No finding rests on a guess
+
+# The role changes before the term, and the trial run must show which field of a request has the term.
+copy 2025
+change $'\t\t\trf.campaign()' 'rf.state = candidate; rf.mu.Unlock(); rf.mu.Lock(); if rf.state == candidate { rf.campaign() }'
+sed -i -E 's/struct\{ Term, CandidateId/struct{ Round, CandidateId/; /^func \(rf \*Raft\) campaign/,/^func \(rf \*Raft\) lead/ s/args\.Term/args.Round/g' "$file"
+# Stepping down may take long, as long as nobody can see the state in between.
+change 'rf.currentTerm, rf.votedFor, rf.state = term, -1, follower' \
+    'rf.currentTerm = term; if rf.state == leader { time.Sleep(80 * time.Millisecond) }; rf.votedFor, rf.state = -1, follower'
+# A goroutine that waits for ever is no deadlock, and neither is a lock that is held until a timer fires.
+change 'go rf.ticker()' 'go rf.ticker(); kept := new(sync.Mutex); kept.Lock(); go kept.Lock() // for ever
+    if me == 1 && os.Getenv("HOLD") != "" { go func() { time.Sleep(time.Second); rf.mu.Lock(); defer rf.mu.Unlock()
+        if rf.state == follower { <-time.After(1100 * time.Millisecond); rf.resetTimer() } }() }'
+change '"sync"' '"os"; "sync"'
+expect 0 "2 of 2" labs test 'Lab2.*(testReElection|testOverlappingElections)$' --go mine
+HOLD=1 expect 0 "a goroutine is stuck:" labs replay testInitialElection --seed 1 --go mine
+says "$(line '// for ever'), in Make"
+# If GetState() contradicts the role that the tests read, they cannot tell whether the server has stepped down.
+copy 2021
+change $'rf.disk.Term, rf.disk.Vote, rf.role = term, -1, "follower"\n' \
+    'rf.disk.Term, rf.disk.Vote = term, -1; if rf.isDeposed = rf.role == "leader" && len(rf.disk.Entries) == 0; !rf.isDeposed { rf.role = "follower" };'
+change $'\t\t\trf.role = "follower"' 'if !rf.isDeposed { rf.role = "follower" }'
+change 'int(rf.disk.Term), rf.role == "leader" })' 'int(rf.disk.Term), rf.role == "leader" && !rf.isDeposed })'
+change 'queued uint32' 'queued uint32; isDeposed bool'
+fails "not judged" testReElection 1
+says "GetState() says that it does not lead"
+# Clerks that count themselves in package-level variables get different IDs.
+copy 2021
+file=mine/src/kvraft/client.go
+change 'return &Clerk{servers: servers, id: time.Now().UnixNano()}' 'clerks.count++; return &Clerk{servers: servers, id: int64(clerks.count)}'
+echo 'var clerks = &struct{ count int32 }{}' >>"$file"
+expect 0 "2 of 2" labs test 'Lab3A.*(testUnreliableOneKey|testClientsRestart)$' --go mine
+
 # --- Bugs are found, and reported in Go's terms
 
 copy 2025

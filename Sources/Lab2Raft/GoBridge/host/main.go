@@ -110,6 +110,6 @@ func Main(p Program) {
 // registered with gob, but in grading it has a process of its own.
 func registerTypes(solution *node.Solution) {
 	if solution.StartKVServer.IsValid() {
-		node.StartStore(sim.NewServer(0, 0), solution, 0, 3, -1, node.Disk{}, &server{}).Kill()
+		node.StartStore(sim.NewServer(0, 0), solution, 0, 3, -1, node.Disk{}, node.Nowhere{}).Kill()
 	}
 }

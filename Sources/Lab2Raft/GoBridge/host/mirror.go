@@ -16,13 +16,11 @@ type mirror struct {
 	// read is the state as the solution has it, and state as it was reported.
 	read, state reading.State
 	hasChanged  bool
-	// isHeldBack says that state is still that of the earlier term, since changeBegan.
-	isHeldBack  bool
-	changeBegan time.Duration
-	// isSteppingDown says that state shows the end of a stepping down that is still under way.
-	isSteppingDown bool
+	change      *change
 	// claimedTerm is the greatest term in a request of the server, or in a result of its Start.
 	claimedTerm int
+	// assumedElection is the last term that was claimed by a request whose term could not be read.
+	assumedElection int
 	// hasSnapshot says that the service has made one, or that one has come on applyCh.
 	hasSnapshot bool
 	// entries is indexed from 1, and keeps compacted entries, which may still be on their way to applyCh.

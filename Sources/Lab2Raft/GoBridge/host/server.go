@@ -83,7 +83,7 @@ func (s *server) start(e *event) {
 	case e.Kind == "clerk":
 		// Clerks start at the same instant, and many take their ID from the clock.
 		machine.Skew = time.Duration(e.Seed % uint64(time.Second))
-		s.addresses, s.Node = e.Addresses, node.StartClerk(machine, s.solution, len(e.Addresses), s)
+		s.addresses, s.Node = e.Addresses, node.StartClerk(machine, s.solution, len(e.Addresses), e.Seed, s)
 		return
 	default:
 		limit := -1

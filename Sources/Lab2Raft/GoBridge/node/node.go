@@ -4,6 +4,7 @@ package node
 
 import (
 	"reflect"
+	"time"
 	"unsafe"
 
 	"quorum/mit/labrpc"
@@ -22,7 +23,11 @@ type Outside interface {
 type Disk struct{ State, Snapshot []byte }
 
 // Solution has the functions by which MIT's tester reaches a solution. Those of the store may be invalid.
-type Solution struct{ Make, StartKVServer, MakeClerk reflect.Value }
+type Solution struct {
+	Make, StartKVServer, MakeClerk reflect.Value
+	// counters has the result of findCounters, once a clerk has started.
+	counters map[string]int64
+}
 
 // Node is one incarnation of a server or a clerk.
 type Node struct {
@@ -38,6 +43,8 @@ type Node struct {
 	// firstOperation waits until MakeClerk has returned.
 	firstOperation func()
 	service        service
+	// nextProbe is when CheckProgress may call GetState again.
+	nextProbe time.Duration
 }
 
 // Start calls the solution's Make. The goroutines that Make has started have not run yet, unless it waits for them.
@@ -91,7 +98,7 @@ func (n *Node) Submit(command string) (index, term int, isLeader bool) {
 
 // Status starts a goroutine that passes the results of GetState to a function.
 func (n *Node) Status(take func(term int, isLeader bool)) {
-	n.Go("GetState()", func() { take(n.Raft.Interface().(starter).GetState()) })
+	n.Go(statusCall, func() { take(n.Raft.Interface().(starter).GetState()) })
 }
 
 type starter interface {

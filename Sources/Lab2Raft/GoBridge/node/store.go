@@ -43,11 +43,15 @@ func fieldOfType(v reflect.Value, t reflect.Type, depth int) reflect.Value {
 	return reflect.Value{}
 }
 
-// StartClerk calls the solution's MakeClerk.
-func StartClerk(server *sim.Server, solution *Solution, size int, outside Outside) *Node {
+// StartClerk calls the solution's MakeClerk. The seed differs from clerk to clerk.
+func StartClerk(server *sim.Server, solution *Solution, size int, seed uint64, outside Outside) *Node {
+	if solution.counters == nil {
+		solution.counters = findCounters(solution, size)
+	}
 	n := &Node{Server: server, solution: solution, outside: outside, calls: map[int]*call{}}
-	n.Go("MakeClerk()", func() {
+	n.Go(makeClerkCall, func() {
 		sim.Initialise(true)
+		n.advanceCounters(seed)
 		n.clerk = solution.MakeClerk.Call([]reflect.Value{n.ends(size)})[0]
 		if n.firstOperation != nil {
 			n.firstOperation()
@@ -81,5 +85,5 @@ func (n *Node) Operate(operation, key, value string, finish func(result string))
 		n.firstOperation = perform
 		return
 	}
-	n.Go("an operation", perform)
+	n.Go(operationCall, perform)
 }

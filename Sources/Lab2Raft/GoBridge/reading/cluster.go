@@ -21,6 +21,8 @@ type cluster struct {
 	failure *sim.Failure
 	// didRun is called for each server that may have changed.
 	didRun func(*member)
+	// didSend is called for each request, if it is set.
+	didSend func(*member, []byte)
 }
 
 type member struct {
@@ -33,10 +35,12 @@ type member struct {
 	applied int
 	// hasHeard and hasSent say whether a request has arrived, and whether one has left.
 	hasHeard, hasSent, wasWatched bool
+	// requests counts those of each type that didSend has seen.
+	requests map[string]int
 }
 
 func (c *cluster) start(id int, disk node.Disk) *member {
-	m := &member{cluster: c, id: id, disk: disk}
+	m := &member{cluster: c, id: id, disk: disk, requests: map[string]int{}}
 	c.servers[id] = m
 	m.Node = node.Start(sim.NewServer(c.now, uint64(c.now)+uint64(id)), c.solution, id, len(c.servers), disk, m)
 	c.note(m)
@@ -110,7 +114,9 @@ func (m *member) deliver(message []byte, act func(map[string]any)) {
 }
 
 func (m *member) Send(to, call int, request []byte) {
-	m.hasSent = true
+	if m.hasSent = true; m.cluster.didSend != nil {
+		m.cluster.didSend(m, request)
+	}
 	receiver := m.cluster.servers[to]
 	if receiver == nil || m.isCutOff || receiver.isCutOff {
 		// A solution may try again at once, so the failure takes a while.

@@ -87,6 +87,9 @@ func (l *Layout) Unknown() string {
 // KnowsSnapshots says whether the trial has seen where the log begins after a snapshot.
 func (l *Layout) KnowsSnapshots() bool { return l.snapshotIndex.exists() }
 
+// HasDirectGetState says whether GetState reads the fields itself, and does not wait for another goroutine to do so.
+func (l *Layout) HasDirectGetState() bool { return l.hasDirectGetState }
+
 // MissingForSnapshots says what keeps the solution's snapshots from being read, if anything.
 func (l *Layout) MissingForSnapshots() string { return l.missingForSnapshots }
 

@@ -18,6 +18,10 @@ type Layout struct {
 	leader, candidate any
 	// asksForRole says that the trial has seen no leader, so that only GetState can show one.
 	asksForRole bool
+	// hasDirectGetState says that GetState needs no other goroutine.
+	hasDirectGetState bool
+	// termsOfRequests has the fields that may hold the term, for each type of request.
+	termsOfRequests map[string][]string
 
 	log, entryTerm, entryCommand path
 	// first is the index of the log's first element, before any snapshot.
@@ -64,6 +68,8 @@ func Find(solution *node.Solution) *Layout {
 			return l
 		}
 	}
+	l.hasDirectGetState = t.canAskForRole
+	l.findTermsOfRequests(t)
 	l.missingForSnapshots = l.findSnapshot(t)
 	if solution.StartKVServer.IsValid() && l.log.exists() && !l.hidesNoOps && !t.servers[0].CanSnapshot() {
 		l.findSnapshotOfStore(t)

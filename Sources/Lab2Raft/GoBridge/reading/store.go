@@ -64,7 +64,7 @@ func (l *Layout) runStore(earlier *trial, maxRaftState, puts int) (all []observa
 		t.note(m)
 	}
 	t.clerk = &member{cluster: &t.cluster}
-	t.clerk.Node = node.StartClerk(sim.NewServer(0, 7), t.solution, len(t.servers), t.clerk)
+	t.clerk.Node = node.StartClerk(sim.NewServer(0, 7), t.solution, len(t.servers), 0, t.clerk)
 	leader := t.leader()
 	if leader == nil {
 		return nil

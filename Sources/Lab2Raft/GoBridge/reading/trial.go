@@ -49,9 +49,11 @@ type trial struct {
 	settled, ahead []observation
 	// compacted is like settled, after snapshots.
 	compacted []observation
-	log       []entry
-	snapshot  int
-	hasFault  bool
+	// sendings has some requests of each type.
+	sendings map[string][]sending
+	log      []entry
+	snapshot int
+	hasFault bool
 	// canAskForRole says that GetState needs no other goroutine.
 	canAskForRole bool
 	// stop says why the trial ended early, and is empty if it did not.
@@ -62,8 +64,8 @@ type trial struct {
 const patience time.Duration = 8 * time.Second
 
 func runTrial(solution *node.Solution) *trial {
-	t := &trial{paths: map[string]path{}}
-	t.solution, t.didRun = solution, t.watchElection
+	t := &trial{paths: map[string]path{}, sendings: map[string][]sending{}}
+	t.solution, t.didRun, t.didSend = solution, t.watchElection, t.watchRequest
 	defer t.end()
 	for id := range t.servers {
 		if m := t.start(id, node.Disk{}); t.failure == nil {

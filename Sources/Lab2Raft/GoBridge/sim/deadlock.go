@@ -54,25 +54,78 @@ func (s *Server) FailWaiting(problem string, g *Goroutine) {
 	})
 }
 
-// Stuck returns a goroutine that has waited for a long time for a lock, or within the call that has this name. If the
-// server has no timer left, a handler that waits counts too. A leaked goroutine alone does not.
-func (s *Server) Stuck(patience time.Duration, call string) *Goroutine {
-	var found *Goroutine
-	_, hasTimer := s.NextTimer()
-	for _, g := range s.goroutines {
-		if g.reason == "" || g.reason == sleeping || s.now-g.since < patience {
+// NoteWaiting tells the reports of a goroutine that may wait for ever, because that could explain a later failure.
+func (s *Server) NoteWaiting(g *Goroutine) {
+	if s.Note != nil {
+		s.Enter()
+		s.Note("warning: a goroutine is stuck: " + g.describe() + ".")
+	}
+}
+
+// waitsForTime says whether a timer will wake the goroutine.
+func (g *Goroutine) waitsForTime() bool {
+	for _, t := range g.server.timers {
+		if !t.Channel.IsValid() {
 			continue
 		}
-		if g.wanted != nil && g.wanted.holder.reason != sleeping {
-			// A holder that waits is closer to the cause than those behind it.
-			if found == nil || found.wanted == nil || found.wanted.holder == g {
-				found = g
+		for _, c := range g.server.waiting[t.Channel.Pointer()] {
+			if c.wait.goroutine == g {
+				return true
 			}
-		} else if found == nil && g.name != "" && (g.name == call || !hasTimer && g.name != Service) {
+		}
+	}
+	return g.reason == sleeping
+}
+
+func (g *Goroutine) isOverdue(patience time.Duration) bool {
+	return g.reason != "" && g.reason != sleeping && g.server.now-g.since >= patience
+}
+
+// isStuck says whether the goroutine has waited long for a lock whose holder does not just wait for time to pass.
+func (g *Goroutine) isStuck(patience time.Duration) bool {
+	return g.wanted != nil && g.isOverdue(patience) && !g.wanted.holder.waitsForTime()
+}
+
+// Stuck returns a goroutine that seems to wait for a lock for ever, or nil. If a victim waits for a lock, the search
+// begins at that one.
+func (s *Server) Stuck(patience time.Duration, victim *Goroutine) (found *Goroutine) {
+	for _, g := range s.goroutines {
+		if found == nil && victim != nil && victim.wanted != nil && g.wanted != victim.wanted {
+			continue
+		}
+		// A holder that waits is closer to the cause than those behind it.
+		if (found == nil || found.wanted.holder == g) && g.isStuck(patience) {
 			found = g
 		}
 	}
 	return found
+}
+
+// A WaitingCall is a call of the tests, such as a handler, that has not returned.
+type WaitingCall struct {
+	*Goroutine
+	Name                 string
+	IsOverdue, WantsLock bool
+	// IsBehindStuckLock says that it waits for a lock for which it, or another goroutine, has waited too long.
+	IsBehindStuckLock bool
+	// IsOvertaken says that a call of the same name has returned while this one waited.
+	IsOvertaken bool
+}
+
+// WaitingCalls returns the calls in the order in which they began.
+func (s *Server) WaitingCalls(patience time.Duration) (calls []WaitingCall) {
+	for _, g := range s.goroutines {
+		if g.name == "" || g.name == Service || g.reason == "" {
+			continue
+		}
+		calls = append(calls, WaitingCall{
+			Goroutine: g, Name: g.name, IsOverdue: g.isOverdue(patience), IsOvertaken: s.returned[g.name] > g.since,
+			WantsLock: g.wanted != nil,
+			// The first in the queue has waited longest.
+			IsBehindStuckLock: g.wanted != nil && len(g.wanted.waiters) > 0 && g.wanted.waiters[0].isStuck(patience),
+		})
+	}
+	return calls
 }
 
 // Service is the name of the goroutine that reads applyCh, which may wait for ever.

@@ -106,7 +106,9 @@ func (g *Goroutine) run() {
 		if cause := recover(); cause != nil {
 			g.server.didPanic(cause)
 		}
-		g.isDone = true
+		if g.isDone = true; g.name != "" {
+			g.server.returned[g.name] = g.server.now
+		}
 		g.server.goroutines = remove(g.server.goroutines, indexOf(g.server.goroutines, g))
 	}()
 	g.body()

@@ -35,7 +35,9 @@ type Server struct {
 	// overtaken has the delayed goroutines that go on as soon as one message has come first.
 	overtaken []*Goroutine
 	// waiting has the blocked operations of each channel, oldest first.
-	waiting        map[uintptr][]*Case
+	waiting map[uintptr][]*Case
+	// returned has the time at which a call of each name has last returned.
+	returned       map[string]time.Duration
 	globals        []reflect.Value
 	files          []io.Closer
 	heldLocks      int
@@ -51,6 +53,7 @@ var current *Server = NewServer(0, 0)
 // NewServer returns a server without goroutines.
 func NewServer(now time.Duration, seed uint64) *Server {
 	s := &Server{now: now, source: Source(seed), waiting: map[uintptr][]*Case{}}
+	s.returned = map[string]time.Duration{}
 	s.random = rand.New(&s.source)
 	s.Advance(now)
 	s.HasChanged = func() bool { return false }

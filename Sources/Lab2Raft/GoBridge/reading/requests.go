@@ -1,0 +1,88 @@
+package reading
+
+import (
+	"encoding/json"
+	"reflect"
+)
+
+// A sending has the integers of a request, and those of its sender at that moment.
+type sending struct{ request, sender map[string]int }
+
+// sendingsPerServer is how many requests of each type the trial keeps from one server.
+const sendingsPerServer int = 8
+
+// integersOf returns the type of a request, and its integers by their names. It leaves out those in lists.
+func integersOf(request []byte) (kind string, integers map[string]int) {
+	var fields map[string]any
+	_ = json.Unmarshal(request, &fields)
+	integers = map[string]int{}
+	var collect func(prefix string, object map[string]any)
+	collect = func(prefix string, object map[string]any) {
+		for name, value := range object {
+			if number, isNumber := value.(float64); isNumber {
+				integers[prefix+name] = int(number)
+			} else if inner, isObject := value.(map[string]any); isObject {
+				collect(prefix+name+".", inner)
+			}
+		}
+	}
+	collect("", fields)
+	kind, _ = fields["type"].(string)
+	return kind, integers
+}
+
+func (t *trial) watchRequest(m *member, request []byte) {
+	// Make has not returned yet.
+	if m.Node == nil || !m.Raft.IsValid() {
+		return
+	}
+	kind, integers := integersOf(request)
+	if m.requests[kind]++; m.requests[kind] > sendingsPerServer {
+		return
+	}
+	s := sending{integers, map[string]int{}}
+	value, name := root(m.Node)
+	walk(value, path{name: name}, nil, func(p path, v reflect.Value) {
+		if number, isInteger := integer(v); isInteger {
+			s.sender[p.name] = number
+		}
+	})
+	t.sendings[kind] = append(t.sendings[kind], s)
+}
+
+// findTermsOfRequests finds the fields that have the sender's term most often, and in most requests of their type. Not
+// all must have it, because a goroutine can send after its term has ended. A pre-vote has the next term.
+func (l *Layout) findTermsOfRequests(t *trial) {
+	l.termsOfRequests = map[string][]string{}
+	for kind, sendings := range t.sendings {
+		matches, most := map[string]int{}, len(sendings)/2+1
+		for _, s := range sendings {
+			for name, value := range s.request {
+				if term := s.sender[l.term.name]; value > 0 && (value == term || value == term+1) {
+					if matches[name]++; matches[name] > most {
+						most = matches[name]
+					}
+				}
+			}
+		}
+		for name, count := range matches {
+			if count == most {
+				l.termsOfRequests[kind] = append(l.termsOfRequests[kind], name)
+			}
+		}
+	}
+}
+
+// TermOf returns the term in which a request was made. It is not known if the trial has found no field with it, or
+// several that now differ.
+func (l *Layout) TermOf(request []byte) (term int, isKnown bool) {
+	kind, integers := integersOf(request)
+	for _, name := range l.termsOfRequests[kind] {
+		value, exists := integers[name]
+		if !exists || isKnown && value != term {
+			return 0, false
+		}
+		term, isKnown = value, true
+	}
+	return term, isKnown
+}

@@ -195,6 +195,7 @@ says "gob does not send AppendEntriesArgs.leaderCommit"
 copy 2025
 change 'var reply RequestVoteReply' 'reply := RequestVoteReply{VoteGranted: true}'
 fails unelectedLeader testOverlappingElections 10
+says "is decoded into a variable whose VoteGranted is set"
 
 # A package-level variable does not outlive a crash.
 copy 2025
@@ -202,6 +203,38 @@ change 'rf.persister.Save(buffer.Bytes(), rf.snapshot)' 'disks[rf.me] = buffer.B
 change 'rf.readPersist(persister.ReadRaftState())' 'rf.readPersist(disks[me])'
 echo 'var disks = map[int][]byte{}' >>"$file"
 fails notDurable testPersist1
+
+# --- Each edition of MIT's tester
+
+# tester CALLS: gives the copy a config.go that makes these calls.
+tester() { printf 'package raft\nimport "testing"\nfunc apply(*testing.T) { %s }\n' "$1" >"$(dirname "$file")/config.go"; }
+(cd "$kit/Sources/Lab2Raft/GoBridge" && expect 0 ok go test ./builder -run Edition)
+installs='MIT3D.*testSnapshotInstall$'
+# A command follows the snapshot that holds it. Only the tester of 2021 ignores that.
+copy 2021
+change 'rf.committed, rf.queued = uint32(index), uint32(index)' \
+    'rf.committed, rf.queued = uint32(index), uint32(index); rf.outbox = append(rf.outbox, ApplyMsg{CommandValid: true, CommandIndex: index})'
+tester 'rf.Snapshot(); rf.CondInstallSnapshot()'
+expect 0 "1 of 1" labs test "$installs" --go mine
+tester 'rf.Snapshot(); rf.CondInstallSnapshot(); cfg.ingestSnap()'
+fails applyOrder "$installs" 1
+# Since 2023, nothing calls CondInstallSnapshot. This copy also uses the names of 2026.
+copy 2025
+echo 'func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { panic("left over") }' >>"$file"
+change 'rf.readPersist(persister' 'var delay int; labrpc.Unmarshall(labrpc.Marshall(labrpc.MAXDELAY-labrpc.LONGDELAY-labrpc.SHORTDELAY), &delay)
+    if delay != 73 { panic(delay) }; tester.AnnotatePoint("", "", ""); tester.PostAnnotatorInfoInterval(tester.GetAnnotatorTimestamp(), "", "")
+    rf.readPersist(persister'
+change 'go rf.applier(applyCh)' 'go func() { empty := os.Getenv("EMPTY")
+    applyCh <- raftapi.ApplyMsg{SnapshotValid: empty == "an empty snapshot", CommandValid: empty == "a command with index 0"}
+    rf.applier(applyCh) }()'
+change '"sync"' '"os"; "sync"'
+expect 0 "1 of 1" labs test "$installs" --go mine
+# Only the tests with snapshots mind these messages.
+for message in "an empty snapshot" "a command with index 0"; do
+    EMPTY=$message expect 1 "Misuse and nondeterminism, in 1 test" labs test '(Lab2.*testBasicAgree|MIT3D.*testSnapshotBasic)$' --go mine
+    says "sent $message"
+    says "1 of 2 tests"
+done
 
 # --- MIT's kvraft
 

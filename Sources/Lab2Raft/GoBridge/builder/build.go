@@ -76,6 +76,7 @@ func (s *solution) fingerprint() string {
 	own, _ := os.ReadFile(executable)
 	hash.Write(own)
 	fmt.Fprint(hash, s.module.text, s.noStore)
+	fmt.Fprintln(hash, s.main())
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			fmt.Fprintf(hash, "\x00%s\x00%s", f.name, f.text)
@@ -180,6 +181,8 @@ func (s *solution) main() string {
 		imports += fmt.Sprintf("; store %q", s.store.path)
 		fields, folder = "StartKVServer: store.StartKVServer, MakeClerk: store.MakeClerk", filepath.Dir(folder)
 	}
+	callsCondInstall, isStrict := s.edition()
+	fields += fmt.Sprintf(", CallsCondInstall: %v, IsStrict: %v", callsCondInstall, isStrict)
 	return fmt.Sprintf("package main\nimport (\"quorum/host\"; %s)\n"+
 		"func main() { host.Main(host.Program{Make: raft.Make, %s, Folder: %q, KeepsStaleTicks: %v}) }\n",
 		imports, fields, folder, s.module.version < 23)

@@ -39,6 +39,8 @@ type pkg struct {
 	isOfStore bool
 	// leftOutNames has the names that the files of MIT's tester declare.
 	leftOutNames map[string]bool
+	// testers has those files.
+	testers []*ast.File
 	// imports maps the paths that its files use to those in the program.
 	imports map[string]string
 	types   *types.Package
@@ -148,6 +150,7 @@ func (s *solution) add(p *pkg, name string, text []byte) error {
 	}
 	if belongsToTester(name, text, tree) {
 		p.leaveOut(tree)
+		p.testers = append(p.testers, tree)
 	} else {
 		p.files = append(p.files, &file{name, text, tree})
 	}

@@ -45,6 +45,8 @@ type Program struct {
 	NoStore                        string
 	Folder                         string
 	KeepsStaleTicks                bool
+	// These are the fields of node.Edition.
+	CallsCondInstall, IsStrict bool
 }
 
 // Main answers events until its input ends. With the argument "describe", it only says how it reads the solution.
@@ -52,6 +54,7 @@ func Main(p Program) {
 	sim.Folder, sim.KeepsStaleTicks = p.Folder, p.KeepsStaleTicks
 	solution := &node.Solution{
 		Make: reflect.ValueOf(p.Make), StartKVServer: reflect.ValueOf(p.StartKVServer), MakeClerk: reflect.ValueOf(p.MakeClerk),
+		Edition: node.Edition{CallsCondInstall: p.CallsCondInstall, IsStrict: p.IsStrict},
 	}
 	// Only one goroutine runs at a time, and handing over is quickest on one thread.
 	runtime.GOMAXPROCS(1)

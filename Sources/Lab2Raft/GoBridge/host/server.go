@@ -117,7 +117,7 @@ func (s *server) handle(e *event) {
 		s.snapshot(e.Index, e.Data)
 	case e.Event == "applied":
 		s.waitsForService = e.Snapshots
-		s.DidConsume()
+		s.DidConsume(e.Snapshots)
 	case e.Event == "failed":
 		s.EndCall(e.Call, nil)
 	case e.Event == "message" && e.ID == 0:

@@ -25,6 +25,7 @@ type Disk struct{ State, Snapshot []byte }
 // Solution has the functions by which MIT's tester reaches a solution. Those of the store may be invalid.
 type Solution struct {
 	Make, StartKVServer, MakeClerk reflect.Value
+	Edition                        Edition
 	// counters has the result of findCounters, once a clerk has started.
 	counters map[string]int64
 }

@@ -46,6 +46,7 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 	if c.reply == nil {
 		return false
 	}
+	n.warnOfUsedReply(method, reply)
 	throughGob(codec.Decode(c.reply, reflect.TypeOf(reply)).Interface(), reply, "the reply to "+method)
 	return true
 }

@@ -18,6 +18,15 @@ type Applied struct {
 	Term int
 }
 
+// An Edition says how MIT's tester of one year reads applyCh in the tests with snapshots.
+type Edition struct {
+	// CallsCondInstall holds in 2021 and 2022.
+	CallsCondInstall bool
+	// IsStrict holds from 2022 on. Such a tester fails a command that a snapshot has overtaken, a command at index 0,
+	// and an empty snapshot.
+	IsStrict bool
+}
+
 // As in MIT's tester, one goroutine both reads applyCh and calls Snapshot. So a Raft that holds its lock while it sends
 // on applyCh deadlocks here too.
 type service struct {
@@ -28,8 +37,12 @@ type service struct {
 	isHurried      bool
 	snapshots      []Applied
 	isSnapshotting bool
-	// installed is the index of the last snapshot that CondInstallSnapshot has accepted.
+	// installed is the index of the last snapshot that CondInstallSnapshot has accepted, unless the edition is strict.
 	installed int
+	// takesSnapshots is false until the tests have said so, which they do after the first real message.
+	takesSnapshots bool
+	// These have come on applyCh, and only a test with snapshots minds.
+	hasEmptySnapshot, hasCommandZero bool
 }
 
 const snapshotCall string = "Snapshot()"
@@ -52,6 +65,8 @@ func (n *Node) startService(applyCh reflect.Value) {
 		for {
 			if len(s.snapshots) > 0 {
 				n.takeSnapshot()
+			} else if s.takesSnapshots && n.solution.Edition.IsStrict && (s.hasEmptySnapshot || s.hasCommandZero) {
+				n.refuseEmptyMessage()
 			} else if s.unconsumed > 0 && !s.isHurried || !n.Raft.IsValid() && !s.isHurried {
 				sim.Receive(s.news)
 			} else if !n.read(applyCh) {
@@ -80,24 +95,51 @@ func (n *Node) interpret(message reflect.Value) (applied Applied, isValid bool) 
 	s := &n.service
 	if snapshot, isSnapshot := fieldOf[[]byte](message, "Snapshot"), fieldOf[bool](message, "SnapshotValid"); isSnapshot {
 		index, term := fieldOf[int](message, "SnapshotIndex"), fieldOf[int](message, "SnapshotTerm")
-		// Many solutions apply their empty snapshot when they start, which MIT's tester ignores.
 		if len(snapshot) == 0 && index <= 0 {
+			s.hasEmptySnapshot = true
 			return applied, false
 		}
-		if n.Raft.IsValid() {
-			if raft, asks := n.Raft.Interface().(installer); asks {
-				if !n.asSnapshotCall(func() bool { return raft.CondInstallSnapshot(term, index, snapshot) }) {
-					return applied, false
-				}
-				s.installed = index
-			}
-		}
-		return Applied{Index: index, IsSnapshot: true, Snapshot: snapshot, Term: term}, true
+		return Applied{Index: index, IsSnapshot: true, Snapshot: snapshot, Term: term}, n.installs(term, index, snapshot)
 	}
 	index := fieldOf[int](message, "CommandIndex")
-	// MIT's tester ignores a dummy entry at index 0, and commands that CondInstallSnapshot has overtaken.
-	isValid = fieldOf[bool](message, "CommandValid") && (index > s.installed || index < 0)
+	isCommand := fieldOf[bool](message, "CommandValid")
+	s.hasCommandZero = s.hasCommandZero || isCommand && index == 0
+	isValid = isCommand && (index > s.installed || index < 0)
 	return Applied{Index: index, Command: fieldOf[any](message, "Command")}, isValid
+}
+
+// installs says whether the service takes a snapshot from applyCh.
+func (n *Node) installs(term, index int, snapshot []byte) bool {
+	if !n.solution.Edition.CallsCondInstall || !n.Raft.IsValid() {
+		return true
+	}
+	raft, asks := n.Raft.Interface().(installer)
+	if !asks {
+		return true
+	}
+	isInstalled := n.asSnapshotCall(func() bool { return raft.CondInstallSnapshot(term, index, snapshot) })
+	if isInstalled && !n.solution.Edition.IsStrict {
+		n.service.installed = index
+	}
+	return isInstalled
+}
+
+// refuseEmptyMessage ends the server, unless CondInstallSnapshot turns its empty snapshot down.
+func (n *Node) refuseEmptyMessage() {
+	s := &n.service
+	const fatal string = " on applyCh. Since 2022, that ends MIT's tests with snapshots."
+	if s.hasCommandZero {
+		n.Fail(sim.Failure{
+			Kind: sim.Misuse, Text: "sent a command with index 0" + fatal,
+			Advice: "Does the applier skip the log's dummy entry?",
+		})
+	} else if n.installs(0, 0, nil) {
+		n.Fail(sim.Failure{
+			Kind: sim.Misuse, Text: "sent an empty snapshot" + fatal,
+			Advice: "Does a new server send a snapshot although it has none?",
+		})
+	}
+	s.hasEmptySnapshot, s.hasCommandZero = false, false
 }
 
 func fieldOf[T any](message reflect.Value, name string) (value T) {
@@ -146,9 +188,10 @@ func (n *Node) asSnapshotCall(function func() bool) bool {
 	return result
 }
 
-// DidConsume says that the tests' service has finished with a message.
-func (n *Node) DidConsume() {
+// DidConsume says that the tests' service has finished with a message, and whether the test has snapshots.
+func (n *Node) DidConsume(takesSnapshots bool) {
 	n.service.unconsumed--
+	n.service.takesSnapshots = takesSnapshots
 	n.service.wake()
 }
 

@@ -48,7 +48,7 @@ func (l *Layout) Describe() string {
 	if l.lostFields != nil {
 		text += "warning: gob does not send " + strings.Join(l.lostFields, ", ") + ". Begin such names with a capital.\n"
 	}
-	return text
+	return text + l.reusedReply
 }
 
 // Remedy tells the user how to have a design read.

@@ -40,6 +40,8 @@ type Layout struct {
 	// stop says why the trial ended early.
 	stop       string
 	lostFields []string
+	// reusedReply is the first warning of that kind.
+	reusedReply string
 }
 
 // NoTerm is the only thing that can be Missing through a known fault of the solution.
@@ -58,8 +60,9 @@ func Find(solution *node.Solution) *Layout {
 	node.DidSend = func(args, reply reflect.Type) {
 		l.lostFields = append(append(l.lostFields, codec.LostFields(args, seen)...), codec.LostFields(reply, seen)...)
 	}
+	node.DidReuseReply = func(warning string) { l.reusedReply, node.DidReuseReply = warning+"\n", nil }
 	t := runTrial(solution)
-	node.DidSend, l.stop = nil, t.stop
+	node.DidSend, node.DidReuseReply, l.stop = nil, nil, t.stop
 	if len(t.fresh) < len(t.servers) {
 		return l
 	}

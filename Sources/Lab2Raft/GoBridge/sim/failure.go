@@ -62,6 +62,9 @@ func (s *Server) failHere(kind, text, advice string) {
 	s.Fail(failure)
 }
 
+// Place names the solution's line that the caller runs.
+func Place() string { return append(frames(callers()), "an unknown line")[0] }
+
 func callers() []uintptr {
 	stack := make([]uintptr, 64)
 	return stack[:runtime.Callers(2, stack)]

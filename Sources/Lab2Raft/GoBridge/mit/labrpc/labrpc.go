@@ -1,6 +1,39 @@
 // Package labrpc stands in for MIT's package of that name, as far as a Raft uses it.
 package labrpc
 
+import (
+	"bytes"
+	"encoding/gob"
+
+	"quorum/sim"
+)
+
+// The delays of MIT's network, in milliseconds. They have no type there either.
+const (
+	SHORTDELAY = 27
+	LONGDELAY  = 7000
+	MAXDELAY   = LONGDELAY + 100
+)
+
+// Marshall returns a value in gob.
+func Marshall(value any) []byte {
+	var buffer bytes.Buffer
+	require("Marshall", gob.NewEncoder(&buffer).Encode(value))
+	return buffer.Bytes()
+}
+
+// Unmarshall decodes the result of Marshall into a pointer's target.
+func Unmarshall(data []byte, target any) {
+	require("Unmarshall", gob.NewDecoder(bytes.NewReader(data)).Decode(target))
+}
+
+func require(function string, err error) {
+	if err != nil {
+		sim.Abort(sim.Crashed, "failed in labrpc."+function+" ("+err.Error()+")",
+			"Does the type have exported fields? Is each type in an interface registered with labgob.Register?")
+	}
+}
+
 // ClientEnd reaches one peer.
 type ClientEnd struct {
 	call func(method string, args, reply any) bool

@@ -17,3 +17,9 @@ func AnnotateContinuousEnd(string)                                    {}
 func AnnotateInfo(summary, details string)                            { Annotate("", summary, details) }
 func AnnotateInfoInterval(_ int64, summary, details string)           { Annotate("", summary, details) }
 func GetAnnotateTimestamp() int64                                     { return sim.Peek().UnixNano() }
+
+// These have come in 2026.
+
+func AnnotatePoint(tag, summary, details string)                 { Annotate(tag, summary, details) }
+func PostAnnotatorInfoInterval(_ int64, summary, details string) { Annotate("", summary, details) }
+func GetAnnotatorTimestamp() int64                               { return GetAnnotateTimestamp() }

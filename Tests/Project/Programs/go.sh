@@ -281,6 +281,37 @@ change 'applyCh <- message' 'applyCh <- message; rf.mu.Unlock()'
 fails blocked testSnapshotBasic
 says "to send on a channel at $(line 'applyCh <- message')"
 
+# --- Accidents end in a report
+
+# Each happens only in a cluster of seven, unless TRIAL is set.
+copy 2025
+change $'\tgo rf.heartbeats(rf.currentTerm)' 'go rf.heartbeats(rf.currentTerm); rf.runAway()'
+change '"sync"' '"os"; "sync"'
+cat >>"$file" <<'END'
+func (rf *Raft) runAway() {
+    if len(rf.peers) < 7 && os.Getenv("TRIAL") == "" { return }
+    switch os.Getenv("ACCIDENT") {
+    case "memory": for rf.me >= 0 { for range rf.peers { rf.log = append(rf.log, Entry{1, make([]byte, 100)}) } }
+    case "saves": for rf.me >= 0 { DPrintf("again"); rf.persist() }
+    case "time": for rf.me >= 0 { rand.Read(make([]byte, 100000)) }
+    case "goroutines": for rf.me >= 0 { go rf.lastIndex() }
+    case "recursion": var again func(); again = func() { rf.lastIndex(); again() }; again()
+    case "requests": for range [6000]int{} { go func() { rf.peers[0].Call("Raft.AppendEntries", &AppendEntriesArgs{}, &Reply{}) }() }
+    case "storm": var again func(); again = func() { go again() }; again()
+    }
+}
+END
+ACCIDENT=memory TRIAL=1 expect 2 "in the trial run, a server fills the memory" labs test testInitialElection --go mine
+says "$(line 'case "memory"'), in runAway"
+for accident in "memory:fills the memory" "saves:saves or sends" "goroutines:over 50000 goroutines" \
+    "requests:over 5000 requests" "recursion:in a recursion" "storm:start or wake each other"; do
+    ACCIDENT=${accident%:*} fails blocked testManyElections 1
+    says "${accident#*:}"
+    says "at $(line "case \"${accident%:*}\""), in runAway"
+done
+ACCIDENT=time LAB_WATCHDOG=1 fails blocked testManyElections 1
+says "computing for too long at $(line 'case "time"')"
+
 # --- A design that cannot be read is refused, until a function says where its variables are
 
 copy 2025

@@ -104,6 +104,9 @@ func (r *rewriter) replace(node ast.Node) (text string, isReplaced bool) {
 			text = "{ _q.Spin(); goto " + n.Label.Name + " }"
 		}
 	}
+	if text == "" {
+		text = r.watched(node)
+	}
 	return text, text != ""
 }
 

@@ -10,6 +10,7 @@ import (
 	"reflect"
 	"runtime"
 	"runtime/debug"
+	"strings"
 
 	"quorum/node"
 	"quorum/reading"
@@ -59,6 +60,8 @@ func Main(p Program) {
 	// Only one goroutine runs at a time, and handing over is quickest on one thread.
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(800)
+	// Package sim ends the solution's own recursion. This is for one within a library, such as gob on a cyclic value.
+	debug.SetMaxStack(128 << 20)
 	// A library of the solution could print among the effects.
 	events, output := pipes()
 	defer runtime.KeepAlive(os.Stdout)
@@ -69,8 +72,13 @@ func Main(p Program) {
 	}
 	var layout *reading.Layout
 	if len(os.Args) == 2 && os.Args[1] == "describe" {
+		sim.LimitsWholeProcess = true
 		layout = reading.Find(solution)
-		if layout.Missing == reading.NoTerm {
+		// Each process repeats the trial, so the solution cannot be tested as one that only panics there.
+		if f := layout.Runaway; f != nil {
+			fmt.Fprintf(output, "in the trial run, a server %s %s\n%s\n", f.Text, f.Advice, strings.Join(f.Lines, "\n"))
+			os.Exit(5)
+		} else if layout.Missing == reading.NoTerm {
 			fmt.Fprintf(output, "the tests cannot find %s. Return currentTerm there.\n", layout.Missing)
 			os.Exit(5)
 		} else if layout.Missing != "" {
@@ -81,6 +89,7 @@ func Main(p Program) {
 		return
 	}
 	servers := map[int]*server{}
+	var failed []*server
 	input := bufio.NewReaderSize(events, 1<<16)
 	for {
 		line, err := input.ReadBytes('\n')
@@ -95,6 +104,10 @@ func Main(p Program) {
 			if old := servers[e.Handle]; old != nil {
 				old.Kill()
 			}
+			for _, s := range failed {
+				s.release()
+			}
+			failed = nil
 			// The trial also makes gob number the types in the same order in every process. A clerk needs neither.
 			if layout == nil && e.Kind != "clerk" {
 				layout = reading.Find(solution)
@@ -103,8 +116,12 @@ func Main(p Program) {
 			}
 			servers[e.Handle] = &server{layout: layout, solution: solution, noStore: p.NoStore}
 		}
-		if _, err := output.Write(servers[e.Handle].step(&e)); err != nil {
+		s := servers[e.Handle]
+		if _, err := output.Write(s.step(&e)); err != nil {
 			return
+		}
+		if s.Failure != nil {
+			failed = append(failed, s)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func (s *server) step(e *event) []byte {
 	s.now, s.hasReplied, s.hasSaved = time.Duration(e.Time)*time.Millisecond, false, false
 	if e.Event == "start" {
 		s.start(e)
-	} else {
+	} else if s.Failure == nil {
 		s.BeginStep(e.Seed)
 		s.handle(e)
 	}
@@ -93,6 +93,14 @@ func (s *server) start(e *event) {
 		s.Node = node.StartStore(machine, s.solution, e.ID, e.Servers, limit, disk, s)
 	}
 	s.HasChanged = s.hasNews
+}
+
+// release frees a server that has failed. The memory of one that has run away would count against later runs.
+func (s *server) release() {
+	empty := sim.NewServer(0, 0)
+	empty.Failure = s.Failure
+	s.Kill()
+	*s = server{Node: &node.Node{Server: empty}, addresses: s.addresses, reported: mirror{state: s.reported.state}}
 }
 
 func (s *server) handle(e *event) {

@@ -41,6 +41,7 @@ type Node struct {
 	calls              map[int]*call
 	// lastCall is the number of the latest call.
 	lastCall int
+	traffic  traffic
 	// firstOperation waits until MakeClerk has returned.
 	firstOperation func()
 	service        service
@@ -93,6 +94,7 @@ func (n *Node) invoke(name string, function func()) {
 
 // Submit calls Start.
 func (n *Node) Submit(command string) (index, term int, isLeader bool) {
+	n.traffic.commands++
 	n.invoke("Start()", func() { index, term, isLeader = n.Raft.Interface().(starter).Start(command) })
 	return index, term, isLeader
 }

@@ -22,6 +22,7 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 	if !sim.IsActive() {
 		return false
 	}
+	n.countRequest()
 	if DidSend != nil {
 		DidSend(reflect.TypeOf(args), reflect.TypeOf(reply))
 	}
@@ -106,6 +107,7 @@ func (n *Node) Handle(request map[string]any, answer func(reply []byte)) {
 	receiver := n.Raft
 	if _, method, isOfStore := strings.Cut(name, "."); isOfStore {
 		receiver, name = n.Store, method
+		n.traffic.commands++
 	}
 	if !receiver.IsValid() || handlerIndex(receiver.Type(), name) < 0 {
 		return

@@ -28,7 +28,9 @@ func (l *Layout) Describe() string {
 	line(l.term.exists(), "currentTerm", "%v", l.term)
 	line(l.votedFor.exists(), "votedFor", "%v", l.votedFor)
 	line(l.role.exists() && l.candidate == nil, "role", "%s (leader %#v)", l.role.name, l.leader)
-	line(l.candidate != nil, "role", "%s (leader %#v, candidate %#v)", l.role.name, l.leader, l.candidate)
+	line(l.role.exists() && l.leader == nil, "role", "%s (candidate %#v)", l.role.name, l.candidate)
+	line(l.candidate != nil && l.leader != nil, "role", "%s (leader %#v, candidate %#v)",
+		l.role.name, l.leader, l.candidate)
 	place := fmt.Sprintf("index 1 is element %d", 1-l.first)
 	if l.hidesNoOps {
 		place = "Start() and applyCh do not count its no-ops, but reports do"

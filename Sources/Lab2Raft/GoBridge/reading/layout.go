@@ -8,6 +8,7 @@ import (
 
 	"quorum/codec"
 	"quorum/node"
+	"quorum/sim"
 )
 
 // Layout says where a solution keeps the variables of Figure 2. A part is missing if the trial has not reached it.
@@ -37,6 +38,8 @@ type Layout struct {
 
 	// Missing says what keeps the solution from being tested, and missingForSnapshots the same for tests of snapshots.
 	Missing, missingForSnapshots string
+	// Runaway is the failure that has ended the trial, if time or memory has run out.
+	Runaway *sim.Failure
 	// stop says why the trial ended early.
 	stop       string
 	lostFields []string
@@ -63,6 +66,9 @@ func Find(solution *node.Solution) *Layout {
 	node.DidReuseReply = func(warning string) { l.reusedReply, node.DidReuseReply = warning+"\n", nil }
 	t := runTrial(solution)
 	node.DidSend, node.DidReuseReply, l.stop = nil, nil, t.stop
+	if t.failure != nil && t.failure.IsMeasured {
+		l.Runaway = t.failure
+	}
 	if len(t.fresh) < len(t.servers) {
 		return l
 	}
@@ -178,6 +184,25 @@ func (l *Layout) findVote(t *trial) string {
 	return ""
 }
 
+const usualRole string = "^(cur.*|my|raft|server|node|peer)?(role|state|status)$"
+
+// findCandidateRole is for a trial without a leader. Reports would otherwise say that nobody has been a candidate.
+func (l *Layout) findCandidateRole(t *trial) {
+	if len(t.campaigning) == 0 {
+		return
+	}
+	values := t.campaigning[0].values
+	candidates := narrow(t.numbers(nil, nil, 0), t.campaigning, func(n number, o observation) bool {
+		return values[n.name] != nil && o.values[n.name] == values[n.name]
+	})
+	candidates = narrow(candidates, t.fresh, func(n number, o observation) bool {
+		return o.values[n.name] != values[n.name]
+	})
+	if found := named(candidates, usualRole); found != nil {
+		l.role, l.candidate = found[0].path, values[found[0].name]
+	}
+}
+
 func (l *Layout) findRole(t *trial) string {
 	all := joined(t.settled, t.fresh, t.campaigning, t.electing, t.ahead, t.compacted)
 	var leader observation
@@ -188,12 +213,13 @@ func (l *Layout) findRole(t *trial) string {
 	}
 	if leader.values == nil {
 		l.asksForRole = t.canAskForRole
+		l.findCandidateRole(t)
 		return ""
 	}
 	candidates := narrow(t.numbers(nil, nil, 0), all, func(n number, o observation) bool {
 		return leader.values[n.name] != nil && (o.values[n.name] == leader.values[n.name]) == o.isLeader
 	})
-	l.role = choose(candidates, "^(cur.*|my|raft|server|node|peer)?(role|state|status)$", "role|stat|ident|type|leader").path
+	l.role = choose(candidates, usualRole, "role|stat|ident|type|leader").path
 	if !l.role.exists() {
 		return "the role: no field has one value exactly when GetState() says that the server leads"
 	}

@@ -54,7 +54,9 @@ func (l *Layout) runStore(earlier *trial, maxRaftState, puts int) (all []observa
 	t := &trial{paths: earlier.paths, order: earlier.order}
 	t.solution, t.didRun = earlier.solution, func(*member) {}
 	defer func() {
-		t.end()
+		if t.end(); t.failure != nil && t.failure.IsMeasured {
+			l.Runaway = t.failure
+		}
 		earlier.order = t.order
 	}()
 	for id := range t.servers {

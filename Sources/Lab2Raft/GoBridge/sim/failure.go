@@ -25,6 +25,8 @@ type Failure struct {
 	Advice string
 	// Lines show the places in the solution.
 	Lines []string
+	// IsMeasured says that the cause is real time or memory, so that another run may end a little sooner or later.
+	IsMeasured bool
 }
 
 // Folder holds Raft's package, or the packages of Raft and of the store. Reports name files relative to it.
@@ -53,12 +55,16 @@ func (s *Server) didPanic(cause any) {
 }
 
 func (s *Server) failHere(kind, text, advice string) {
-	stack := frames(callers())
-	failure := Failure{Kind: kind, Text: text + ".", Advice: advice}
-	if len(stack) > 0 {
-		failure.Text = text + " at " + stack[0] + "."
-		failure.Lines = append([]string{"The calls that led there, innermost first:"}, indented(stack)...)
+	s.failAt(callers(), Failure{Kind: kind, Text: text, Advice: advice})
+}
+
+// failAt completes the failure's sentence with a place.
+func (s *Server) failAt(stack []uintptr, failure Failure) {
+	if calls := frames(stack); len(calls) > 0 {
+		failure.Text += " at " + calls[0]
+		failure.Lines = append([]string{"The calls that led there, innermost first:"}, indented(calls)...)
 	}
+	failure.Text += "."
 	s.Fail(failure)
 }
 
@@ -70,15 +76,24 @@ func callers() []uintptr {
 	return stack[:runtime.Callers(2, stack)]
 }
 
-// frames describes the calls that are in the solution's own files.
-func frames(stack []uintptr) (lines []string) {
-	const pkg string = "quorum/solution/"
+// ownFrames returns the calls that are in the solution's own files.
+func ownFrames(stack []uintptr) (own []runtime.Frame) {
 	all := runtime.CallersFrames(stack)
-	for more := len(stack) > 0; more && len(lines) < 8; {
+	for more := len(stack) > 0; more; {
 		var frame runtime.Frame
 		frame, more = all.Next()
+		if strings.HasPrefix(frame.Function, "quorum/solution/") && !strings.Contains(frame.File, generated) {
+			own = append(own, frame)
+		}
+	}
+	return own
+}
+
+// frames describes the innermost of those calls.
+func frames(stack []uintptr) (lines []string) {
+	for _, frame := range ownFrames(stack) {
 		file, err := filepath.Rel(Folder, frame.File)
-		if err != nil || !strings.HasPrefix(frame.Function, pkg) || strings.Contains(frame.File, generated) {
+		if err != nil || len(lines) == 8 {
 			continue
 		}
 		_, function, _ := strings.Cut(filepath.Base(frame.Function), ".")

@@ -56,6 +56,7 @@ var (
 func Go(body func()) {
 	if IsActive() {
 		current.Go("", body).mayBeStale = true
+		current.countGoroutine()
 	}
 }
 
@@ -92,10 +93,13 @@ func (g *Goroutine) resume() {
 }
 
 func (t *thread) serve() {
-	// Only runtime.Goexit ends the loop.
+	// This also serves runtime.Goexit.
 	defer func() { yielded <- struct{}{} }()
 	for g := range t.resumed {
-		g.run()
+		// A storm must not leave all its stacks behind.
+		if g.run(); len(idleThreads) >= 1000 {
+			return
+		}
 		idleThreads = append(idleThreads, t)
 		yielded <- struct{}{}
 	}
@@ -109,7 +113,9 @@ func (g *Goroutine) run() {
 		if g.isDone = true; g.name != "" {
 			g.server.returned[g.name] = g.server.now
 		}
-		g.server.goroutines = remove(g.server.goroutines, indexOf(g.server.goroutines, g))
+		if index := indexOf(g.server.goroutines, g); index >= 0 {
+			g.server.goroutines = remove(g.server.goroutines, index)
+		}
 	}()
 	g.body()
 }

@@ -5,10 +5,17 @@ import (
 	"strings"
 )
 
+// mostPrints bounds the lines of one stretch, which may be in an endless loop.
+const mostPrints int = 1000
+
 // Print passes a line to the reports, if the run is recorded. Formatting cannot change the run.
 func Print(format func() string) {
 	if s := current; s.Note != nil && running != nil && !running.isInDPrintf {
-		s.Inspect(func() { s.Note(strings.TrimRight(format(), "\n")) })
+		if thisStretch.prints++; thisStretch.prints <= mostPrints {
+			s.Inspect(func() { s.Note(strings.TrimRight(format(), "\n")) })
+		} else if thisStretch.prints == mostPrints+1 {
+			s.Note("The further lines of this step are left out.")
+		}
 	}
 }
 
@@ -30,6 +37,7 @@ func EndDPrintf() {
 // DidSave is deferred in each method of Persister that saves.
 func DidSave() {
 	if IsActive() && current.OnSave != nil {
+		CountEffect()
 		current.OnSave()
 	}
 }

@@ -52,6 +52,7 @@ const endless int = 50_000_000
 
 // Count begins each iteration of a loop that has a counter.
 func Count() {
+	BeginIteration()
 	g := running
 	if g == nil {
 		return

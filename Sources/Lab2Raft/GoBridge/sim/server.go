@@ -45,6 +45,10 @@ type Server struct {
 	step           int
 	isInitialising bool
 	isDead         bool
+	// storms counts the runs that have come near mostTurns.
+	storms int
+	// starts counts the uses of each go statement, while the server is near mostGoroutines.
+	starts map[[1]uintptr]int
 }
 
 // current is the server whose package-level variables are in place. The first one serves Go's own initialisation.
@@ -79,7 +83,11 @@ const mostTurns int = 100_000
 // Run runs goroutines, and fires the timers up to a time, until all goroutines wait or the step must end.
 func (s *Server) Run(until time.Duration) {
 	s.Enter()
+	beginStretch()
 	for turns := 0; s.Failure == nil; turns++ {
+		if turns == mostTurns-alarmTicks*2 {
+			s.noteStorm()
+		}
 		hasTimer := len(s.timers) > 0 && s.timers[0].deadline <= until
 		switch {
 		case len(s.runnable) == 0 && !hasTimer, s.EndsStep(), len(s.runnable) == 0 && s.HasChanged():
@@ -98,6 +106,7 @@ func (s *Server) Run(until time.Duration) {
 // If nothing can run, lastResort may wake something. Finish returns the function's goroutine if that cannot end.
 func (s *Server) Finish(name string, function, lastResort func()) *Goroutine {
 	s.Enter()
+	beginStretch()
 	g := s.Go(name, function)
 	g.isUrgent = true
 	for turns := 0; !g.isDone && s.Failure == nil; turns++ {
@@ -149,7 +158,10 @@ func (s *Server) takeRunnable(index int) *Goroutine {
 func (s *Server) Kill() {
 	s.Enter()
 	s.isDead, s.Note = true, nil
-	for _, g := range append([]*Goroutine(nil), s.goroutines...) {
+	beginStretch()
+	goroutines := s.goroutines
+	s.goroutines = nil
+	for _, g := range goroutines {
 		if g.thread != nil {
 			g.resume()
 		}

@@ -16,6 +16,7 @@ import (
 var packages embed.FS
 
 func main() {
+	builder.FollowParent()
 	program, err := builder.Build(packages, os.Args[1], os.Args[2], os.Args[3], append(os.Args, "")[4])
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

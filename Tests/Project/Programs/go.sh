@@ -312,6 +312,18 @@ done
 ACCIDENT=time LAB_WATCHDOG=1 fails blocked testManyElections 1
 says "computing for too long at $(line 'case "time"')"
 
+# A damaged program is built again, and each run says which Raft it tests.
+cp -R mine/src/raft1 mine/src/raft_new
+truncate -s 1000 "$XDG_CACHE_HOME"/quorum/go/raft-*/raft
+expect 0 "Built " labs test testInitialElection --go mine
+says "The Raft is in mine/src/raft1. Not tested: the Raft in mine/src/raft_new."
+
+# Without a leader in the trial run, reports still know the candidates.
+copy 2025
+change ' && isUpToDate {' ' && !isUpToDate {'
+expect 1 "rf.state (candidate 1)" labs test testInitialElection --go mine
+holds "it has seen a candidate" lacks "seen as a candidate"
+
 # --- A design that cannot be read is refused, until a function says where its variables are
 
 copy 2025
@@ -351,3 +363,11 @@ expect 2 "declares MIT's func Make" labs test Lab2A --go "$designs/language"
 expect 2 "both name a solution" labs test Lab2A --go mine --program true
 expect 2 "needs --go" labs test Lab2A --inspect view.go
 expect 2 "needs Go" env PATH=/nowhere "$project_labs" --kit "$kit" test Lab2A --go mine
+copy 2025
+ln -s mine/src/raft1 link
+change '"sync"' '"sync"; _ "example.com/absent"'
+expect 3 "go.mod requires no module that has it" labs test Lab2A --go link
+rm mine/src/go.mod
+expect 3 "there is no go.mod" labs test Lab2A --go mine
+printf '\xff\xfep\0' >"$file"
+expect 3 "raft.go:1:1: the file is in UTF-16" labs test Lab2A --go mine

@@ -4,14 +4,12 @@ package builder
 
 import (
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"go/build"
 	"go/token"
 	"go/types"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"time"
@@ -28,25 +26,39 @@ func Build(bridge fs.FS, cache, store, folder, view string) (string, error) {
 		return "", err
 	}
 	result := filepath.Join(cache, s.fingerprint())
-	description, err := os.ReadFile(filepath.Join(result, "description"))
-	if err != nil {
+	description, isWhole := lookUp(result)
+	if !isWhole {
 		if description, err = s.build(cache, result); err != nil {
-			return "", err
+			return "", withTrueCause(err, cache)
 		}
 		fmt.Fprintf(os.Stderr, "Built %s\n", shortened(s.packages[len(s.packages)-1].folder))
 	}
+	fmt.Fprint(os.Stderr, s.choice())
 	os.Stderr.Write(description)
 	prune(cache, result)
 	return filepath.Join(result, "raft"), nil
 }
 
+// choice names the Raft that is tested, and any others in the folder that the user has named.
+func (s *solution) choice() string {
+	text := "The Raft is in " + shortened(s.raft.folder) + ".\n"
+	for _, other := range s.otherRafts {
+		text += "Not tested: the Raft in " + other + ". To test it instead, name that folder with --go.\n"
+	}
+	return text
+}
+
 func read(bridge fs.FS, folder, view string) (*solution, error) {
-	folder, err := findRaft(filepath.Clean(folder))
+	folder, others, err := findRaft(filepath.Clean(folder))
 	if err != nil {
 		return nil, err
 	}
 	if folder, err = filepath.Abs(folder); err != nil {
 		return nil, err
+	}
+	// A link to the package alone does not lead to the packages beside it.
+	if target, err := filepath.EvalSymlinks(folder); err == nil && findModule(folder).text == "" && isLink(folder) {
+		folder = target
 	}
 	if view != "" {
 		if info, err := os.Stat(view); err != nil || info.IsDir() {
@@ -62,6 +74,7 @@ func read(bridge fs.FS, folder, view string) (*solution, error) {
 		return nil, fmt.Errorf("%s asks for Go 1.%d, but the go on your PATH is 1.%d. Install a newer one from go.dev",
 			shortened(filepath.Join(s.module.root, "go.mod")), s.module.version, release())
 	}
+	s.otherRafts = others
 	s.raft, err = s.load(folder, view)
 	return s, err
 }
@@ -76,12 +89,12 @@ func (s *solution) fingerprint() string {
 	own, _ := os.ReadFile(executable)
 	hash.Write(own)
 	fmt.Fprint(hash, s.module.text, s.noStore)
-	fmt.Fprintln(hash, s.main())
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			fmt.Fprintf(hash, "\x00%s\x00%s", f.name, f.text)
 		}
 	}
+	fmt.Fprint(hash, s.main())
 	return fmt.Sprintf("raft-%x", hash.Sum(nil)[:12])
 }
 
@@ -115,26 +128,10 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 			"these lines in another way:\n%.2000s", strings.TrimSpace(output))
 	}
 	os.RemoveAll(workspace)
-	trial := exec.Command(program, "describe")
-	description, err = trial.Output()
-	var exit *exec.ExitError
-	if errors.As(err, &exit) && exit.ExitCode() == 5 {
-		return nil, refuse("%s", strings.TrimSpace(string(description)))
-	} else if exit != nil && len(description) > 0 {
-		return nil, errors.New(strings.TrimSpace(string(description)))
-	} else if exit != nil {
-		return nil, fmt.Errorf("the solution has crashed in a trial run:\n%.2000s", exit.Stderr)
-	} else if err != nil {
+	if description, err = s.runTrial(program); err != nil {
 		return nil, err
 	}
-	if err := os.WriteFile(filepath.Join(partial, "description"), description, 0o644); err != nil {
-		return nil, err
-	}
-	// Another command may have built the same program meanwhile.
-	if err := os.Rename(partial, result); err != nil && !errors.Is(err, fs.ErrExist) {
-		return nil, err
-	}
-	return description, nil
+	return description, publish(partial, result, description)
 }
 
 func (s *solution) writeSources(workspace string) error {
@@ -220,12 +217,4 @@ func write(folder string, files map[string]string) error {
 		}
 	}
 	return nil
-}
-
-// goCommand relies on labs for an environment in which the go command downloads nothing.
-func goCommand(folder string, arguments ...string) (string, error) {
-	command := exec.Command("go", arguments...)
-	command.Dir = folder
-	output, err := command.CombinedOutput()
-	return string(output), err
 }

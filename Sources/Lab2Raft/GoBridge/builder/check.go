@@ -32,11 +32,25 @@ func (s *solution) compiled(workspace string) (types.Importer, error) {
 	return importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
 		if exports[path] != "" {
 			return os.Open(exports[path])
-		} else if strings.Contains(strings.Split(path, "/")[0], ".") {
-			return nil, errors.New("run go mod download in the solution's folder first")
 		}
-		return nil, errors.New("it is neither in the solution's repository, nor in this release of Go")
+		return nil, errors.New(s.module.whyMissing(path))
 	}), nil
+}
+
+// whyMissing explains why there is no package with an import path.
+func (m module) whyMissing(path string) string {
+	switch first := strings.Split(path, "/")[0]; {
+	case !strings.Contains(first, ".") || strings.HasPrefix(first, ".") || first == m.name:
+		return "it is neither in the solution's repository, nor in this release of Go"
+	case m.text == "":
+		return "there is no go.mod in the Raft's folder or above it. The tests need the whole module, such as 6.5840/src"
+	}
+	for _, word := range strings.Fields(moduleLine.ReplaceAllString(m.text, "")) {
+		if strings.HasPrefix(path+"/", strings.Trim(word, `"`)+"/") {
+			return "run go mod download in the solution's folder first"
+		}
+	}
+	return "it is not in the module " + m.name + ", and go.mod requires no module that has it"
 }
 
 // check finds the types of all expressions, and reports the solution's mistakes as the compiler would.

@@ -14,17 +14,19 @@ import (
 )
 
 // findRaft returns the folder of the package that declares Raft's Make: the given one, or the only one below it.
-func findRaft(folder string) (string, error) {
+// Among several, it takes the one with MIT's name, and returns the others too.
+func findRaft(folder string) (chosen string, others []string, err error) {
 	info, err := os.Stat(folder)
 	if err != nil || !info.IsDir() {
-		return "", fmt.Errorf("--go %s is not a folder. Name the one with raft.go, such as 6.5840/src/raft", folder)
+		return "", nil, fmt.Errorf("--go %s is not a folder. Name the one with raft.go, such as 6.5840/src/raft", folder)
 	}
 	if declaresMake(folder) {
-		return folder, nil
+		return folder, nil, nil
 	} else if declares(folder, "StartKVServer", 4) {
 		folder = filepath.Join(folder, "..")
 	}
 	var found, usual []string
+	var unreadable error
 	visited := 0
 	err = filepath.WalkDir(folder+"/", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.IsDir() {
@@ -39,22 +41,34 @@ func findRaft(folder string) (string, error) {
 		if declaresMake(path) {
 			if found = append(found, path); name == "raft" || name == "raft1" {
 				usual = append(usual, path)
+			} else {
+				others = append(others, path)
 			}
+		} else if unreadable == nil {
+			unreadable = checkEncoding(filepath.Join(path, "raft.go"))
 		}
 		return nil
 	})
 	switch {
 	case err != nil:
-		return "", err
+		return "", nil, err
 	case len(found) == 1:
-		return found[0], nil
+		return found[0], nil, nil
 	case len(usual) == 1:
-		return usual[0], nil
+		return usual[0], others, nil
+	case len(found) == 0 && unreadable != nil:
+		return "", nil, unreadable
 	case len(found) == 0:
-		return "", refuse("no package in %s declares MIT's func Make(peers, me, persister, applyCh). Name the "+
+		return "", nil, refuse("no package in %s declares MIT's func Make(peers, me, persister, applyCh). Name the "+
 			"folder with raft.go, such as 6.5840/src/raft", folder)
 	}
-	return "", fmt.Errorf("%s has several Rafts. Name one of them with --go:\n  %s", folder, strings.Join(found, "\n  "))
+	return "", nil, fmt.Errorf("%s has several Rafts. Name one of them with --go:\n  %s",
+		folder, strings.Join(found, "\n  "))
+}
+
+func isLink(path string) bool {
+	info, err := os.Lstat(path)
+	return err == nil && info.Mode()&fs.ModeSymlink != 0
 }
 
 func declaresMake(folder string) bool { return declares(folder, "Make", 4) }

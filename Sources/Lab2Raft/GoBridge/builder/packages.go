@@ -20,6 +20,8 @@ type solution struct {
 	bridge fs.FS
 	module module
 	fset   *token.FileSet
+	// otherRafts has the folders that were not chosen.
+	otherRafts []string
 	// packages has each package after those that it imports.
 	packages []*pkg
 	// store is nil if it is not built, and noStore then says why.
@@ -116,6 +118,9 @@ func (s *solution) readFiles(p *pkg, view string) error {
 	}
 	var names []string
 	for _, entry := range entries {
+		if err := checkEncoding(filepath.Join(p.folder, entry.Name())); err != nil {
+			return err
+		}
 		if matches, _ := build.Default.MatchFile(p.folder, entry.Name()); matches && isSource(entry.Name()) {
 			names = append(names, filepath.Join(p.folder, entry.Name()))
 		}

@@ -149,6 +149,39 @@ copy 2025
 change 'if index > rf.lastIncludedIndex {' 'if index > rf.lastIncludedIndex+15 {'
 fails "not judged" testSnapshotBasic
 
+# --- No finding rests on a guess
+
+# The role changes before the term, and the trial run must show which field of a request has the term.
+copy 2025
+change $'\t\t\trf.campaign()' 'rf.state = candidate; rf.mu.Unlock(); rf.mu.Lock(); if rf.state == candidate { rf.campaign() }'
+sed -i -E 's/struct\{ Term, CandidateId/struct{ Round, CandidateId/; /^func \(rf \*Raft\) campaign/,/^func \(rf \*Raft\) lead/ s/args\.Term/args.Round/g' "$file"
+# Stepping down may take long, as long as nobody can see the state in between.
+change 'rf.currentTerm, rf.votedFor, rf.state = term, -1, follower' \
+    'rf.currentTerm = term; if rf.state == leader { time.Sleep(80 * time.Millisecond) }; rf.votedFor, rf.state = -1, follower'
+# A goroutine that waits for ever is no deadlock, and neither is a lock that is held until a timer fires.
+change 'go rf.ticker()' 'go rf.ticker(); kept := new(sync.Mutex); kept.Lock(); go kept.Lock() // for ever
+    if me == 1 && os.Getenv("HOLD") != "" { go func() { time.Sleep(time.Second); rf.mu.Lock(); defer rf.mu.Unlock()
+        if rf.state == follower { <-time.After(1100 * time.Millisecond); rf.resetTimer() } }() }'
+change '"sync"' '"os"; "sync"'
+expect 0 "2 of 2" labs test 'Lab2.*(testReElection|testOverlappingElections)$' --go mine
+HOLD=1 expect 0 "a goroutine is stuck:" labs replay testInitialElection --seed 1 --go mine
+says "$(line '// for ever'), in Make"
+# If GetState() contradicts the role that the tests read, they cannot tell whether the server has stepped down.
+copy 2021
+change $'rf.disk.Term, rf.disk.Vote, rf.role = term, -1, "follower"\n' \
+    'rf.disk.Term, rf.disk.Vote = term, -1; if rf.isDeposed = rf.role == "leader" && len(rf.disk.Entries) == 0; !rf.isDeposed { rf.role = "follower" };'
+change $'\t\t\trf.role = "follower"' 'if !rf.isDeposed { rf.role = "follower" }'
+change 'int(rf.disk.Term), rf.role == "leader" })' 'int(rf.disk.Term), rf.role == "leader" && !rf.isDeposed })'
+change 'queued uint32' 'queued uint32; isDeposed bool'
+fails "not judged" testReElection 1
+says "GetState() says that it does not lead"
+# Clerks that count themselves in package-level variables get different IDs.
+copy 2021
+file=mine/src/kvraft/client.go
+change 'return &Clerk{servers: servers, id: time.Now().UnixNano()}' 'clerks.count++; return &Clerk{servers: servers, id: int64(clerks.count)}'
+echo 'var clerks = &struct{ count int32 }{}' >>"$file"
+expect 0 "2 of 2" labs test 'Lab3A.*(testUnreliableOneKey|testClientsRestart)$' --go mine
+
 # --- Bugs are found, and reported in Go's terms
 
 copy 2025
@@ -204,6 +237,7 @@ says "gob does not send AppendEntriesArgs.leaderCommit"
 copy 2025
 change 'var reply RequestVoteReply' 'reply := RequestVoteReply{VoteGranted: true}'
 fails unelectedLeader testOverlappingElections 10
+says "is decoded into a variable whose VoteGranted is set"
 
 # A package-level variable does not outlive a crash.
 copy 2025
@@ -211,6 +245,38 @@ change 'rf.persister.Save(buffer.Bytes(), rf.snapshot)' 'disks[rf.me] = buffer.B
 change 'rf.readPersist(persister.ReadRaftState())' 'rf.readPersist(disks[me])'
 echo 'var disks = map[int][]byte{}' >>"$file"
 fails notDurable testPersist1
+
+# --- Each edition of MIT's tester
+
+# tester CALLS: gives the copy a config.go that makes these calls.
+tester() { printf 'package raft\nimport "testing"\nfunc apply(*testing.T) { %s }\n' "$1" >"$(dirname "$file")/config.go"; }
+(cd "$kit/Sources/Lab2Raft/GoBridge" && expect 0 ok go test ./builder -run Edition)
+installs='MIT3D.*testSnapshotInstall$'
+# A command follows the snapshot that holds it. Only the tester of 2021 ignores that.
+copy 2021
+change 'rf.committed, rf.queued = uint32(index), uint32(index)' \
+    'rf.committed, rf.queued = uint32(index), uint32(index); rf.outbox = append(rf.outbox, ApplyMsg{CommandValid: true, CommandIndex: index})'
+tester 'rf.Snapshot(); rf.CondInstallSnapshot()'
+expect 0 "1 of 1" labs test "$installs" --go mine
+tester 'rf.Snapshot(); rf.CondInstallSnapshot(); cfg.ingestSnap()'
+fails applyOrder "$installs" 1
+# Since 2023, nothing calls CondInstallSnapshot. This copy also uses the names of 2026.
+copy 2025
+echo 'func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { panic("left over") }' >>"$file"
+change 'rf.readPersist(persister' 'var delay int; labrpc.Unmarshall(labrpc.Marshall(labrpc.MAXDELAY-labrpc.LONGDELAY-labrpc.SHORTDELAY), &delay)
+    if delay != 73 { panic(delay) }; tester.AnnotatePoint("", "", ""); tester.PostAnnotatorInfoInterval(tester.GetAnnotatorTimestamp(), "", "")
+    rf.readPersist(persister'
+change 'go rf.applier(applyCh)' 'go func() { empty := os.Getenv("EMPTY")
+    applyCh <- raftapi.ApplyMsg{SnapshotValid: empty == "an empty snapshot", CommandValid: empty == "a command with index 0"}
+    rf.applier(applyCh) }()'
+change '"sync"' '"os"; "sync"'
+expect 0 "1 of 1" labs test "$installs" --go mine
+# Only the tests with snapshots mind these messages.
+for message in "an empty snapshot" "a command with index 0"; do
+    EMPTY=$message expect 1 "Misuse and nondeterminism, in 1 test" labs test '(Lab2.*testBasicAgree|MIT3D.*testSnapshotBasic)$' --go mine
+    says "sent $message"
+    says "1 of 2 tests"
+done
 
 # --- MIT's kvraft
 
@@ -257,6 +323,49 @@ change 'applyCh <- message' 'applyCh <- message; rf.mu.Unlock()'
 fails blocked testSnapshotBasic
 says "to send on a channel at $(line 'applyCh <- message')"
 
+# --- Accidents end in a report
+
+# Each happens only in a cluster of seven, unless TRIAL is set.
+copy 2025
+change $'\tgo rf.heartbeats(rf.currentTerm)' 'go rf.heartbeats(rf.currentTerm); rf.runAway()'
+change '"sync"' '"os"; "sync"'
+cat >>"$file" <<'END'
+func (rf *Raft) runAway() {
+    if len(rf.peers) < 7 && os.Getenv("TRIAL") == "" { return }
+    switch os.Getenv("ACCIDENT") {
+    case "memory": for rf.me >= 0 { for range rf.peers { rf.log = append(rf.log, Entry{1, make([]byte, 100)}) } }
+    case "saves": for rf.me >= 0 { DPrintf("again"); rf.persist() }
+    case "time": for rf.me >= 0 { rand.Read(make([]byte, 100000)) }
+    case "goroutines": for rf.me >= 0 { go rf.lastIndex() }
+    case "recursion": var again func(); again = func() { rf.lastIndex(); again() }; again()
+    case "requests": for range [6000]int{} { go func() { rf.peers[0].Call("Raft.AppendEntries", &AppendEntriesArgs{}, &Reply{}) }() }
+    case "storm": var again func(); again = func() { go again() }; again()
+    }
+}
+END
+ACCIDENT=memory TRIAL=1 expect 2 "in the trial run, a server fills the memory" labs test testInitialElection --go mine
+says "$(line 'case "memory"'), in runAway"
+for accident in "memory:fills the memory" "saves:saves or sends" "goroutines:over 50000 goroutines" \
+    "requests:over 5000 requests" "recursion:in a recursion" "storm:start or wake each other"; do
+    ACCIDENT=${accident%:*} fails blocked testManyElections 1
+    says "${accident#*:}"
+    says "at $(line "case \"${accident%:*}\""), in runAway"
+done
+ACCIDENT=time LAB_WATCHDOG=1 fails blocked testManyElections 1
+says "computing for too long at $(line 'case "time"')"
+
+# A damaged program is built again, and each run says which Raft it tests.
+cp -R mine/src/raft1 mine/src/raft_new
+truncate -s 1000 "$XDG_CACHE_HOME"/quorum/go/raft-*/raft
+expect 0 "Built " labs test testInitialElection --go mine
+says "The Raft is in mine/src/raft1. Not tested: the Raft in mine/src/raft_new."
+
+# Without a leader in the trial run, reports still know the candidates.
+copy 2025
+change ' && isUpToDate {' ' && !isUpToDate {'
+expect 1 "rf.state (candidate 1)" labs test testInitialElection --go mine
+holds "it has seen a candidate" lacks "seen as a candidate"
+
 # --- A design that cannot be read is refused, until a function says where its variables are
 
 copy 2025
@@ -301,3 +410,11 @@ expect 2 "declares MIT's func Make" labs test Lab2A --go "$designs/language"
 expect 2 "both name a solution" labs test Lab2A --go mine --program true
 expect 2 "needs --go" labs test Lab2A --inspect view.go
 expect 2 "needs Go" env PATH=/nowhere "$project_labs" --kit "$kit" test Lab2A --go mine
+copy 2025
+ln -s mine/src/raft1 link
+change '"sync"' '"sync"; _ "example.com/absent"'
+expect 3 "go.mod requires no module that has it" labs test Lab2A --go link
+rm mine/src/go.mod
+expect 3 "there is no go.mod" labs test Lab2A --go mine
+printf '\xff\xfep\0' >"$file"
+expect 3 "raft.go:1:1: the file is in UTF-16" labs test Lab2A --go mine

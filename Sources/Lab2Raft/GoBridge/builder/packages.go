@@ -20,6 +20,8 @@ type solution struct {
 	bridge fs.FS
 	module module
 	fset   *token.FileSet
+	// otherRafts has the folders that were not chosen.
+	otherRafts []string
 	// packages has each package after those that it imports.
 	packages []*pkg
 	// store is nil if it is not built, and noStore then says why.
@@ -41,6 +43,8 @@ type pkg struct {
 	isOfStore bool
 	// leftOutNames has the names that the files of MIT's tester declare.
 	leftOutNames map[string]bool
+	// testers has those files.
+	testers []*ast.File
 	// imports maps the paths that its files use to those in the program.
 	imports map[string]string
 	types   *types.Package
@@ -121,6 +125,9 @@ func (s *solution) readFiles(p *pkg, view string) error {
 	}
 	var names []string
 	for _, entry := range entries {
+		if err := checkEncoding(filepath.Join(p.folder, entry.Name())); err != nil {
+			return err
+		}
 		if matches, _ := build.Default.MatchFile(p.folder, entry.Name()); matches && isSource(entry.Name()) {
 			names = append(names, filepath.Join(p.folder, entry.Name()))
 		}
@@ -155,6 +162,7 @@ func (s *solution) add(p *pkg, name string, text []byte) error {
 	}
 	if belongsToTester(name, text, tree) {
 		p.leaveOut(tree)
+		p.testers = append(p.testers, tree)
 	} else {
 		p.files = append(p.files, &file{name, text, tree})
 	}

@@ -107,6 +107,9 @@ func (r *rewriter) replace(node ast.Node) (text string, isReplaced bool) {
 	case *ast.BranchStmt:
 		text = r.jump(n)
 	}
+	if text == "" {
+		text = r.watched(node)
+	}
 	return text, text != ""
 }
 

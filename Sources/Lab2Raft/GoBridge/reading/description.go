@@ -28,7 +28,9 @@ func (l *Layout) Describe() string {
 	line(l.term.exists(), "currentTerm", "%v", l.term)
 	line(l.votedFor.exists(), "votedFor", "%v", l.votedFor)
 	line(l.role.exists() && l.candidate == nil, "role", "%s (leader %#v)", l.role.name, l.leader)
-	line(l.candidate != nil, "role", "%s (leader %#v, candidate %#v)", l.role.name, l.leader, l.candidate)
+	line(l.role.exists() && l.leader == nil, "role", "%s (candidate %#v)", l.role.name, l.candidate)
+	line(l.candidate != nil && l.leader != nil, "role", "%s (leader %#v, candidate %#v)",
+		l.role.name, l.leader, l.candidate)
 	place := fmt.Sprintf("index 1 is element %d", 1-l.first)
 	if l.hidesNoOps {
 		place = "Start() and applyCh do not count its no-ops, but reports do"
@@ -48,7 +50,7 @@ func (l *Layout) Describe() string {
 	if l.lostFields != nil {
 		text += "warning: gob does not send " + strings.Join(l.lostFields, ", ") + ". Begin such names with a capital.\n"
 	}
-	return text
+	return text + l.reusedReply
 }
 
 // Remedy tells the user how to have a design read.
@@ -86,6 +88,9 @@ func (l *Layout) Unknown() string {
 
 // KnowsSnapshots says whether the trial has seen where the log begins after a snapshot.
 func (l *Layout) KnowsSnapshots() bool { return l.snapshotIndex.exists() }
+
+// HasDirectGetState says whether GetState reads the fields itself, and does not wait for another goroutine to do so.
+func (l *Layout) HasDirectGetState() bool { return l.hasDirectGetState }
 
 // MissingForSnapshots says what keeps the solution's snapshots from being read, if anything.
 func (l *Layout) MissingForSnapshots() string { return l.missingForSnapshots }

@@ -54,7 +54,9 @@ func (l *Layout) runStore(earlier *trial, maxRaftState, puts int) (all []observa
 	t := &trial{paths: earlier.paths, order: earlier.order}
 	t.solution, t.didRun = earlier.solution, func(*member) {}
 	defer func() {
-		t.end()
+		if t.end(); t.failure != nil && t.failure.IsMeasured {
+			l.Runaway = t.failure
+		}
 		earlier.order = t.order
 	}()
 	for id := range t.servers {
@@ -64,7 +66,7 @@ func (l *Layout) runStore(earlier *trial, maxRaftState, puts int) (all []observa
 		t.note(m)
 	}
 	t.clerk = &member{cluster: &t.cluster}
-	t.clerk.Node = node.StartClerk(sim.NewServer(0, 7), t.solution, len(t.servers), t.clerk)
+	t.clerk.Node = node.StartClerk(sim.NewServer(0, 7), t.solution, len(t.servers), 0, t.clerk)
 	leader := t.leader()
 	if leader == nil {
 		return nil

@@ -7,6 +7,8 @@ import XCTest
 
 /// Work that the kit could not judge has an open grade, on the scale of the whole class.
 final class UnjudgedWorkTests: ClassTestCase {
+    private var cells: [String] { Array(((try? lines("Grades/gradebook.csv")) ?? []).dropFirst()) }
+
     private func gradeAl(as change: @escaping (inout ScoreSheet) -> Void) throws {
         try useRoster("Username\nal\nbo\n")
         changeResult = { sheet in

@@ -49,6 +49,22 @@ final class DoubtTests: ClassTestCase {
         }
     }
 
+    func testAnExcuseThatComesBackIsInDoubt() throws {
+        try useRoster("Username\njo\n")
+        try adjust("jo,2A,excused,,illness")
+        try grade(["jo/a": "30"])
+        try adjust()
+        try grade()
+        try confirming { try grade() }
+        XCTAssertEqual(try cells(skipping: 1), ["30"])
+        try adjust("jo,2A,excused,,illness")
+        try grade()
+        assertNeedsAttention("applied again")
+        XCTAssertEqual(try cells(skipping: 1), ["30"])
+        try confirming { try grade() }
+        XCTAssertEqual(try cells(skipping: 1), ["EX"])
+    }
+
     func testOneRowAcceptsAllMatchesByName() throws {
         try useRoster("Username,Name\njd,Jo Doe\nar,Al Roe\nep,Ed Poe\n")
         try grade(["Jo Doe/a": "30", "lab-ar-final/a": "22", "ep/a": "22"])

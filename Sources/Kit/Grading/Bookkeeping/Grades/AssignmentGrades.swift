@@ -118,7 +118,8 @@ struct AssignmentGrades {
                 students = Set(roster.students.indices.filter { names.contains(roster.students[$0].shown) })
                 obstacles.append(line)
             } else {
-                students.subtract(excused)
+                // If a grade rose to an excuse, the excuse itself is in doubt.
+                if line.doubt?.kind != .rose { students.subtract(excused) }
                 if students.isEmpty { continue }
             }
             open.formUnion(students)

@@ -131,6 +131,21 @@ final class DoubtTests: ClassTestCase {
         assertSaid("adjustments-new.csv is not read", "adjustments.csv is gone", "is not ready")
     }
 
+    func testARowInAnotherAssignmentsFileOpensItsGrade() throws {
+        try useRoster("Username\njo\nal\n")
+        try adjust()
+        try grade(["jo/a": "30", "al/a": "22"])
+        try put("other.csv", "student,assignment,kind,value,reason\njo,2A,points,-5,style\n")
+        (part, options.adjustments) = ("Lab2B", "\(folder)/other.csv")
+        try grade()
+        assertNeedsAttention("other.csv:2: Lab2A does not read this file")
+        XCTAssertEqual(try current().all[0].listed.filter { $0.state != nil }.map(\.student), ["jo"])
+        try adjust("jo,2A,points,-5,style")
+        try grade()
+        XCTAssertEqual(attention, [])
+        XCTAssertEqual(try values(of: "Lab2A")["jo"], "25 of 30")
+    }
+
     func testMissingWorkAnEditedCellAndACheckpointHoldNothingBack() throws {
         try useCourse("[Lab2A]\ndeadline = 2027-02-01\n[Lab2]\ndeadline = 2027-02-08\n")
         try useRoster(canvas(["27", "", ""]))

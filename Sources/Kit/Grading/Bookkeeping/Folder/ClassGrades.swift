@@ -43,6 +43,10 @@ package struct ClassGrades {
         let read: [String] = assignments.compactMap { files[$0.key]?.adjustments }
         let unread: [Notice] = options.isWholeClass ? unused.adjustmentFiles(besides: read) : []
         var adjustments: [String: Adjustments] = [:]
+        for path in read where adjustments[path] == nil {
+            adjustments[path] = try readAdjustments(path, of: assignments)
+        }
+        let allAdjustments: [Adjustments] = adjustments.values.sorted { $0.path < $1.path }
         var users: [String: [Assignment]] = [:]
         var unmatchedRows: [String: [[Int: String]]] = [:]
         let known: KnownStudents = KnownStudents(
@@ -53,9 +57,6 @@ package struct ClassGrades {
             let paths: Files = files[assignment.key] ?? Files()
             if let path = paths.matching, matchings[path] == nil {
                 matchings[path] = try MatchingFile(path, data: folder.contents(of: path))
-            }
-            if let path = paths.adjustments, adjustments[path] == nil {
-                adjustments[path] = try readAdjustments(path, of: assignments)
             }
             if let path = paths.adjustments { users[path, default: []].append(assignment) }
             let matching: MatchingFile? = paths.matching.flatMap { matchings[$0] }
@@ -72,6 +73,7 @@ package struct ClassGrades {
             // A shard lacks most students, and the other assignments.
             if options.isWholeClass {
                 lines += unused.lateHours(before: grades) + unused.rows(for: grades, in: rows, and: matching)
+                lines += unused.misplacedRows(for: grades, among: allAdjustments, besides: rows)
                 lines += grades.doubts.map {
                     assignments.count > 1 && !$0.text.contains(grades.name) ? $0.tagged(grades.name) : $0
                 }

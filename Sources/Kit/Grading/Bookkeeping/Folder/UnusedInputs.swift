@@ -104,6 +104,33 @@ struct UnusedInputs {
         }
     }
 
+    /// A line for each adjustment that names this assignment, but is only in a file that other assignments read.
+    /// - Parameter own: the file that this assignment reads.
+    func misplacedRows(for grades: AssignmentGrades, among files: [Adjustments], besides own: Adjustments?) -> [Notice]
+    {
+        // The results of an earlier version follow no file.
+        guard grades.facts.earlier == nil else { return [] }
+        func rows(in file: Adjustments) -> [Adjustments.Row] {
+            file.rows.filter { $0.assignment.map(grades.assignment.isCalled) == true }
+        }
+        let applied: [Adjustments.Row] = own.map(rows(in:)) ?? []
+        let roster: Roster = grades.match.roster
+        var lines: [Notice] = []
+        for file in files {
+            for row in rows(in: file) {
+                if applied.contains(where: { $0.student == row.student && $0.change == row.change }) { continue }
+                let students: [Int] = roster.candidates(for: row.student)
+                if students.isEmpty { continue }
+                let text: String =
+                    "\(file.path):\(row.line): \(grades.name) does not read this file. Move the row, or run "
+                    + "labs merge with --adjustments and --assignment \(grades.assignment.key)."
+                let subject: String = "\(grades.assignment.key) ignores \(row.student) \(row.change)"
+                lines.add(.unused, text, holding: .grades(of: students, in: roster), confirmable: subject)
+            }
+        }
+        return lines
+    }
+
     /// A line for each adjustment or correction that may be meant for this assignment, but names it differently.
     func rows(for grades: AssignmentGrades, in adjustments: Adjustments?, and matching: MatchingFile?) -> [Notice] {
         func isMisnamed(_ name: String) -> Bool {

@@ -159,6 +159,16 @@ final class DoubtTests: ClassTestCase {
         XCTAssertEqual(attention, [])
     }
 
+    func testTheDeadlineOfAPartIsADoubtOnlyIfLatenessCostsPoints() throws {
+        (part, parts) = ("Lab2", ["Lab2A", "Lab2B"])
+        try useRoster(canvas())
+        for (setting, count) in [("", 0), ("late-penalty = 10%\n", 1), ("late-limit = 1 day\n", 1)] {
+            try useCourse("[Lab2A]\ndeadline = 2027-02-01\n" + setting)
+            try preview(work)
+            XCTAssertEqual(obstacles.filter { $0.hasPrefix("no deadline:") }.count, count, setting)
+        }
+    }
+
     func testWithoutAFreshRosterTheFileHasOnlyTheChangedRows() throws {
         try useRoster(canvas())
         try grade(work)

@@ -82,7 +82,10 @@ struct UnusedInputs {
             "\(Course.fileName) has one for \(names), but not for \(title). Add one below [\(title)], or grade the "
                 + "parts separately.", holding: .export, confirmable: "\(assignment.key) \(names)")
         let areCheckpoints: Bool = others.allSatisfy { name in assignments.contains { $0.isCalled(name) } }
-        return [areCheckpoints ? notice.asNote : notice]
+        let sections: [LatePolicy] = options.course.latePolicies.filter { assignment.overlaps($0.key) }.map(\.value)
+        let policies: [LatePolicy] = sections + [options.course.latePolicy]
+        let costsPoints: Bool = policies.contains { $0.penalty != nil || $0.limit != nil }
+        return [areCheckpoints || !costsPoints ? notice.asNote : notice]
     }
 
     /// A line for each earlier deadline whose late hours this folder does not know.

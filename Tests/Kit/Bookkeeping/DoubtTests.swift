@@ -77,7 +77,7 @@ final class DoubtTests: ClassTestCase {
         try grade()
         XCTAssertEqual(try cells(skipping: 1), ["30", "22", "22"])
         try adjust("jd,Lab2A,matched,by name,checked")
-        assertProblem(":2: write `all,all,matched") { try grade() }
+        assertProblem(":2: write `all,Lab2A,matched") { try grade() }
     }
 
     func testAnAttemptPastTheLimitExportsNoZero() throws {

@@ -113,7 +113,8 @@ struct Adjustments {
                 let assignment = try Self.assignment(cells[1], among: names, others: others)
                 if cells[2].letters == "matched" {
                     guard cells[0].letters == "all", cells[3].letters == "byname" else {
-                        throw Problem("write \(Self.rowAcceptingNames(in: "all")), or correct \(MatchingFile.name).")
+                        let example: String = Self.rowAcceptingNames(in: assignment ?? "all")
+                        throw Problem("write \(example), or correct \(MatchingFile.name).")
                     }
                     acceptedNames.append(assignment)
                     continue

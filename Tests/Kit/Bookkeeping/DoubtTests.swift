@@ -49,6 +49,22 @@ final class DoubtTests: ClassTestCase {
         }
     }
 
+    func testAnExcuseThatComesBackIsInDoubt() throws {
+        try useRoster("Username\njo\n")
+        try adjust("jo,2A,excused,,illness")
+        try grade(["jo/a": "30"])
+        try adjust()
+        try grade()
+        try confirming { try grade() }
+        XCTAssertEqual(try cells(skipping: 1), ["30"])
+        try adjust("jo,2A,excused,,illness")
+        try grade()
+        assertNeedsAttention("applied again")
+        XCTAssertEqual(try cells(skipping: 1), ["30"])
+        try confirming { try grade() }
+        XCTAssertEqual(try cells(skipping: 1), ["EX"])
+    }
+
     func testOneRowAcceptsAllMatchesByName() throws {
         try useRoster("Username,Name\njd,Jo Doe\nar,Al Roe\nep,Ed Poe\n")
         try grade(["Jo Doe/a": "30", "lab-ar-final/a": "22", "ep/a": "22"])
@@ -61,7 +77,7 @@ final class DoubtTests: ClassTestCase {
         try grade()
         XCTAssertEqual(try cells(skipping: 1), ["30", "22", "22"])
         try adjust("jd,Lab2A,matched,by name,checked")
-        assertProblem(":2: write `all,all,matched") { try grade() }
+        assertProblem(":2: write `all,Lab2A,matched") { try grade() }
     }
 
     func testAnAttemptPastTheLimitExportsNoZero() throws {
@@ -115,6 +131,21 @@ final class DoubtTests: ClassTestCase {
         assertSaid("adjustments-new.csv is not read", "adjustments.csv is gone", "is not ready")
     }
 
+    func testARowInAnotherAssignmentsFileOpensItsGrade() throws {
+        try useRoster("Username\njo\nal\n")
+        try adjust()
+        try grade(["jo/a": "30", "al/a": "22"])
+        try put("other.csv", "student,assignment,kind,value,reason\njo,2A,points,-5,style\n")
+        (part, options.adjustments) = ("Lab2B", "\(folder)/other.csv")
+        try grade()
+        assertNeedsAttention("other.csv:2: Lab2A does not read this file")
+        XCTAssertEqual(try current().all[0].listed.filter { $0.state != nil }.map(\.student), ["jo"])
+        try adjust("jo,2A,points,-5,style")
+        try grade()
+        XCTAssertEqual(attention, [])
+        XCTAssertEqual(try values(of: "Lab2A")["jo"], "25 of 30")
+    }
+
     func testMissingWorkAnEditedCellAndACheckpointHoldNothingBack() throws {
         try useCourse("[Lab2A]\ndeadline = 2027-02-01\n[Lab2]\ndeadline = 2027-02-08\n")
         try useRoster(canvas(["27", "", ""]))
@@ -126,6 +157,16 @@ final class DoubtTests: ClassTestCase {
         try grade(work)
         assertSaid("both include Lab2A", "; import")
         XCTAssertEqual(attention, [])
+    }
+
+    func testTheDeadlineOfAPartIsADoubtOnlyIfLatenessCostsPoints() throws {
+        (part, parts) = ("Lab2", ["Lab2A", "Lab2B"])
+        try useRoster(canvas())
+        for (setting, count) in [("", 0), ("late-penalty = 10%\n", 1), ("late-limit = 1 day\n", 1)] {
+            try useCourse("[Lab2A]\ndeadline = 2027-02-01\n" + setting)
+            try preview(work)
+            XCTAssertEqual(obstacles.filter { $0.hasPrefix("no deadline:") }.count, count, setting)
+        }
     }
 
     func testWithoutAFreshRosterTheFileHasOnlyTheChangedRows() throws {

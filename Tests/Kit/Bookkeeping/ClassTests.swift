@@ -24,10 +24,10 @@ final class ClassTests: ClassTestCase {
             [
                 "submission,Lab2A,points,maximum,complete,remark,profile,severity,status,notes",
                 "'=cmd|'/c calc'!A1,0,0,5,yes,\"Refused: \"\"a\"\", b\",\(evil.profileLabel),,refused,",
-                "bob,0,0,5,no,,\(evil.profileLabel),,incomplete,", "",
+                "bob,,,5,no,grading did not finish,\(evil.profileLabel),,incomplete,", "",
             ])
         XCTAssert(table.text.contains("A1      -      -  Refused"), table.text)
-        XCTAssert(table.text.contains("0      0  incomplete"), table.text)
+        XCTAssert(table.text.contains("-      -  incomplete"), table.text)
     }
 
     func testScoreTableReportsSafetyCap() {

@@ -184,6 +184,16 @@ final class DoubtTests: ClassTestCase {
         XCTAssertEqual(try cells(), ["30", "23"])
     }
 
+    func testACorrectionInAMatchingThatIsNotReadHoldsTheExport() throws {
+        try useRoster("Username\nal\nbo\n")
+        options.matching = "\(folder)/mine.csv"
+        try grade(["al/a": "30"])
+        XCTAssertEqual(attention, [])
+        try put("Grades/matching.csv", "assignment,submission,student,proposed,evidence\nLab2A,al,bo,al,\n")
+        try grade()
+        assertSaid("Move its 1 correction there.", "is not ready")
+    }
+
     func testAPartOfMITsTrackFindsTheColumnWithMITsName() throws {
         for part in ["Lab3KVRaft/3A", "MIT3Raft/3A"] { try put("kit/Tests/\(part)/Tests.swift") }
         (part, options.names) = ("MIT3A", ["Lab3A", "MIT3A"])

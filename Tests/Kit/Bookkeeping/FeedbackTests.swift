@@ -89,6 +89,7 @@ final class FeedbackTests: ClassTestCase {
             kind: "votedTwice", message: "", question: nil, section: nil, severity: .safety, harm: "twoLeaders")
         for level in HiddenTests.allCases {
             var sheet = ScoreSheet("al", exam: Exam(tests: tests), seeds: 1, notes: [], hiddenTests: level)
+            sheet.isComplete = true
             for test in tests { sheet.enter([test.name: TestResult(passes: 0, seeds: 1, failure)]) }
             XCTAssertEqual(sheet.failedLines.map(\.test.points), [2, 1, 3])
             output = [TextSheet.render(sheet.forStudents)]
@@ -128,6 +129,7 @@ final class FeedbackTests: ClassTestCase {
             Exam.Test(name: "Lab2ATests.T/test\($0)", points: 2, isHidden: ["C", "D"].contains($0))
         }
         var sheet = ScoreSheet("al", exam: Exam(tests: tests), seeds: 1, notes: [])
+        sheet.isComplete = true
         for (name, test) in zip(names, tests) {
             let failure = Ledger.Failure(
                 kind: name == "Stall" ? "noLeader" : "votedTwice", message: "In \(name).", question: "Why?",

@@ -40,6 +40,16 @@ final class RevealedSeedTests: ClassTestCase {
         assertSaid(warning)
     }
 
+    func testAConfirmationDoesNotCoverLaterWork() throws {
+        try grade(["al/a": "30"])
+        options.confirmed = codes("check")
+        try grade()
+        XCTAssertEqual(attention, [])
+        options.confirmed = []
+        try grade(["al/a": "30", "bo/a": "22"])
+        XCTAssert(attention.contains { $0.contains(warning) }, "\(output)")
+    }
+
     func testACopyOfEarlierWorkGetsAWarning() throws {
         try grade(["al/a": "0", "bo/a": "30"])
         try grade(["al/a": "30", "bo/a": "30"])

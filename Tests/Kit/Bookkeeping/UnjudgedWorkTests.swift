@@ -28,14 +28,14 @@ final class UnjudgedWorkTests: ClassTestCase {
         let doubt = result(Citation.notJudgedKind, "S0 is odd.")
         try gradeAl { $0.enter([$0.lines[1].test.name: doubt]) }
         XCTAssertEqual(cells, ["al,", "bo,22"])
-        assertSaid("open: Lab2A of al: 1 test could not be judged.")
+        assertSaid("open: Lab2A of al: 1 test could not be judged.", "with points out of 30.")
         XCTAssert(try text("Grades/scores.csv").contains("al,,,30,yes,1 test could not be judged,standard,,not judged"))
         XCTAssert(try text("Grades/reports/al.txt").contains("Lab2A: 22 of 22 points"))
         try adjust("al,Lab2A,score,28,read by hand")
         try grade()
         XCTAssertEqual(ran, [])
         XCTAssertEqual(cells, ["al,28", "bo,22"])
-        XCTAssert(try text("Grades/reports/al.txt").hasPrefix("al: 28 of 30, as the instructor has decided"))
+        XCTAssert(try text("Grades/reports/al.txt").hasPrefix("al: 28 after adjustments, out of 30 points"))
     }
 
     func testUnreadableWorkIsTriedAgain() throws {

@@ -50,6 +50,8 @@ final class FailedGradingTests: XCTestCase {
             XCTAssertEqual(try sheet(with: result).score, "77 of 88")
             XCTAssertEqual(result.failure?.kind, "noLeader")
         }
+        let partly = try sheet(with: result(nil, nil, stall, doubt), scoring: .byRate)
+        XCTAssert(TextSheet.render(partly).contains("Another run was not judged: S0 is odd. Add a view."))
         let unsafe = try sheet(with: result(doubt, precursor))
         XCTAssertEqual(
             [unsafe.judgedTotals.total.earned, unsafe.judgedTotals.total.worth, unsafe.maximum], [65, 77, 88])

@@ -60,6 +60,7 @@ final class NotJudgedTests: XCTestCase {
         // The test that is about the precursor has lost its points already.
         let own = run("testNew", afterPrecursor: true)
         XCTAssertEqual([own.isJudged, own.earnsPoints], [true, false])
+        XCTAssertEqual(own.restOfTest?.sentence.contains("without harm"), false)
     }
 
     func testNoProfileTurnsItIntoAPass() {

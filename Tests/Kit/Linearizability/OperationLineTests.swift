@@ -48,7 +48,7 @@ final class OperationLineTests: XCTestCase {
         let put = #"{"client":1,"op":"put","key":"x","value":"error","call":1,"#
         let signs = [
             #""ok":false"#, #""Success":0"#, #""error":"ErrWrongLeader""#, #""timed_out":true"#, #""status":"FAILED""#,
-            #""type":"info""#, #""output":false"#,
+            #""type":"info""#, #""output":false"#, #""status":"aborted""#, #""status":503"#,
         ]
         for sign in signs {
             assertRefused(put + sign + #","end":2}"#, at: 1, "an operation with an 'end' counts as done")

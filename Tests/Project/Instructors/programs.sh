@@ -6,10 +6,8 @@ cd "$(dirname "$0")/../../.."
 for program in python3 go; do
     if ! command -v "$program" >/dev/null; then echo "skipped: $program is not installed" && exit; fi
 done
-is_old_go() { [ "$(go version | sed -E 's/.*go1\.([0-9]+).*/\1/')" -lt 22 ]; }
-# .ci/run names a current release.
-if is_old_go; then old_path=$PATH PATH=${OTHER_GO:-/nowhere}:$PATH; fi
-if is_old_go; then echo "skipped: Go is older than 1.22" && exit; fi
+old_path=$PATH
+if ! use_current_go; then echo "skipped: Go is older than 1.22" && exit; fi
 work=$PWD/.build/programs-check
 rm -rf "$work"
 class=$work/Class
@@ -77,7 +75,7 @@ holds "the sheet has a whole method" gofmt -e "$work/view.go"
 holds "the method ends" grep -q 'return view' "$work/view.go"
 rm -r "$class"/{ida,jo}
 expect 0 "0 graded" "${grade[@]}" Lab2A --class "$class" --to "$work/Grades"
-if [ -n "${old_path:-}" ]; then
+if [ "$old_path" != "$PATH" ]; then
     PATH=$old_path expect 2 "need Go 1.22" "${grade[@]}" Lab2A --class "$class" --to "$work/Grades"
 fi
 expect 5 "has no store for Lab 3" labs grade Lab3A --solution Tests/Project/Programs/Go/2025 --dry-run

@@ -366,6 +366,13 @@ change ' && isUpToDate {' ' && !isUpToDate {'
 expect 1 "rf.state (candidate 1)" labs test testInitialElection --go mine
 holds "it has seen a candidate" lacks "seen as a candidate"
 
+# A panic that keeps the trial run from finding the log is the solution's own fault.
+copy 2025
+change 'func (rf *Raft) Start(command interface{}) (int, int, bool) {' \
+    'func (rf *Raft) Start(command interface{}) (int, int, bool) { if command == "command 1" { panic("first") }'
+fails crashed testBasicAgree 1
+says "the trial run has not found its log"
+
 # --- A design that cannot be read is refused, until a function says where its variables are
 
 copy 2025

@@ -34,6 +34,13 @@ lacks() { ! grep -F -- "$1" "$work/output"; }
 # eventually COMMAND...: the command succeeds within five minutes.
 eventually() { for _ in $(seq 6000); do if "$@"; then return; else sleep 0.05; fi; done; false; }
 
+# use_current_go: fails unless PATH has, or now gets, a Go that can grade MIT's labs. .ci/run names one in OTHER_GO.
+use_current_go() {
+    has_current_go() { [[ $(go version 2>&1) =~ go1\.([0-9]+) ]] && ((BASH_REMATCH[1] >= 22)); }
+    if ! has_current_go && [ -n "${OTHER_GO:-}" ]; then PATH=$OTHER_GO:$PATH; fi
+    has_current_go
+}
+
 # on_terminal LINE: runs a line of shell commands on a terminal of its own, where Ctrl-C works even in a background job.
 on_terminal() {
     env --default-signal=INT -u NO_COLOR -u CI -u QUORUM_EDITOR TERM=xterm script --quiet --return --command "$1" /dev/null

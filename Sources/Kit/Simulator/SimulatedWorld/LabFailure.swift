@@ -127,7 +127,7 @@ public struct LabFailure: Error, Sendable, Equatable {
     /// Whether a server gave up. Unlike a trap, that leaves a run that can be shrunk and drawn.
     package var isOfRun: Bool { kind == .runThrew || kind == .recoveryFailed || kind == .needlessStop }
 
-    /// Whether the code crashed, blocked, misused the kit or could not be read. An unfinished lab does not explain that.
+    /// Whether the code crashed, blocked, misused the kit or was unreadable. An unfinished lab does not explain that.
     package var isMisbehaviour: Bool {
         switch SimulationFailure.Kind(rawValue: kind.rawValue) {
         case .timeLimit, .asleep: false

@@ -62,7 +62,7 @@ func findRaft(folder string) (chosen string, others []string, err error) {
 		return "", nil, refuse("no package in %s declares MIT's func Make(peers, me, persister, applyCh). Name the "+
 			"folder with raft.go, such as 6.5840/src/raft", folder)
 	}
-	return "", nil, fmt.Errorf("%s has several Rafts. Name one of them with --go:\n  %s",
+	return "", nil, fmt.Errorf("%s has several Rafts. Name one of them with --go, or hand in only that one:\n  %s",
 		folder, strings.Join(found, "\n  "))
 }
 

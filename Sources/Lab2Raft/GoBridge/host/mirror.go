@@ -72,7 +72,7 @@ func (s *server) submit(command string) {
 			Advice: "Does Start() append the command, and return its index, counting from 1?",
 		}
 		if 1 <= number && number <= longestLog && term >= 0 {
-			failure.Kind, failure.Advice = sim.NotJudged, "Fix what has ended the trial run, so that the tests can find your log."
+			failure.Kind, failure.Advice = s.layout.StopKind, "Fix what has ended the trial run, so that the tests can find your log."
 			failure.Text = "accepted a command, but the trial run has not found its log, because " + reason + "."
 		}
 		s.Fail(failure)

@@ -40,6 +40,8 @@ type Layout struct {
 	Missing, missingForSnapshots string
 	// Runaway is the failure that has ended the trial, if time or memory has run out.
 	Runaway *sim.Failure
+	// StopKind is the kind of failure that a run gets if it needs what the trial has not reached.
+	StopKind string
 	// stop says why the trial ended early.
 	stop       string
 	lostFields []string
@@ -66,6 +68,7 @@ func Find(solution *node.Solution) *Layout {
 	node.DidReuseReply = func(warning string) { l.reusedReply, node.DidReuseReply = warning+"\n", nil }
 	t := runTrial(solution)
 	node.DidSend, node.DidReuseReply, l.stop = nil, nil, t.stop
+	l.StopKind = t.stopKind()
 	if t.failure != nil && t.failure.IsMeasured {
 		l.Runaway = t.failure
 	}

@@ -61,6 +61,8 @@ type trial struct {
 	commands int
 }
 
+const noLeader string = "no leader was elected and followed"
+
 const patience time.Duration = 8 * time.Second
 
 func runTrial(solution *node.Solution) *trial {
@@ -84,6 +86,17 @@ func runTrial(solution *node.Solution) *trial {
 		t.stop = "a server " + t.failure.Text[:len(t.failure.Text)-1]
 	}
 	return t
+}
+
+// stopKind blames the solution only for what the trial has seen it do without faults: crash, hang or elect nobody.
+func (t *trial) stopKind() string {
+	switch {
+	case t.failure != nil && t.failure.Kind != "":
+		return t.failure.Kind
+	case t.failure != nil || t.stop == noLeader:
+		return sim.Misuse
+	}
+	return sim.NotJudged
 }
 
 // observe reads the variables in the very turn in which GetState returns.
@@ -170,7 +183,7 @@ func (t *trial) leader() *member {
 			last = leaders[0]
 		}
 	}
-	t.stop = "no leader was elected and followed"
+	t.stop = noLeader
 	return nil
 }
 

@@ -49,6 +49,7 @@ struct CompareReport: Encodable {
         guard !violations.isEmpty else { return ["", "No requirement is violated."] }
         let lines: [String] = violations.map { violation in
             let tests: Int = violation.failedTests.count
+            if violation.citation.isNotJudged { return "  No violation, but not judged: \(counted(tests, "test"))" }
             return "  \(violation.citation.subject) (\(violation.citation.severity.rawValue)): "
                 + (tests == 0 ? "a warning" : "fails \(counted(tests, "test"))")
         }
@@ -68,7 +69,9 @@ struct CompareReport: Encodable {
         for part in yours.parts {
             let points = others[part.name].map { "\($0.earned) of \($0.points)" } ?? "-"
             let earned = "\(part.earned) of \(part.points)"
-            lines.append(row("  \(part.name)", earned, points, isWorse: part.earned < others[part.name]?.earned ?? 0))
+            // The maximum is lower if tests were not judged.
+            let isWorse: Bool = others[part.name].map { part.points - part.earned > $0.points - $0.earned } ?? false
+            lines.append(row("  \(part.name)", earned, points, isWorse: isWorse))
         }
         return lines + yours.notes.map { "    \($0)" }
     }

@@ -44,7 +44,8 @@ struct Score: Encodable {
         let totals = Totals(results, seeds: seeds)
         parts = totals.parts.map { Part(name: $0.name, earned: $0.earned, points: $0.worth) }
         caps = totals.caps
-        reservation = totals.omission ?? totals.reservation
+        let doubts: [String] = [totals.omission, totals.reservation].compactMap(\.self)
+        reservation = doubts.isEmpty ? nil : doubts.joined(separator: " ")
     }
 
     var notes: [String] { caps + [reservation].compactMap(\.self) }

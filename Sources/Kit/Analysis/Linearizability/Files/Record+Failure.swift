@@ -16,7 +16,11 @@ extension Record {
                     isSign = !["nil", "false", "0", "", "ok", "none", "null"].contains(word)
                 // A number is the length of the timeout.
                 case "timeout": isSign = word == "true"
-                case "status", "type", "result", "outcome", "output":
+                // Programs have too many ways to name a failure here, so only a known success counts.
+                case "status", "outcome":
+                    let successes: [String] = ["ok", "success", "succeeded", "done", "completed", "true", "0", "nil"]
+                    isSign = !successes.contains(word) && !(200...299).contains(Int(word) ?? 0)
+                case "type", "result", "output":
                     isSign = ["false", "info", "unknown", "maybe"].contains(word) || Self.beginsLikeFailure(word)
                 default: isSign = false
                 }

@@ -264,7 +264,18 @@ package struct ClassGrades {
             } else if let path = files.matching, let own = folder.ownFile(MatchingFile.name), isChosen(assignment),
                 Disk.resolved(Array(own.utf8)) != Disk.resolved(Array(path.utf8))
             {
-                files.notices.add(.unused, "\(own), because \(assignment.title) uses \(path)")
+                let text: String = "\(own), because \(assignment.title) uses \(path)"
+                let both: [Set<String>] = [own, path].map { file in
+                    (try? MatchingFile(file, data: folder.contents(of: file)))?.corrections(of: assignment) ?? []
+                }
+                let unread: [String] = both[0].subtracting(both[1]).sorted()
+                files.notices.append(
+                    unread.isEmpty
+                        ? Notice(.unused, text)
+                        : Notice(
+                            .unused, "\(text). Move its \(counted(unread.count, "correction")) there.",
+                            holding: .export,
+                            confirmable: "\(unread)"))
             }
         }
         guard options.isWholeClass || !isChosen(assignment) else { return files }

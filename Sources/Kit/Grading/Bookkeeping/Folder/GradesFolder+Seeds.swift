@@ -36,6 +36,8 @@ extension GradesFolder {
         let listed: [UInt64] = (try? SeedList.read(file, data: contents(of: file))) ?? []
         let seeds: Set<UInt64> = Set(listed.prefix(records.first?.sheet.seeds ?? .max))
         let lists: Set<String> = Set(records.compactMap(\.basis?.seeds))
+        // A confirmation says nothing about work that comes in afterwards.
+        let work: [String] = grades.listed.compactMap { $0.inputs[GradeRecord.Basis.submissionInput] }.sorted()
         return storedAssignments.filter { other in
             revealed[other.key]?.contains { seeds.contains($0.seed) || lists.contains($0.list) } == true
                 && hasWork(grades, laterThan: other, isPending: isPending)
@@ -44,7 +46,7 @@ extension GradesFolder {
                 .check,
                 "\(grades.name) uses seeds that the sheets of \(name(of: $0)) have shown. If students saw those "
                     + "before they submitted, grade \(grades.name) with a new --seeds-file.", holding: .export,
-                confirmable: "seeds of \($0.key) in \(grades.assignment.key)")
+                confirmable: "seeds of \($0.key) in \(grades.assignment.key), for \(work)")
         }
     }
 

@@ -64,7 +64,7 @@ struct Settlement {
         let own: [Submitted] = grades.match.submissions[student] ?? []
         if rows.contains(.excused) { return nil }
         let isScored: Bool = rows.contains(where: \.replacesScore)
-        if !isScored, let reason = own.compactMap(missingRuns).first {
+        if !isScored, let reason = own.compactMap({ missingRuns(of: $0, for: student) }).first {
             // The instructor must see all work that a row for the class would cover.
             return reason + (timeReason(of: student).map { " Also, \($0)" } ?? "")
         }
@@ -78,13 +78,16 @@ struct Settlement {
 
     // MARK: - The tests
 
-    private func missingRuns(of submission: Submitted) -> String? {
+    private func missingRuns(of submission: Submitted, for student: Int) -> String? {
         let sheet: ScoreSheet? = submission.record?.sheet
         if sheet?.status == .incomplete || behind.contains(submission.name) {
             return
                 "grading has not finished. Repeat the labs grade that includes this work, and raise any --real-seconds."
         }
-        let score: String = row("score", "POINTS")
+        let isLate: Bool = grades.times.lateStudents.contains(student)
+        let score: String =
+            "\(row("score", "POINTS")), with points out of \(sheet?.maximum ?? 0)"
+            + (isLate ? ". The work is late, and that row replaces the penalty" : "")
         if let reason = sheet?.whyNoScore {
             return
                 "\(reason). The score sheet has the cause and the remedy. Apply that and grade again, or add \(score)."

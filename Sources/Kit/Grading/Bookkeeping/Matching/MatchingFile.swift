@@ -43,6 +43,11 @@ struct MatchingFile {
         }
     }
 
+    /// The corrections that apply to an assignment, as text.
+    func corrections(of assignment: Assignment) -> Set<String> {
+        Set(rows.filter { $0.isCorrection && $0.belongs(to: assignment) }.map { "\($0.submission) to \($0.student)" })
+    }
+
     /// The students that the instructor named for submissions, and a line for each correction that has no effect.
     /// - Throws: `Problem` listing every row that cannot be resolved.
     func corrections(of assignment: Assignment, among all: [Submitted], in roster: Roster, known: KnownStudents) throws

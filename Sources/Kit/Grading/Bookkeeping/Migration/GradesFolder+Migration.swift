@@ -91,7 +91,7 @@ extension ScoreSheet {
             failures.flatMap { [$0.kind == "misuse" ? "\($0.message) \($0.question ?? "")" : "", $0.afterwards ?? ""] }
             + (status == .buildFailed ? obstacle?.sentences ?? [] : [])
         let signs: [String] = [
-            "have not judged this run", "The trial run did not find it", "has no method Snapshot",
+            "have not judged this run", "find it, because the leader's Start()", "has no method Snapshot",
             "has no field with its Raft", "the tests cannot find", "but the go on your PATH is",
             "cannot run on a simulated clock", "which the tests do not simulate",
         ]

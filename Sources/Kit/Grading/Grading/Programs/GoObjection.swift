@@ -6,10 +6,14 @@ package struct GoObjection {
     package let isRefusal: Bool
     package let lines: [String]
 
-    /// Nil for any other exit status of the builder.
-    package init?(_ status: Int32, _ output: String) {
-        guard [2, 5].contains(status) else { return nil }
-        isRefusal = status == 5
-        lines = output.replacing("\t", with: "    ").split(separator: "\n").prefix(40).map { String($0).capped }
+    /// Nil if the builder has succeeded, has found a compiler's error, or was stopped.
+    package init?(_ ending: ChildProcess.Ending?, _ output: String) {
+        guard let ending, ending != .status(0), ending != .status(3) else { return nil }
+        isRefusal = ending == .status(5)
+        let printed: [Substring] = output.replacing("\t", with: "    ").split(separator: "\n")
+        lines =
+            printed.isEmpty
+            ? ["the build has died without a message. Check this machine's memory, and try again."]
+            : printed.prefix(40).map { String($0).capped }
     }
 }

@@ -42,7 +42,19 @@ package final class ProgramBuilder {
 
     /// - Throws: `Problem` if a form's toolchain is missing or too old.
     package static func checkToolchains(of forms: [Form]) throws {
-        for form in forms where form != .swift { _ = try Toolchain(of: form) }
+        for form in forms where form != .swift { _ = try toolchain(of: form) }
+    }
+
+    private static func toolchain(of form: Form) throws -> Toolchain {
+        let toolchain: Toolchain = try Toolchain(of: form)
+        guard case .custom(let own) = form,
+            let name = Recipe(of: form, hasStore: false).neededPrograms.first(where: {
+                toolchain.location(of: $0) == nil
+            })
+        else { return toolchain }
+        throw Problem(
+            "the sandbox has no program \(name). Install it below /usr, or name the folder above its bin as "
+                + "'tools' below [form \(own.name)].")
     }
 
     /// - Returns: the program to run, which is valid until the next one is built.
@@ -57,8 +69,14 @@ package final class ProgramBuilder {
         do {
             return try build(submission.programFiles, of: form, by: recipe, with: toolchain, seconds, isGivenUp)
         } catch let failure as SubmissionBuilder.BuildFailure {
-            guard let shortfall = toolchain.shortfall(for: submission.programFiles), !isGivenUp() else { throw failure }
-            throw NotJudged(lines: shortfall + failure.errors)
+            guard let (asked, own) = toolchain.shortfall(for: submission.programFiles), !isGivenUp() else {
+                throw failure
+            }
+            let lines: [String] = [
+                "go.mod asks for \(asked), and the code does not build with grading's \(own).",
+                "Grade again with \(asked), or make the code build with \(own). That release printed:",
+            ]
+            throw NotJudged(lines: lines + failure.errors)
         }
     }
 
@@ -67,16 +85,8 @@ package final class ProgramBuilder {
     package func runSelfTest(of form: Form) throws { _ = try prepare(form) }
 
     private func prepare(_ form: Form) throws -> Toolchain {
-        let toolchain: Toolchain = try Toolchain(of: form)
+        let toolchain: Toolchain = try Self.toolchain(of: form)
         let recipe: Recipe = Recipe(of: form, hasStore: false)
-        if case .custom(let own) = form {
-            for name in recipe.neededPrograms {
-                guard toolchain.location(of: name) == nil else { continue }
-                throw Problem(
-                    "the sandbox has no program \(name). Install it below /usr, or name the folder above its bin as "
-                        + "'tools' below [form \(own.name)].")
-            }
-        }
         try proveConfinement(of: form, with: toolchain)
         if form == .go || form == .mitGo { try fillGoCache(for: form, with: toolchain) }
         let starter: [String: Data] = ProgramFolders(taken: [], skeleton: "\(builder.package)/Labs").starter(of: form)
@@ -155,14 +165,15 @@ package final class ProgramBuilder {
             environment: Sandbox.environment, confinement: sandbox.confinement(ofBuildIn: root, folder: folder),
             timeout: .seconds(seconds), isGivenUp: isGivenUp, exceedsLimits: { watch.isExceeded(by: $0) })
         sandbox.killLeftovers(lane: Sandbox.buildLane)
-        if form == .mitGo, case .status(let status) = built.ending, let objection = GoObjection(status, built.output) {
+        let excess: String? = try watch.excessAtTheEnd()
+        if form == .mitGo, excess == nil, let objection = GoObjection(built.ending, built.output) {
             try builder.checkFreeSpace()
             guard objection.isRefusal else { throw NotJudged(lines: objection.lines) }
             throw Refusal(nil, objection.lines.joined(separator: " "))
         }
         let errors: [String] = Recipe.errors(in: built.output)
         let sentence: String? =
-            try watch.excessAtTheEnd()
+            excess
             ?? (built.ending == nil
                 ? "the build was stopped because it used over \(seconds) seconds of processor time."
                 : built.ending == .status(0)

@@ -59,9 +59,10 @@ package struct ProgramTrial {
             return .doesNotBuild(errors: ["the build was stopped after \(Self.buildSeconds) seconds"])
         }
         let output: String = shown(built.output)
-        if submission.form == .mitGo, case .status(let status) = ending, let objection = GoObjection(status, output) {
-            return .cannotBeTested(objection)
+        if ending != .status(0), let (asked, own) = toolchain.shortfall(for: submission.programFiles) {
+            throw Problem("go.mod asks for \(asked), and the code does not build with your \(own). Install \(asked).")
         }
+        if submission.form == .mitGo, let objection = GoObjection(ending, output) { return .cannotBeTested(objection) }
         guard ending == .status(0) else { return .doesNotBuild(errors: Recipe.errors(in: output)) }
         let step: FirstStep = firstStep(in: "\(folder)/program", without: original)
         guard let (clause, errors) = try step.fault(isGivenUp: isGivenUp) else { return nil }

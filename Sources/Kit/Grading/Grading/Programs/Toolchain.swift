@@ -35,10 +35,10 @@ struct Toolchain {
             programFolders = folders.map { $0 + "/bin" }
             goRelease = answer.dropFirst().first?.firstMatch(of: /go1\.(\d+)/).flatMap { Int($0.1) }
             guard form != .mitGo || goRelease ?? 0 >= Self.goReleaseOfMIT else {
+                let found: String = goRelease.map { "1.\($0)" } ?? "older"
                 throw Problem(
-                    "MIT's labs need Go 1.\(Self.goReleaseOfMIT) or later, but the go on PATH is "
-                        + "\(goRelease.map { "1.\($0)" } ?? "older"). Install a current Go from go.dev, and grade again."
-                )
+                    "MIT's labs need Go 1.\(Self.goReleaseOfMIT) or later, but the go on PATH is \(found). Install a "
+                        + "current Go from go.dev, and grade again.")
             }
         case .custom(let own):
             if let missing = own.tools.first(where: { !FileManager.default.fileExists(atPath: $0 + "/.") }) {
@@ -49,16 +49,13 @@ struct Toolchain {
         }
     }
 
-    /// The cause and the remedy, if a program's `go.mod` asks for a newer Go than this one.
-    func shortfall(for files: [String: Data]) -> [String]? {
+    /// Both releases, if a program's `go.mod` asks for a newer Go than this one.
+    func shortfall(for files: [String: Data]) -> (asked: String, own: String)? {
         let module: String = String(decoding: files["go.mod"] ?? Data(), as: UTF8.self)
         guard let goRelease, let line = module.firstMatch(of: /^\s*go\s+1\.(\d{1,4})/.anchorsMatchLineEndings()),
             let asked = Int(line.1), asked > goRelease
         else { return nil }
-        return [
-            "go.mod asks for Go 1.\(asked), and the code does not build with grading's Go 1.\(goRelease).",
-            "Grade again with a newer Go, or make the code build with Go 1.\(goRelease). That release printed:",
-        ]
+        return ("Go 1.\(asked)", "Go 1.\(goRelease)")
     }
 
     /// The value of `PATH` in the sandbox.

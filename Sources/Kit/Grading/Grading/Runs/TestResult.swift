@@ -114,6 +114,11 @@ package struct TestResult: Codable, Equatable, Sendable {
         for run in precursors + unjudged where run.failure.isWorse(than: first?.failure) {
             first = (run.seed, run.failure.mentioning(first?.failure))
         }
+        // The sheet shows one failure, but the student also needs the remedy for the run that was not judged.
+        if let doubt = unjudged.first?.failure, let shown = first?.failure, shown.isJudged {
+            let note: String = "Another run was not judged: \(doubt.message) \(doubt.question ?? "")"
+            first?.failure.afterwards = [shown.afterwards, note].compactMap(\.self).joined(separator: " ").capped
+        }
         let warnings = seeds.flatMap { seed in
             ledger.warnings(test, seed).map { Warning(citation: $0, runs: 1, seed: seed) }
         }

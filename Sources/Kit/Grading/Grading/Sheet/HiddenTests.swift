@@ -81,7 +81,7 @@ extension TestResult {
             if failure.citation.isNotJudged {
                 return Ledger.Failure(
                     kind: failure.kind, message: "The kit could not read the solution's state in this hidden test.",
-                    question: nil, section: nil)
+                    question: "Does a method QuorumView() beside raft.go say where the entries are?", section: nil)
             }
             return level == .rule
                 ? Ledger.Failure(

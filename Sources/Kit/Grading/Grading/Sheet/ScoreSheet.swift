@@ -150,8 +150,8 @@ package struct ScoreSheet: Codable, Equatable, Sendable {
 
     package var unjudgedLines: [Line] { lines.filter { $0.outcome == .notJudged } }
 
-    /// The points for each part and in total, after the safety cap. The maximum includes the tests that were not judged,
-    /// because an instructor's score for such work is on the class's scale.
+    /// The points for each part and in total, after the safety cap. The maximum includes the tests that were not
+    /// judged, because an instructor's score for such work is on the class's scale.
     package var totals: Totals {
         totals(
             of: lines.map { line in

@@ -37,7 +37,7 @@ extension ScoreSheet {
     /// The points, and how they were counted.
     var headline: String {
         if let reason = whyNoScore {
-            return decidedResult.map { "\($0), as the instructor has decided, because \(reason)" }
+            return decidedResult.map { "\($0) after adjustments, out of \(maximum) points (\(reason))" }
                 ?? "no score, because \(reason)"
         }
         let earned = "\(points) of \(maximum) points"

@@ -15,11 +15,14 @@ package struct RestOfTest: Codable, Sendable {
     package var finding: Finding?
     /// See `RunVerdict.missingWork`.
     package var missingWork: String?
+    /// False if the kit could not follow the rest, in a test that has lost its points anyway.
+    var wasFollowed: Bool = true
 
     var keepsPoints: Bool { finding == nil && cost != .capAndPoints }
 
     package var sentence: String {
         guard let finding else {
+            guard wasFollowed else { return "This test is about that requirement, so it loses its points." }
             if keepsPoints, let missingWork {
                 return "The run went on without harm, but \(missingWork). If that holds for all seeds, "
                     + "the test earns nothing."
@@ -28,7 +31,9 @@ package struct RestOfTest: Codable, Sendable {
                 ? "The run went on without harm, so it does not cost this test's points. The lab is still capped."
                 : "The run went on without harm, but this test is about that requirement, so it loses its points."
         }
-        if finding.citation.isNotJudged { return "The rest of the run was not judged: \(finding.failure.message)" }
+        if finding.citation.isNotJudged {
+            return "The rest of the run was not judged: \(finding.failure.message) \(finding.failure.question ?? "")"
+        }
         return "The test went on, and lost its points for \(finding.summary)"
     }
 }
@@ -65,7 +70,7 @@ extension Series {
         // A test that is about the precursor has lost its points, whatever the rest would have shown.
         result.verdict.restOfTest = RestOfTest(
             cost: cost, digest: rest.digest, finding: rest.isJudged || cost != .capAndPoints ? rest.finding : nil,
-            missingWork: rest.missingWork)
+            missingWork: rest.missingWork, wasFollowed: rest.isJudged)
         if result.earnsPoints {
             result.verdict.restOfTest?.finding = RunOutput.discarding {
                 hiddenPrecursor(

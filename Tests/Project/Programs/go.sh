@@ -166,6 +166,15 @@ change '"sync"' '"os"; "sync"'
 expect 0 "2 of 2" labs test 'Lab2.*(testReElection|testOverlappingElections)$' --go mine
 HOLD=1 expect 0 "a goroutine is stuck:" labs replay testInitialElection --seed 1 --go mine
 says "$(line '// for ever'), in Make"
+# The trial of this unfinished Raft sees only server 1 in term 1, so the sender's ID looks like the term. A vote for the
+# leader would then look like the end of an assumed election.
+copy 2025
+change $'if rf.state != leader {\n\t\treturn -1' 'if true { return -1'
+change '400+rand.Intn(400)' '400+rand.Intn(400)-map[[2]int]int{{1, 0}: 350}[[2]int{rf.me, rf.currentTerm}]'
+change 'if !rf.follow(args.Term, reply) {' \
+    'if rf.follow(args.Term, reply) { rf.votedFor = args.LeaderId; rf.persist() } else {'
+sed -i -E 's/struct\{ Term, CandidateId/struct{ Round, CandidateId/; /^func \(rf \*Raft\) campaign/,/^func \(rf \*Raft\) lead/ s/args\.Term/args.Round/g' "$file"
+expect 0 "1 of 1" labs test 'Lab2.*testOverlappingElections$' --go mine
 # If GetState() contradicts the role that the tests read, they cannot tell whether the server has stepped down.
 copy 2021
 change $'rf.disk.Term, rf.disk.Vote, rf.role = term, -1, "follower"\n' \

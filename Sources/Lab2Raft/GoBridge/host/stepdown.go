@@ -42,7 +42,7 @@ func (s *server) noteClaim(request []byte) {
 	if state.Term <= m.claimedTerm {
 		return
 	}
-	if term, isKnown := s.layout.TermOf(request); isKnown && term <= state.Term {
+	if term, isKnown := s.layout.TermOf(request, s.ID); isKnown && term <= state.Term {
 		m.claim(term)
 	} else if !isKnown && state.Role != "leader" && state.VotedFor == s.ID {
 		// Hiding an election would make its winner look unelected.

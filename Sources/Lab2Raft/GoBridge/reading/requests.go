@@ -3,6 +3,7 @@ package reading
 import (
 	"encoding/json"
 	"reflect"
+	"strings"
 )
 
 // A sending has the integers of a request, and those of its sender at that moment.
@@ -65,24 +66,33 @@ func (l *Layout) findTermsOfRequests(t *trial) {
 				}
 			}
 		}
+		var found, telling []string
 		for name, count := range matches {
-			if count == most {
-				l.termsOfRequests[kind] = append(l.termsOfRequests[kind], name)
+			if count != most {
+				continue
 			}
+			if found = append(found, name); strings.Contains(strings.ToLower(name), "term") {
+				telling = append(telling, name)
+			}
+		}
+		// The trial has few terms, so a small ID or index often does as well as the term.
+		if l.termsOfRequests[kind] = found; telling != nil {
+			l.termsOfRequests[kind] = telling
 		}
 	}
 }
 
 // TermOf returns the term in which a request was made. It is not known if the trial has found no field with it, or
-// several that now differ.
-func (l *Layout) TermOf(request []byte) (term int, isKnown bool) {
+// several that now differ. Among several, one with the sender's ID gives way.
+func (l *Layout) TermOf(request []byte, sender int) (term int, isKnown bool) {
 	kind, integers := integersOf(request)
 	for _, name := range l.termsOfRequests[kind] {
 		value, exists := integers[name]
-		if !exists || isKnown && value != term {
+		if !exists || isKnown && value != term && value != sender && term != sender {
 			return 0, false
+		} else if !isKnown || value != sender {
+			term, isKnown = value, true
 		}
-		term, isKnown = value, true
 	}
 	return term, isKnown
 }

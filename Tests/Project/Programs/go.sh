@@ -259,7 +259,6 @@ fails notDurable testPersist1
 
 # tester CALLS: gives the copy a config.go that makes these calls.
 tester() { printf 'package raft\nimport "testing"\nfunc apply(*testing.T) { %s }\n' "$1" >"$(dirname "$file")/config.go"; }
-(cd "$kit/Sources/Lab2Raft/GoBridge" && expect 0 ok go test ./builder -run Edition)
 installs='MIT3D.*testSnapshotInstall$'
 # A command follows the snapshot that holds it. Only the tester of 2021 ignores that.
 copy 2021

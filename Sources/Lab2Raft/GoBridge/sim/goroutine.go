@@ -33,6 +33,8 @@ type Goroutine struct {
 	loops, loopStep, interruptions int
 	ownLoops                       []loop
 	activity                       activity
+	// iterations counts those of all its loops since it began.
+	iterations int
 	// stack is filled in when a report asks for it.
 	stack      []uintptr
 	wantsStack bool

@@ -14,8 +14,9 @@ type loop struct {
 	isPolling bool
 	// turns counts its iterations in one step, since its last pause.
 	turns, step int
-	// seen is the goroutine's activity when the last iteration began.
-	seen activity
+	// seen and iterations are the goroutine's counts when the last iteration began.
+	seen       activity
+	iterations int
 }
 
 // An activity counts what a goroutine has done besides computing.
@@ -26,6 +27,8 @@ const (
 	allowance int = 1 << 16
 	// operationCost is that of an iteration that uses the simulation. Any other costs 1.
 	operationCost int = 16
+	// iterationsPerCost is how many iterations of inner loops add 1, so that a loop polls long before it seems endless.
+	iterationsPerCost int = 16
 )
 
 // noteOperation is called by whatever is slower than computing, and may be what a loop polls.
@@ -41,14 +44,16 @@ func (g *Goroutine) loopAt(site int) *loop {
 			return &g.ownLoops[index]
 		}
 	}
-	g.ownLoops = append(g.ownLoops, loop{site: site})
+	g.ownLoops = append(g.ownLoops, loop{site: site, iterations: g.iterations})
 	return &g.ownLoops[len(g.ownLoops)-1]
 }
 
 // EnterLoop comes before a loop that calls Turn.
 func EnterLoop(site int) {
 	if g := running; g != nil {
-		*g.loopAt(site) = loop{site: site, isPolling: current.pollingSites[site], seen: g.activity}
+		*g.loopAt(site) = loop{
+			site: site, isPolling: current.pollingSites[site], seen: g.activity, iterations: g.iterations,
+		}
 	}
 }
 
@@ -66,7 +71,8 @@ func Turn(site int) {
 	if l.cost++; g.activity != l.seen {
 		l.cost += operationCost - 1
 	}
-	l.seen = g.activity
+	l.cost += (g.iterations - l.iterations) / iterationsPerCost
+	l.seen, l.iterations = g.activity, g.iterations
 	if l.cost > allowance && !l.isPolling {
 		// The server remembers that, because it would be slow to find out each time.
 		if l.isPolling = true; current.pollingSites == nil {

@@ -54,6 +54,9 @@ func BeginFunction() {
 
 // BeginIteration comes first in each iteration of the solution's loops.
 func BeginIteration() {
+	if running != nil {
+		running.iterations++
+	}
 	if thisStretch.ticks++; thisStretch.ticks >= thisStretch.nextCheck {
 		thisStretch.check(true)
 	}

@@ -78,6 +78,12 @@ var polls []func(isReady func() bool) = []func(func() bool){
 			goto again
 		}
 	},
+	func(isReady func() bool) {
+		for !isReady() {
+			for i := 0; i < 1000; i++ {
+			}
+		}
+	},
 }
 
 // compute runs loops that never wait, and that make more iterations together than any one of them may.

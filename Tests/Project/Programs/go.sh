@@ -92,6 +92,7 @@ printf 'package tag\nimport "example.com/tag/internal/text"\nconst Tag = text.Te
 printf 'package text\nconst Text = ""\n' >mine/src/vendor/example.com/tag/internal/text/text.go
 printf 'require (\nexample.com/tag v1.0.0\nexample.org/pause v0.0.0\n)\nreplace example.org/pause => ../pause\n' \
     >>mine/src/go.mod
+echo 'replace 6.824/labgob => ../labgob // left over, and not required' >>mine/src/go.mod
 change '"context"' '"context"; "example.com/tag"; "example.org/pause"'
 change 'go rf.loop(applyCh)' 'go rf.loop(applyCh); go pause.Long(); rf.role += tag.Tag'
 expect 0 "1 of 1" labs test testInitialElection --go mine

@@ -142,6 +142,10 @@ func (m module) resolve(path, importer string) string {
 		candidates = []string{filepath.Join(importer, path)}
 	} else if folder := m.replaced(path); folder != "" {
 		candidates = []string{folder, m.vendorFolder(path)}
+		// Go ignores a replacement that nothing requires, so a stale one must not hide the module's own package.
+		if rest := strings.TrimPrefix(path, m.name+"/"); rest != path {
+			candidates = append(candidates, filepath.Join(m.root, rest))
+		}
 	} else if rest := strings.TrimPrefix(path, m.name+"/"); rest != path {
 		candidates = []string{filepath.Join(m.root, rest)}
 	} else if isStandard(path) {

@@ -18,8 +18,15 @@ var wanted context.Context = context.Background()
 
 // FollowParent gives the build up at a signal, or when the process that has started this one ends.
 func FollowParent() {
+	signals := []os.Signal{syscall.SIGTERM}
+	// nohup and a shell's background jobs ignore these, and must go on doing so.
+	for _, other := range []os.Signal{os.Interrupt, syscall.SIGHUP} {
+		if !signal.Ignored(other) {
+			signals = append(signals, other)
+		}
+	}
 	var giveUp context.CancelFunc
-	wanted, giveUp = signal.NotifyContext(wanted, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	wanted, giveUp = signal.NotifyContext(wanted, signals...)
 	parent := os.Getppid()
 	go func() {
 		for os.Getppid() == parent {

@@ -106,17 +106,15 @@ for name in alice bob; do cp -R "$work/refused" "$work/cluster/Submissions/$name
 PATH=$(dirname "$labs"):$PATH expect 0 "1 of 1: bob" env -C "$work/cluster" SLURM_ARRAY_TASK_ID=2 SLURM_ARRAY_TASK_COUNT=1 \
     "$work/examples/slurm.sh"
 
-# An image is ready for each form of its course, or is not built.
+# An image is ready for each form of its course.
 prepare() {
     printf '%s\n' 'format = 3' 'labs = Lab2' "forms = $1" >"$work/forms.ini"
-    LAB_COURSE=$work/forms.ini LABS=$labs Sources/Kit/Grading/Examples/prepare-image.sh Lab2A "$2"
+    LAB_COURSE=$work/forms.ini LABS=$labs Sources/Kit/Grading/Examples/prepare-image.sh Lab2A
 }
-expect 2 "At most 6 seeds fit" prepare 'swift, python' 540
 if use_current_go; then
-    expect 2 "a submission in mit-go may need" prepare 'swift, mit-go' 1440
     cache=${GRADE_HOME:-$kit/.build/grade}/programs
     rm -f "$cache/go-builder"
-    expect 0 "Ready for submissions in mit-go" prepare 'go, mit-go' 99999
+    expect 0 "Ready for submissions in mit-go" prepare 'go, mit-go'
     holds "the other form is ready too" grep -q "Ready for submissions in go" "$work/output"
     holds "a form that the course lacks is left out" lacks "in python"
     holds "Go's cache is filled" test -x "$cache/go-builder" -a -n "$(ls "$cache/go-cache")"

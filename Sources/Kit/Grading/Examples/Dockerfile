@@ -5,9 +5,6 @@
 # Classroom 50 needs a public image, so the build stops if the folder holds anything that students do not have. For an
 # image that stays private, and may hold hidden tests, add --build-arg PRIVATE=yes and build it in any kit. So must
 # a course that does not take Swift, because its release has no graders.
-#
-# BUDGET is the processor time in which a submission must be graded. The default is PrairieLearn's. Pass
-# --build-arg BUDGET=840 for Autolab, or 1440 for Classroom 50. The full kit's Examples/README.md explains it.
 FROM swift:6.3.1 AS kit
 ARG PRIVATE=no
 COPY . /opt/quorum
@@ -24,8 +21,7 @@ RUN ln -s /usr/local/go/bin/go /usr/local/bin/go
 COPY --from=kit /opt/quorum /opt/quorum
 WORKDIR /opt/quorum
 ARG LAB=Lab2
-ARG BUDGET=540
 # Autolab grades as an ordinary user.
 RUN swift build --product labs \
-    && bash Sources/Kit/Grading/Examples/prepare-image.sh "$LAB" "$BUDGET" \
+    && bash Sources/Kit/Grading/Examples/prepare-image.sh "$LAB" \
     && chmod -R a+rwX .build

@@ -24,9 +24,7 @@ RUN ln -s /usr/local/go/bin/go /usr/local/bin/go
 COPY . /autograder/quorum
 WORKDIR /autograder/quorum
 ARG LAB=Lab2
-# The product of --jobs and --real-seconds in run_autograder.
-ARG BUDGET=4560
 RUN ls exam.seeds && rm -rf .build && swift build --product labs \
-    && bash Sources/Kit/Grading/Examples/prepare-image.sh "$LAB" "$BUDGET" \
+    && bash Sources/Kit/Grading/Examples/prepare-image.sh "$LAB" \
     && find . -mindepth 1 -maxdepth 1 ! -name .build -exec chmod go= {} + \
     && install Sources/Kit/Grading/Examples/gradescope/run_autograder /autograder/run_autograder

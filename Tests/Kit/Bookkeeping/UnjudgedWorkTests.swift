@@ -38,6 +38,18 @@ final class UnjudgedWorkTests: ClassTestCase {
         XCTAssert(try text("Grades/reports/al.txt").hasPrefix("al: 28 after adjustments, out of 30 points"))
     }
 
+    func testSwitchingTheTestOffSettlesItButLeavesSomePoints() throws {
+        try useCourse("format = 3\n")
+        let doubt = result(Citation.notJudgedKind, "S0 is odd.")
+        try gradeAl { $0.enter([$0.lines[1].test.name: doubt]) }
+        options.course.testsOff = ["Lab2A/testSecret"]
+        try merge([], to: grades)
+        XCTAssertEqual(cells, ["al,22", "bo,22"])
+        options.course.testsOff.insert("Lab2A/testPublic")
+        try merge([], to: grades)
+        assertSaid("leaves Lab2A no test with points", "is not ready")
+    }
+
     func testUnreadableWorkIsTriedAgain() throws {
         try gradeAl { $0.obstacle = .notJudged(["go.mod asks for Go 1.99."]) }
         XCTAssertEqual(cells, ["al,", "bo,22"])

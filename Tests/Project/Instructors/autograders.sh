@@ -97,6 +97,7 @@ chmod +x "$work/slow/swift"
 sed -i -E 's/--real-seconds [0-9]+/--real-seconds 10/' "$work/examples/gradescope/run_autograder"
 echo '{"score": 1}' >"$work/autograder/results/results.json"
 PATH=$work/slow:$PATH expect 4 "no score, because grading did not finish" "$work/examples/gradescope/run_autograder"
+holds "the sheet names the cause" grep -qF "run out of real time" "$work/output"
 holds "there are no results" test ! -e "$work/autograder/results/results.json"
 
 # Slurm runs one task again: it must grade that shard only.

@@ -395,7 +395,7 @@ expect 1 "Not judged: 1 test" labs test testSnapshotBasic --go mine --inspect vi
 says "--go mine --inspect view.go"
 says "Unsafe behaviour: none found."
 sed -i 's/rf.log\[1:\]/rf.log[:1]/' view.go
-expect 2 "cannot find the log" labs test testRejoin --go mine --inspect view.go
+expect 2 "your QuorumView(), the tests cannot find the log" labs test testRejoin --go mine --inspect view.go
 
 # --- Bad input
 

@@ -81,6 +81,10 @@ func Main(p Program) {
 		} else if layout.Missing == reading.NoTerm {
 			fmt.Fprintf(output, "the tests cannot find %s. Return currentTerm there.\n", layout.Missing)
 			os.Exit(5)
+		} else if layout.Missing != "" && layout.HasView {
+			fmt.Fprintf(output, "in the result of your QuorumView(), the tests cannot find %s.\n"+
+				"Make that method return the true value at all times.\n", layout.Missing)
+			os.Exit(2)
 		} else if layout.Missing != "" {
 			fmt.Fprintf(output, "the tests cannot find %s.\n%s\n\n%s\n", layout.Missing, reading.Remedy, reading.Template)
 			os.Exit(2)

@@ -40,6 +40,8 @@ type Layout struct {
 	Missing, missingForSnapshots string
 	// Runaway is the failure that has ended the trial, if time or memory has run out.
 	Runaway *sim.Failure
+	// HasView says that the variables were looked for in the solution's own QuorumView.
+	HasView bool
 	// StopKind is the kind of failure that a run gets if it needs what the trial has not reached.
 	StopKind string
 	// stop says why the trial ended early.
@@ -75,6 +77,7 @@ func Find(solution *node.Solution) *Layout {
 	if len(t.fresh) < len(t.servers) {
 		return l
 	}
+	_, l.HasView = t.servers[0].Raft.Interface().(viewer)
 	for _, find := range []func(*trial) string{l.findTerm, l.findVote, l.findRole, l.findLog, l.findCommit} {
 		if l.Missing = find(t); l.Missing != "" {
 			return l

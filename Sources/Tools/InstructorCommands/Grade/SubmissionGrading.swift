@@ -128,7 +128,10 @@ final class SubmissionGrading: SheetMaker {
                 $0.isComplete = true
             }
         }
-        let result = sheet.withLock { $0 }
+        var result = sheet.withLock { $0 }
+        if !result.isComplete, deadline.map({ $0 < .now }) == true {
+            result.notes.append("grading has run out of real time. It needs a higher --real-seconds, or fewer seeds.")
+        }
         try Interruption.check()
         // The machine may have broken since grading began, and that must not become this submission's score.
         if result.status == .buildFailed || result.lines.contains(where: { $0.verdict?.failure?.kind == "noResult" }) {

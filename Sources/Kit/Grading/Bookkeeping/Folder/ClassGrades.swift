@@ -382,6 +382,11 @@ package struct ClassGrades {
         }
         guard !isPending else { return lines + options.skippedTests.map(Notice.init(aboutHiddenTests:)) }
         lines += grades.unrepeatedMoves
+        if grades.maxima == [0], records.contains(where: { $0.usualPoints?.values.contains { $0 > 0 } == true }) {
+            lines.add(
+                .check, "\(Course.fileName) leaves \(title) no test with points, so every grade would be 0",
+                holding: .export, confirmable: "no points in \(key)")
+        }
         lines += TestSelection.warnings(about: grades, among: folder.assignments, options: options)
         if records.contains(where: { $0.usualPoints == nil }) {
             lines.add(

@@ -237,7 +237,7 @@ struct AssignmentGrades {
                 maximum: maximum, inputs: inputs,
                 rows: named.map { .init($0, isOfTeam: !$0.isPersonal(in: match.roster)) }
                     + teammates.map { .init($0, isOfTeam: true) }))
-        let isFinished: Bool = !isPending && !own.contains { $0.record?.sheet.hasScore == false }
+        let isFinished: Bool = !isPending && !own.contains { sheets[$0.name]?.hasScore == false }
         if !agree, isFinished, match.roster.table != nil {
             disputed.insert(index)
         } else if facts.hasRoster, outcomes[index] == nil, isFinished, index != match.roster.testStudent, let sheet {

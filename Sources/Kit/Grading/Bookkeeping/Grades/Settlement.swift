@@ -79,7 +79,8 @@ struct Settlement {
     // MARK: - The tests
 
     private func missingRuns(of submission: Submitted, for student: Int) -> String? {
-        let sheet: ScoreSheet? = submission.record?.sheet
+        // A test that the course has since switched off no longer counts.
+        let sheet: ScoreSheet? = submission.record.map(grades.rules.sheet)
         if sheet?.status == .incomplete || behind.contains(submission.name) {
             return
                 "grading has not finished. Repeat the labs grade that includes this work, and raise any --real-seconds."

@@ -90,7 +90,8 @@ extension ScoreSheet {
 
     /// Advice on reproducing a failure whose seed the sheet hides; empty if no public test has such a failure.
     var seedAdvice: [String] {
-        guard showsReplay != true, let line = failedLines.first(where: { !$0.test.isHidden && $0.verdict?.seed != nil })
+        let found: [Line] = failedLines.filter { $0.verdict?.failure?.citation.isNotJudged != true }
+        guard showsReplay != true, let line = found.first(where: { !$0.test.isHidden && $0.verdict?.seed != nil })
         else { return [] }
         return [
             "Grading used other seeds than yours. If a failed test passes for you, try more of them: "

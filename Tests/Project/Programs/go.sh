@@ -114,7 +114,7 @@ done
 says "commitIndex rf.commitIndex+1"
 fails "not judged" testSnapshotBasic 1
 says "has no method Snapshot"
-says "MIT3D: not judged"
+says "Lab3B: not judged"
 
 # A change of state that is under way is no violation, whether an event loop makes it or a goroutine with the lock.
 passes_midway() { LAB_SEEDS=3 expect 0 "2 of 2" labs test 'Lab2.*(testRejoin|testOverlappingElections)$' --go mine; }

@@ -379,7 +379,7 @@ holds "it has seen a candidate" lacks "seen as a candidate"
 copy 2025
 change 'func (rf *Raft) Start(command interface{}) (int, int, bool) {' \
     'func (rf *Raft) Start(command interface{}) (int, int, bool) { if command == "command 1" { panic("first") }'
-fails crashed testBasicAgree 1
+fails crashed testSnapshotBasic 1
 says "the trial run has not found its log"
 
 # --- A design that cannot be read is refused, until a function says where its variables are

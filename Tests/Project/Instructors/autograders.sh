@@ -95,6 +95,7 @@ exec $(command -v swift) "\$@"
 END
 chmod +x "$work/slow/swift"
 sed -i -E 's/--real-seconds [0-9]+/--real-seconds 10/' "$work/examples/gradescope/run_autograder"
+rm -r "$work/autograder/submission" && cp -R "$work/correct" "$work/autograder/submission"
 echo '{"score": 1}' >"$work/autograder/results/results.json"
 PATH=$work/slow:$PATH expect 4 "no score, because grading did not finish" "$work/examples/gradescope/run_autograder"
 holds "the sheet names the cause" grep -qF "run out of real time" "$work/output"

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Makes a program of a solution of MIT's labs, with the builder in Sources/Lab2Raft/GoBridge.
+/// Makes a program of a solution of MIT's labs, with the builder in Sources/GoBridge.
 package enum GoBuild {
     /// The first release with generics.
     private static let oldestRelease: Int = 18
@@ -29,7 +29,7 @@ package enum GoBuild {
     /// Compiles the builder, unless it is up to date.
     /// - Returns: its path.
     package static func builder(kit: String) throws -> String {
-        let bridge: String = "\(kit)/Sources/Lab2Raft/GoBridge"
+        let bridge: String = "\(kit)/Sources/GoBridge"
         guard FileManager.default.fileExists(atPath: "\(bridge)/go.mod") else {
             throw CommandError("the kit in \(kit) has no support for --go. Name another with --kit DIR.", status: 2)
         }

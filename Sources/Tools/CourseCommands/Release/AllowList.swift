@@ -68,7 +68,7 @@ struct AllowList {
             case .python: ["*.py", "ruff.toml", "*.md"].map { "Labs/Python/\($0)" }
             case .go: ["*.go", "go.mod", "*.md"].map { "Labs/Go/\($0)" }
             case .mitGo:
-                ["**.go", "go.mod", "README.md"].map { "Sources/Lab2Raft/GoBridge/\($0)" } + ["Sources/Docs/go.md"]
+                ["**.go", "go.mod", "README.md"].map { "Sources/GoBridge/\($0)" } + ["Sources/Docs/go.md"]
             case .swift, .custom: []
             }
         return form == .swift ? [] : pages + own

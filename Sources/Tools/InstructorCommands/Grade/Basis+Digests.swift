@@ -35,7 +35,7 @@ extension GradeRecord.Basis {
     }
 
     private static let foldersOfPrograms: [String] = [
-        "Sources/Kit/Testing/ProgramHost", "Sources/Kit/Grading/CSpawn", "Sources/Lab2Raft/GoBridge",
+        "Sources/Kit/Testing/ProgramHost", "Sources/Kit/Grading/CSpawn", "Sources/GoBridge",
         "Sources/Lab2Raft/Program", "Sources/Lab3KVRaft/Program",
     ]
 

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Why the builder in Sources/Lab2Raft/GoBridge has made no program of code that has no compiler errors.
+/// Why the builder in Sources/GoBridge has made no program of code that has no compiler errors.
 package struct GoObjection {
     /// Whether MIT's tester could not run the code either. Otherwise the cause is a limit of the kit.
     package let isRefusal: Bool

@@ -139,7 +139,7 @@ package final class ProgramBuilder {
         try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
         let commands: String =
             form == .go ? "go build -o /dev/null ." : "go build ./... && go build -o \(goBuilder.shellQuoted) ."
-        let source: String = builder.package + (form == .go ? "/Labs/Go" : "/Sources/Lab2Raft/GoBridge")
+        let source: String = builder.package + (form == .go ? "/Labs/Go" : "/Sources/GoBridge")
         let built: Tool.Output = try Tool.run(
             ["sh", "-c", commands],
             environment: GoSolution.buildEnvironment.merging(["GOCACHE": goCache, "PATH": toolchain.path]) { $1 },

@@ -39,7 +39,7 @@ package struct ProgramTrial {
 
     /// - Parameters:
     ///   - original: the folder that was packed, which the program must not need.
-    ///   - goBuilder: the builder of Sources/Lab2Raft/GoBridge, for MIT's Go.
+    ///   - goBuilder: the builder of Sources/GoBridge, for MIT's Go.
     /// - Returns: nil if the program builds and answers its first event.
     package func fault(without original: String, goBuilder: String?, isGivenUp: () -> Bool) throws -> Fault? {
         let copy = try TemporaryFolder()

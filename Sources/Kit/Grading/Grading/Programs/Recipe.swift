@@ -5,7 +5,7 @@ import GradePolicy
 /// The shell commands that build and start a program, in its folder. They come from the kit or from the course file,
 /// and never from a submission.
 package struct Recipe: Sendable {
-    /// The variable with the path of the builder in Sources/Lab2Raft/GoBridge.
+    /// The variable with the path of the builder in Sources/GoBridge.
     static let builderVariable: String = "QUORUM_GO_BUILDER"
 
     package let build: String

@@ -3,6 +3,7 @@
 package builder
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"go/build"
@@ -130,7 +131,25 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 	if description, err = s.runTrial(program); err != nil {
 		return nil, err
 	}
+	if description, err = keepResults(program, description); err != nil {
+		return nil, err
+	}
 	return description, publish(partial, result, description)
+}
+
+// keepResults takes the output of the trial run. It appends the results to the program, and returns the description.
+func keepResults(program string, output []byte) ([]byte, error) {
+	end := bytes.LastIndexByte(output, 0)
+	if end < 0 {
+		return output, nil
+	}
+	file, err := os.OpenFile(program, os.O_WRONLY|os.O_APPEND, 0)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	_, err = file.Write(output[end+1:])
+	return output[:end], err
 }
 
 func (s *solution) writeSources(workspace string) error {

@@ -19,6 +19,9 @@ var pipes map[reflect.Type]pipe = map[reflect.Type]pipe{}
 // ThroughGob decodes what gob makes of source into target, which is a pointer. Unexported fields are lost, and zero
 // values do not overwrite the target's.
 func ThroughGob(source, target any) error {
+	if copyScalars(source, target) {
+		return nil
+	}
 	key := reflect.TypeOf(source)
 	p, exists := pipes[key]
 	if !exists {
@@ -27,7 +30,7 @@ func ThroughGob(source, target any) error {
 	}
 	// An error or a panic leaves the stream out of step.
 	delete(pipes, key)
-	if err := p.encoder.Encode(source); err != nil {
+	if err := encode(p.encoder, reflect.ValueOf(source)); err != nil {
 		return err
 	}
 	if err := p.decoder.Decode(target); err != nil {
@@ -35,6 +38,66 @@ func ThroughGob(source, target any) error {
 	}
 	pipes[key] = p
 	return nil
+}
+
+// copyScalars is ThroughGob for a struct of scalars, as most replies are. It returns false for any other value.
+func copyScalars(source, destination any) bool {
+	from, to := reflect.ValueOf(source), reflect.ValueOf(destination)
+	if from.Kind() != reflect.Pointer || reflect.TypeOf(destination) != from.Type() || from.IsNil() || to.IsNil() {
+		return false
+	}
+	s := shapeOf(from.Type()).element
+	for _, f := range s.fields {
+		if !f.isScalar() {
+			return false
+		}
+	}
+	if s.kind != reflect.Struct || !s.isDefined() {
+		return false
+	}
+	for _, f := range s.fields {
+		if value := from.Elem().Field(f.index); !value.IsZero() {
+			to.Elem().Field(f.index).Set(value)
+		}
+	}
+	return true
+}
+
+// SurvivesGob says that ThroughGob would accept a value, and change nothing that Encode spells. It is false in doubt.
+func SurvivesGob(v reflect.Value) bool {
+	if !v.IsValid() {
+		return false
+	}
+	v, s := target(v)
+	return s.kind == reflect.Struct && s.isDefined() && survives(v, s, 0)
+}
+
+// survives takes a value of a plain type, within so many interfaces.
+func survives(v reflect.Value, s *shape, depth int) bool {
+	switch {
+	case s.isStatic:
+	case s.kind == reflect.Struct:
+		for _, f := range s.fields {
+			if f.isStatic || f.kind == reflect.Pointer && v.Field(f.index).IsNil() {
+				continue
+			}
+			if !survives(v.Field(f.index), f.shape, depth) {
+				return false
+			}
+		}
+	case s.kind == reflect.Slice:
+		for index := 0; index < v.Len(); index++ {
+			if !survives(v.Index(index), s.element, depth) {
+				return false
+			}
+		}
+	case s.kind == reflect.Pointer:
+		return !v.IsNil() && survives(v.Elem(), s.element, depth)
+	case !v.IsNil():
+		v, s = target(v.Elem())
+		return depth < deepest && s.isRegistered() && survives(v, s, depth+1)
+	}
+	return true
 }
 
 // LostFields names the fields within a type that gob leaves out because they are not exported.
@@ -56,17 +119,6 @@ func LostFields(t reflect.Type, seen map[reflect.Type]bool) (names []string) {
 		}
 	}
 	return names
-}
-
-var (
-	gobEncoder reflect.Type = reflect.TypeOf((*gob.GobEncoder)(nil)).Elem()
-	marshaler  reflect.Type = reflect.TypeOf((*encoding.BinaryMarshaler)(nil)).Elem()
-)
-
-// encodesItself says whether gob calls a struct's own methods, instead of sending its exported fields.
-func encodesItself(t reflect.Type) bool {
-	return t.Kind() == reflect.Struct && t.PkgPath() != "" &&
-		(reflect.PointerTo(t).Implements(gobEncoder) || reflect.PointerTo(t).Implements(marshaler))
 }
 
 func ownEncoding(v reflect.Value) (bytes []byte) {

@@ -38,19 +38,21 @@ func commonPart(previous, next []byte) (place, start, count int) {
 		return 0, 0, 0
 	}
 	for _, shift := range []int{0, 1, 2, 3, 4, -1, -2, -3, -4} {
-		isEqual := func(at int) bool {
-			return at >= 0 && at+shift >= 0 && at+block <= len(previous) && at+shift+block <= len(next) &&
-				bytes.Equal(previous[at:at+block], next[at+shift:at+shift+block])
+		isEqual := func(at, size int) bool {
+			return at >= 0 && at+shift >= 0 && at+size <= len(previous) && at+shift+size <= len(next) &&
+				bytes.Equal(previous[at:at+size], next[at+shift:at+shift+size])
 		}
-		if !isEqual(middle) {
+		if !isEqual(middle, block) {
 			continue
 		}
 		start, end := middle, middle
-		for isEqual(start - block) {
-			start -= block
-		}
-		for isEqual(end) {
-			end += block
+		for _, size := range []int{32 * block, block} {
+			for isEqual(start-size, size) {
+				start -= size
+			}
+			for isEqual(end, size) {
+				end += size
+			}
 		}
 		return start + shift, start, end - start
 	}

@@ -3,7 +3,6 @@ package host
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -17,28 +16,6 @@ import (
 	"quorum/sim"
 )
 
-// An event has the fields of all events.
-type event struct {
-	Event       string
-	Handle      int
-	Time        int64
-	Seed        uint64
-	ID, Servers int
-	Call, Index int
-	// From is a number for a peer, and a name for a clerk or its server.
-	From                  json.RawMessage
-	Message               map[string]any
-	Command, Data         []byte
-	Bytes                 []byte
-	SnapshotBytes         []byte
-	WantsVariables        bool
-	Snapshots             bool
-	Kind                  string
-	MaxRaftState          *int
-	Addresses             []string
-	Operation, Key, Value string
-}
-
 // A Program is what the builder knows of a solution.
 type Program struct {
 	// The functions of the store are nil if it has none, and NoStore then says why.
@@ -50,7 +27,8 @@ type Program struct {
 	CallsCondInstall, IsStrict bool
 }
 
-// Main answers events until its input ends. With the argument "describe", it only says how it reads the solution.
+// Main answers events until its input ends. With the argument "describe", it only says how it reads the solution,
+// and then writes what the builder must append to it, after a zero byte.
 func Main(p Program) {
 	sim.Folder, sim.KeepsStaleTicks = p.Folder, p.KeepsStaleTicks
 	solution := &node.Solution{
@@ -74,7 +52,7 @@ func Main(p Program) {
 	if len(os.Args) == 2 && os.Args[1] == "describe" {
 		sim.LimitsWholeProcess = true
 		layout = reading.Find(solution)
-		// Each process repeats the trial, so the solution cannot be tested as one that only panics there.
+		// A process may repeat the trial, so the solution cannot be tested as one that only panics there.
 		if f := layout.Runaway; f != nil {
 			fmt.Fprintf(output, "in the trial run, a server %s %s\n%s\n", f.Text, f.Advice, strings.Join(f.Lines, "\n"))
 			os.Exit(5)
@@ -89,7 +67,7 @@ func Main(p Program) {
 			fmt.Fprintf(output, "the tests cannot find %s.\n%s\n\n%s\n", layout.Missing, reading.Remedy, reading.Template)
 			os.Exit(2)
 		}
-		fmt.Fprint(output, layout.Describe())
+		fmt.Fprintf(output, "%s\x00%s", layout.Describe(), layout.Saved())
 		return
 	}
 	servers := map[int]*server{}
@@ -100,10 +78,7 @@ func Main(p Program) {
 		if err != nil {
 			return
 		}
-		var e event
-		if err := json.Unmarshal(line, &e); err != nil {
-			panic(err)
-		}
+		e := parse(line)
 		if e.Event == "start" {
 			if old := servers[e.Handle]; old != nil {
 				old.Kill()
@@ -114,7 +89,7 @@ func Main(p Program) {
 			failed = nil
 			// The trial also makes gob number the types in the same order in every process. A clerk needs neither.
 			if layout == nil && e.Kind != "clerk" {
-				layout = reading.Find(solution)
+				layout = reading.Load(solution)
 			} else if len(servers) == 0 {
 				registerTypes(solution)
 			}

@@ -92,7 +92,7 @@ func (s *server) submit(command string) {
 }
 
 func (s *server) find(number int, command string) (index int, isThere bool) {
-	state, log := s.layout.Read(s.Node)
+	state, log := s.read()
 	if index = log.Index(number, state.Last); index <= state.SnapshotIndex || index > state.Last {
 		return index, false
 	}
@@ -117,7 +117,7 @@ func (s *server) Apply(applied node.Applied) bool {
 // report tells the tests what has changed in this step.
 func (s *server) report() {
 	m := &s.reported
-	state, log := s.layout.Read(s.Node)
+	state, log := s.read()
 	if state.Last > longestLog || state.Commit > longestLog {
 		s.endAsNotJudged("has a log up to index %d, and a commit index of %d.", state.Last, state.Commit)
 		return

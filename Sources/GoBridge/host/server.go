@@ -13,6 +13,7 @@ import (
 type server struct {
 	*node.Node
 	layout   *reading.Layout
+	cache    reading.Cache
 	solution *node.Solution
 	// noStore says why the solution has none.
 	noStore string
@@ -144,10 +145,12 @@ func (s *server) handle(e *event) {
 	}
 }
 
+func (s *server) read() (reading.State, reading.Log) { return s.cache.Read(s.layout, s.Node) }
+
 // hasNews says whether the invariants must see the server before it goes on. They would take a leader that commits
 // and steps down within one step for a follower that commits.
 func (s *server) hasNews() bool {
-	state, _ := s.layout.Read(s.Node)
+	state, _ := s.read()
 	old := s.reported.read
 	return state.Term != old.Term || state.Role != old.Role || state.VotedFor != old.VotedFor ||
 		state.Role == "leader" && (state.Commit != old.Commit || state.Last != old.Last)

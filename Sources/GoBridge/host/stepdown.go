@@ -38,7 +38,7 @@ func (s *server) noteClaim(request []byte) {
 	if s.Node == nil || !s.Raft.IsValid() {
 		return
 	}
-	state, _ := s.layout.Read(s.Node)
+	state, _ := s.read()
 	if state.Term <= m.claimedTerm {
 		return
 	}

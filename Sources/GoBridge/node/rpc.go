@@ -12,7 +12,7 @@ import (
 type call struct {
 	caller *sim.Goroutine
 	// reply is nil if the call has failed.
-	reply any
+	reply []byte
 }
 
 // DidSend receives the type of each request and of its reply, if it is set.
@@ -36,8 +36,11 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 	} else if n.Raft.IsValid() || n.clerk.IsValid() {
 		n.requireHandler(nil, method, name)
 	}
-	sent := reflect.New(reflect.TypeOf(args))
-	throughGob(args, sent.Interface(), "the arguments of "+method)
+	sent := reflect.ValueOf(args)
+	if !codec.SurvivesGob(sent) {
+		sent = reflect.New(reflect.TypeOf(args))
+		throughGob(args, sent.Interface(), "the arguments of ", method)
+	}
 	c := &call{caller: sim.Running()}
 	n.lastCall++
 	n.calls[n.lastCall] = c
@@ -48,7 +51,7 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 		return false
 	}
 	n.warnOfUsedReply(method, reply)
-	throughGob(codec.Decode(c.reply, reflect.TypeOf(reply)).Interface(), reply, "the reply to "+method)
+	throughGob(codec.Decode(c.reply, reflect.TypeOf(reply)).Interface(), reply, "the reply to ", method)
 	return true
 }
 
@@ -81,19 +84,19 @@ func handlerIndex(receiver reflect.Type, name string) int {
 	return index
 }
 
-func throughGob(source, target any, subject string) {
+func throughGob(source, target any, subject, method string) {
 	// A reply without fields is harmless, although gob has nothing to send.
 	if t := reflect.TypeOf(source); t.Kind() == reflect.Pointer && t.Elem().Size() == 0 {
 		return
 	}
 	if err := codec.ThroughGob(source, target); err != nil {
-		sim.Abort(sim.Crashed, "could not pass "+subject+" through gob ("+err.Error()+")",
+		sim.Abort(sim.Crashed, "could not pass "+subject+method+" through gob ("+err.Error()+")",
 			"Does the type have exported fields? Is each type in an interface registered with labgob.Register?")
 	}
 }
 
 // EndCall wakes the goroutine that waits for a call. The reply is nil if the call has failed.
-func (n *Node) EndCall(number int, reply any) {
+func (n *Node) EndCall(number int, reply []byte) {
 	if c, exists := n.calls[number]; exists {
 		delete(n.calls, number)
 		c.reply = reply
@@ -102,8 +105,8 @@ func (n *Node) EndCall(number int, reply any) {
 }
 
 // Handle starts a goroutine for a request, and passes its reply to a function.
-func (n *Node) Handle(request map[string]any, answer func(reply []byte)) {
-	name, _ := request["type"].(string)
+func (n *Node) Handle(request []byte, answer func(reply []byte)) {
+	name := codec.TypeOf(request)
 	receiver := n.Raft
 	if _, method, isOfStore := strings.Cut(name, "."); isOfStore {
 		receiver, name = n.Store, method

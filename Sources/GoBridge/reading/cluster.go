@@ -1,7 +1,6 @@
 package reading
 
 import (
-	"encoding/json"
 	"time"
 
 	"quorum/node"
@@ -99,16 +98,14 @@ func (c *cluster) run(m *member) {
 }
 
 // deliver lets a message act on a server, unless that incarnation has ended.
-func (m *member) deliver(message []byte, act func(map[string]any)) {
+func (m *member) deliver(act func()) {
 	c := m.cluster
 	c.arriving = append(c.arriving, func() {
 		if c.servers[m.id] != m && c.clerk != m || c.failure != nil {
 			return
 		}
-		var fields map[string]any
-		_ = json.Unmarshal(message, &fields)
 		c.run(m)
-		act(fields)
+		act()
 		c.run(m)
 	})
 }
@@ -123,11 +120,9 @@ func (m *member) Send(to, call int, request []byte) {
 		(&sim.Timer{Fire: func() { m.EndCall(call, nil) }}).Start(20 * time.Millisecond)
 		return
 	}
-	receiver.deliver(request, func(fields map[string]any) {
+	receiver.deliver(func() {
 		receiver.hasHeard = true
-		receiver.Handle(fields, func(reply []byte) {
-			m.deliver(reply, func(fields map[string]any) { m.EndCall(call, fields) })
-		})
+		receiver.Handle(request, func(reply []byte) { m.deliver(func() { m.EndCall(call, reply) }) })
 	})
 }
 

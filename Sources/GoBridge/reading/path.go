@@ -24,7 +24,10 @@ func (p path) then(name string, step int) path {
 func (p path) exists() bool { return p.name != "" }
 
 // follow returns the invalid value if the path meets nil or an empty slice.
-func (p path) follow(v reflect.Value) reflect.Value {
+func (p path) follow(v reflect.Value) reflect.Value { return indirect(p.reach(v)) }
+
+// reach is follow, but stops at a pointer or an interface at the path's end.
+func (p path) reach(v reflect.Value) reflect.Value {
 	for _, step := range p.steps {
 		switch v = indirect(v); {
 		case step == firstElement && v.Kind() == reflect.Slice && v.Len() > 0:
@@ -35,7 +38,7 @@ func (p path) follow(v reflect.Value) reflect.Value {
 			return reflect.Value{}
 		}
 	}
-	return indirect(v)
+	return v
 }
 
 func indirect(v reflect.Value) reflect.Value {

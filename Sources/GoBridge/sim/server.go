@@ -51,6 +51,7 @@ type Server struct {
 	storms int
 	// starts counts the uses of each go statement, while the server is near mostGoroutines.
 	starts map[[1]uintptr]int
+	cache  map[any]any
 }
 
 // current is the server whose package-level variables are in place. The first one serves Go's own initialisation.
@@ -178,6 +179,14 @@ func (s *Server) Kill() {
 
 // CloseAtCrash ties a file to the caller's server.
 func CloseAtCrash(file io.Closer) { current.files = append(current.files, file) }
+
+// Cache is for what the bridge keeps about the caller's server, and what ends with that server.
+func Cache() map[any]any {
+	if current.cache == nil {
+		current.cache = map[any]any{}
+	}
+	return current.cache
+}
 
 // IsActive says whether the caller is a goroutine of a live server. If not, it must have no effects.
 func IsActive() bool { return running != nil && !current.isDead }

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/gob"
 
+	"quorum/codec"
 	"quorum/sim"
 )
 
@@ -18,7 +19,7 @@ const (
 // Marshall returns a value in gob.
 func Marshall(value any) []byte {
 	var buffer bytes.Buffer
-	require("Marshall", gob.NewEncoder(&buffer).Encode(value))
+	require("Marshall", codec.NewEncoder(&buffer).Encode(value))
 	return buffer.Bytes()
 }
 

@@ -1,18 +1,17 @@
-// Package gob notes the types that a solution registers, so that a message can name one to another process.
+// Package gob notes the types that a solution registers, so that a message can name one to another process. It also has
+// a quicker encoder.
 package gob
 
 import (
-	"encoding/gob"
+	"io"
 
 	"quorum/codec"
 )
 
-func Register(value any) {
-	gob.Register(value)
-	codec.Register(value)
-}
+type Encoder = codec.Encoder
 
-func RegisterName(name string, value any) {
-	gob.RegisterName(name, value)
-	codec.Register(value)
-}
+func NewEncoder(w io.Writer) *Encoder { return codec.NewEncoder(w) }
+
+func Register(value any) { codec.Register(value) }
+
+func RegisterName(name string, value any) { codec.RegisterName(name, value) }

@@ -1,0 +1,190 @@
+package codec
+
+import (
+	"bytes"
+	"encoding/gob"
+	"io"
+	"reflect"
+)
+
+// Encoder writes the same bytes as gob's. A solution makes a new one for each save, for which gob would describe all
+// types and encode the whole log again. From the first value on that is not plain, gob does the work.
+type Encoder struct {
+	output io.Writer
+	sent   sent
+	gob    *gob.Encoder
+}
+
+// sent has what a stream has said about types.
+type sent struct {
+	shapes      []*shape
+	definitions []string
+}
+
+// NewEncoder replaces gob's.
+func NewEncoder(output io.Writer) *Encoder { return &Encoder{output: output} }
+
+// Encode replaces gob's.
+func (e *Encoder) Encode(value any) error { return e.EncodeValue(reflect.ValueOf(value)) }
+
+// shared keeps its buffers. None of the solution's code runs while it is in use.
+var shared writer
+
+// EncodeValue replaces gob's.
+func (e *Encoder) EncodeValue(v reflect.Value) error {
+	// Any other writer could fail, or tell how the bytes are divided among its calls.
+	if buffer, _ := e.output.(*bytes.Buffer); buffer != nil && e.gob == nil && v.IsValid() && v.CanInterface() {
+		w := &shared
+		w.sent, w.whole, w.part = e.sent, w.whole[:0], w.part[:0]
+		if v, s := target(v); s.isDefined() {
+			if w.introduce(s); w.outermost(v, s) {
+				e.sent, w.whole = w.sent, appendUint(w.whole, uint64(len(w.part)))
+				buffer.Grow(len(w.whole) + len(w.part))
+				buffer.Write(w.whole)
+				buffer.Write(w.part)
+				return nil
+			}
+		}
+	}
+	if e.gob == nil {
+		e.handOver()
+	}
+	return encode(e.gob, v)
+}
+
+// handOver makes an encoder of gob's that has sent the same types.
+func (e *Encoder) handOver() {
+	output := &struct{ io.Writer }{io.Discard}
+	e.gob = gob.NewEncoder(output)
+	for _, s := range e.sent.shapes {
+		_ = e.gob.EncodeValue(reflect.New(s.t))
+	}
+	output.Writer = e.output
+}
+
+// A writer encodes plain values. Its methods return false if they meet any other, or one that gob refuses.
+type writer struct {
+	sent
+	// whole has the finished messages, and part the current one, which lacks its length.
+	whole, part []byte
+	// spare has buffers for the values in interfaces, and depth counts those in use.
+	spare [deepest][]byte
+	depth int
+	// memo is set if the bytes are for it. They then leave out all definitions.
+	memo *memo
+}
+
+func (w *writer) endMessage() { w.whole, w.part = appendCounted(w.whole, w.part), w.part[:0] }
+
+// introduce writes the definitions that the stream lacks, and then the type's ID. Each definition ends a message, even
+// in the middle of a value.
+func (w *writer) introduce(s *shape) {
+	if w.memo != nil {
+		w.memo.note(s)
+	} else if !contains(w.shapes, s) {
+		w.shapes = append(w.shapes, s)
+		for _, definition := range s.inGob.definitions {
+			if !contains(w.definitions, definition) {
+				w.definitions, w.part = append(w.definitions, definition), append(w.part, definition...)
+				w.endMessage()
+			}
+		}
+	}
+	w.part = append(w.part, s.inGob.id...)
+}
+
+// outermost writes a value that is neither a field nor an element.
+func (w *writer) outermost(v reflect.Value, s *shape) bool {
+	if s.kind != reflect.Struct {
+		w.part = append(w.part, 0)
+	}
+	return w.value(v, s)
+}
+
+func (w *writer) value(v reflect.Value, s *shape) bool {
+	switch {
+	case s.kind == reflect.Struct:
+		return w.fields(v, s)
+	case s.kind == reflect.Interface:
+		return w.dynamic(v)
+	case s.kind == reflect.Pointer:
+		return !v.IsNil() && w.fields(v.Elem(), s.element)
+	case s.kind == reflect.String:
+		w.part = appendCounted(w.part, v.String())
+	case s.isBytes:
+		w.part = appendCounted(w.part, v.Bytes())
+	case s.kind == reflect.Slice:
+		return w.elements(v, s)
+	case s.kind == reflect.Bool && v.Bool():
+		w.part = append(w.part, 1)
+	case s.kind == reflect.Bool:
+		w.part = append(w.part, 0)
+	case v.CanInt():
+		// The lowest bit says that the others are complemented.
+		w.part = appendUint(w.part, uint64(v.Int()<<1^v.Int()>>63))
+	default:
+		w.part = appendUint(w.part, v.Uint())
+	}
+	return true
+}
+
+func (w *writer) fields(v reflect.Value, s *shape) bool {
+	previous := -1
+	for number, f := range s.fields {
+		value := v.Field(f.index)
+		if f.kind == reflect.Slice && value.Len() == 0 || f.kind != reflect.Struct && value.IsZero() {
+			continue
+		}
+		w.part, previous = appendUint(w.part, uint64(number-previous)), number
+		if !w.value(value, f.shape) {
+			return false
+		}
+	}
+	w.part = append(w.part, 0)
+	return true
+}
+
+func (w *writer) elements(v reflect.Value, s *shape) bool {
+	w.part = appendUint(w.part, uint64(v.Len()))
+	index := 0
+	if s.element.isFlat && v.Len() >= shortestMemo && w.depth == 0 {
+		index = memoOf(s).write(v, w)
+	}
+	for ; index < v.Len(); index++ {
+		if !w.value(v.Index(index), s.element) {
+			return false
+		}
+	}
+	return true
+}
+
+// dynamic writes an interface. Its value has messages of its own, within the current one.
+func (w *writer) dynamic(v reflect.Value) bool {
+	if v.IsNil() {
+		w.part = append(w.part, 0)
+		return true
+	}
+	value, s := target(v.Elem())
+	if w.depth == deepest || w.memo != nil && (!s.isFlat || v.Elem().Kind() == reflect.Pointer) || !s.isRegistered() {
+		return false
+	}
+	w.part = append(w.part, s.inGob.name...)
+	w.introduce(s)
+	whole := w.whole
+	w.whole, w.part = w.part, w.spare[w.depth]
+	w.depth++
+	isPlain := w.outermost(value, s)
+	w.endMessage()
+	w.depth--
+	w.whole, w.part, w.spare[w.depth] = whole, w.whole, w.part
+	return isPlain
+}
+
+func contains[T comparable](items []T, item T) bool {
+	for _, other := range items {
+		if other == item {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,195 @@
+package codec
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"math"
+	"math/rand"
+	"reflect"
+	"testing"
+)
+
+type (
+	entry struct {
+		Term    int
+		Command any
+		hidden  bool
+	}
+	operation struct {
+		Kind     label
+		ID       int64
+		Number   uint8
+		Argument any
+	}
+	pair struct {
+		Left  struct{ Flag bool }
+		Done  chan bool
+		Right *entry
+		Bytes []byte
+	}
+	state struct {
+		Term    int
+		Log     []entry
+		Others  []*entry
+		Base    entry
+		Numbers []int
+	}
+	chain        struct{ Next *chain }
+	unregistered struct{ Field int }
+)
+
+func init() {
+	for _, value := range []any{label(""), operation{}, &pair{}, packed{}, map[int]int{}, []entry{}} {
+		Register(value)
+	}
+}
+
+// command returns a value for an interface. One that is unusual is not plain, or is refused by gob.
+func command(random *rand.Rand, mayBeUnusual bool) any {
+	if mayBeUnusual && random.Intn(20) == 0 {
+		unusual := []any{packed{1}, map[int]int{1: 2}, 1.5, unregistered{1}, (*pair)(nil), []entry{{1, packed{}, true}}}
+		return unusual[random.Intn(len(unusual))]
+	}
+	switch random.Intn(9) {
+	case 0:
+		return nil
+	case 1:
+		return []any{0, math.MinInt64, uint64(math.MaxUint64), true, "", label("a"), []byte{}}[random.Intn(7)]
+	case 2, 3:
+		return operation{"put", random.Int63() - random.Int63(), uint8(random.Intn(3)), command(random, mayBeUnusual)}
+	case 4:
+		if random.Intn(10) == 0 {
+			return &pair{Right: &entry{Command: command(random, mayBeUnusual)}, Bytes: make([]byte, random.Intn(300))}
+		}
+	}
+	return fmt.Sprint(random.Intn(1000), "\xff")
+}
+
+// change edits a log as a Raft does, and also in place.
+func change(log []entry, random *rand.Rand, mayBeUnusual bool) []entry {
+	if len(log) == 0 || random.Intn(5) > 0 {
+		return append(log, entry{random.Intn(200) - 1, command(random, mayBeUnusual), false})
+	}
+	switch index := random.Intn(len(log)); random.Intn(8) {
+	case 0:
+		return log[:index]
+	case 1:
+		return log[index:]
+	case 2, 3:
+		log[index].Term++
+	case 4:
+		log[index].Command = command(random, mayBeUnusual)
+	}
+	for _, e := range log {
+		if p, isPair := e.Command.(*pair); isPair && p != nil {
+			p.Left.Flag = !p.Left.Flag
+		}
+	}
+	return log
+}
+
+// outcome returns the bytes of a stream, and its errors and panics.
+func outcome(values []any, newEncode func(*bytes.Buffer) func(any) error) (result string) {
+	var buffer bytes.Buffer
+	defer func() { result += fmt.Sprintf("%v %q", recover(), buffer.Bytes()) }()
+	encode := newEncode(&buffer)
+	for _, value := range values {
+		result += fmt.Sprintln(encode(value))
+	}
+	return result
+}
+
+// compare returns whether gob had to take over.
+func compare(t *testing.T, values ...any) bool {
+	var own *Encoder
+	got := outcome(values, func(b *bytes.Buffer) func(any) error { own = NewEncoder(b); return own.Encode })
+	expected := outcome(values, func(b *bytes.Buffer) func(any) error { return gob.NewEncoder(b).Encode })
+	if got != expected {
+		t.Fatalf("for %#v, gob gives\n%s\nbut Encoder gives\n%s", values, expected, got)
+	}
+	return own.gob != nil
+}
+
+func TestEncoderWritesWhatGobWrites(t *testing.T) {
+	var dynamic any = operation{Argument: []entry{{Term: 1}}}
+	number := 0
+	plain := []any{
+		0, -1, "", false, uint16(300), &number, []byte(nil), []string{"", "a"}, [][]int{nil, {0}}, label("a"), &dynamic,
+		state{}, &state{Others: []*entry{{}}, Numbers: make([]int, 200)}, pair{Right: &entry{}, Bytes: []byte{}},
+	}
+	others := []any{
+		nil, (*state)(nil), []*entry{nil}, struct{ hidden int }{}, struct{}{}, chain{&chain{}}, packed{1}, 0.5,
+		map[string]entry{"a": {1, operation{}, true}}, [2]int{}, struct{ Number *int }{&number}, func() {},
+		entry{Command: unregistered{}},
+	}
+	for _, first := range plain {
+		for _, second := range plain {
+			if compare(t, first, second, first) {
+				t.Errorf("gob has taken over for %#v or %#v", first, second)
+			}
+		}
+		for _, second := range others {
+			compare(t, first, second, first, state{Base: entry{Command: operation{}}})
+		}
+	}
+}
+
+func TestEncoderFollowsALog(t *testing.T) {
+	for seed := int64(0); seed < 30; seed++ {
+		random, mayBeUnusual := rand.New(rand.NewSource(seed)), seed%3 == 0
+		var log []entry
+		for step := 0; step < 100; step++ {
+			log = change(log, random, mayBeUnusual)
+			first := entry{Command: command(random, false)}
+			tookOver := compare(t, step, first, log)
+			if compare(t, &state{Log: log, Base: first}); tookOver && !mayBeUnusual {
+				t.Fatal("gob has taken over")
+			}
+		}
+	}
+	if memoOf(shapeOf(reflect.TypeOf([]entry{}))).items.Cap() == 0 {
+		t.Error("the memo was never used")
+	}
+}
+
+func TestWhatSurvivesIsUnchangedByGob(t *testing.T) {
+	random, survivors := rand.New(rand.NewSource(1)), 0
+	var log []entry
+	for step := 0; step < 1000; step++ {
+		if log = change(log, random, true); len(log) > 5 {
+			log = log[3:]
+		}
+		sent, received := &state{Log: log, Others: [][]*entry{nil, {}, {{}}, {nil}}[step%4]}, &state{}
+		if !SurvivesGob(reflect.ValueOf(sent)) {
+			continue
+		}
+		survivors++
+		if err := ThroughGob(sent, received); err != nil {
+			t.Fatal(err)
+		}
+		got, expected := Encode("", reflect.ValueOf(sent)), Encode("", reflect.ValueOf(received))
+		if !bytes.Equal(got, expected) {
+			t.Fatalf("gob changes\n%s\ninto\n%s", got, expected)
+		}
+	}
+	if survivors < 300 {
+		t.Errorf("only %d values survive", survivors)
+	}
+	zero := 0
+	if SurvivesGob(reflect.ValueOf(struct{ Number *int }{&zero})) {
+		t.Error("gob drops a pointer to zero")
+	}
+}
+
+func TestZeroDoesNotOverwriteAReply(t *testing.T) {
+	type reply struct {
+		Term, Index int
+		Success     bool
+		hidden      int
+	}
+	used := reply{1, 2, true, 3}
+	if err := ThroughGob(&reply{Term: 5, hidden: 6}, &used); err != nil || used != (reply{5, 2, true, 3}) {
+		t.Errorf("the reply is %v, with the error %v", used, err)
+	}
+}

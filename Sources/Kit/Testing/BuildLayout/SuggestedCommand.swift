@@ -5,6 +5,8 @@ import KitSupport
 package struct CommandSetup: Sendable {
     /// Passes the value of `--graders` on to the test program.
     package static let gradersVariable: String = "QUORUM_CHOSEN_GRADERS"
+    /// With `1`, the test program runs seed 1 of all its tests first. `labs test` sets it.
+    package static let firstPassVariable: String = "QUORUM_FIRST_PASS"
     fileprivate static let names: [String] = [
         "LAB_SOLUTION", "LAB_ONLY", "LAB_PORTABLE", "LAB_PROFILE", "LAB_COURSE",
     ]

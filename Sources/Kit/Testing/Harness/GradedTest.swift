@@ -56,6 +56,8 @@ struct GradedTest {
 
     private func grade(_ usual: SeedRunner, _ scorekeeper: inout Scorekeeper) -> Ending {
         let start: ContinuousClock.Instant = .now
+        // The first test waits for the whole pass, which is not its own time.
+        let isTimed: Bool = !FirstPass.current.isDue
         let failedPin: (runner: SeedRunner, result: RunResult)? =
             environment.isOneRun || usual.replay != nil ? nil : firstFailedPin(&scorekeeper)
         let runner: SeedRunner = failedPin?.runner ?? usual
@@ -67,7 +69,8 @@ struct GradedTest {
         if runner.judge.isAdded { test.assertions.didScore(verdicts, in: scorekeeper) }
         let explainer: Explainer = Explainer(series: runner.series)
         var result: FinishedTest = FinishedTest(
-            entry: scorekeeper.entry, source: source, verdicts: verdicts, shown: shown.verdict, elapsed: .now - start)
+            entry: scorekeeper.entry, source: source, verdicts: verdicts, shown: shown.verdict,
+            elapsed: isTimed ? .now - start : nil)
         var assertion: SourceLine?
         switch shown.finding {
         case nil:
@@ -80,7 +83,7 @@ struct GradedTest {
             if Report.isNeeded { scorekeeper.keep(report) }
             result.report = report
         case let finding?:
-            result.report = report(shown, among: verdicts, of: runner.seeds.count, explainer, scorekeeper)
+            result.report = report(shown, among: verdicts, of: runner.dueSeeds, explainer, scorekeeper)
             assertion = finding.failure.assertion
         }
         Reporter.testDidEnd(result)
@@ -120,7 +123,8 @@ struct GradedTest {
     private func remark(_ text: String) { Reporter.remark(Report.wrapped(text, indent: 0).joined(separator: "\n")) }
 
     private func run(at index: Int, _ runner: SeedRunner, _ scorekeeper: inout Scorekeeper) -> RunResult {
-        Progress.willRunSeed(at: index, among: runner.seeds)
+        if let timeLeft = FirstPass.current.willRun(name, at: index) { Progress.update(timeLeft: timeLeft) }
+        Progress.willRunSeed(at: index, among: runner.seeds.prefix(runner.dueSeeds))
         FatalEnding.runWillBegin(runner.seeds[index], from: runner.replay?.file, scorekeeper)
         var result: RunResult = runner.obtain(at: index, observer: Progress.observer(for: Progress.update))
         write(to: "LAB_TRACE=\(environment.traces ?? "")") { try RecordFiles.save(result, of: name) }

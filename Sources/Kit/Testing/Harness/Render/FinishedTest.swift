@@ -8,8 +8,8 @@ struct FinishedTest {
     let verdicts: [RunVerdict]
     /// The run with the worst failure, or else the first.
     let shown: RunVerdict
-    /// The real time of its runs.
-    var elapsed: Duration = .zero
+    /// The real time of its runs; nil to add up their own times.
+    var elapsed: Duration?
     /// Nil if the test passed.
     var report: FailureReport?
     /// The last events of a run that passed, if `LAB_EVENTS` asks for them.

@@ -25,6 +25,8 @@ struct PlainForm: OutputForm {
         PromptOutput.write((ending + ["", ""]).joined(separator: "\n"))
     }
 
+    func firstPassDidEnd(_ sentence: String) { remark(sentence) }
+
     func testDidEnd(_ test: FinishedTest) {
         if test.hasEndedProcess { return remark(String(lastWords(about: test).dropLast())) }
         guard test.report == nil else { return }

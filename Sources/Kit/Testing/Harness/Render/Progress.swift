@@ -1,13 +1,16 @@
+import BuildLayout
 import Foundation
 import RunRecord
 import Synchronization
 
-/// Tells the reporter each second what a test is doing. On a terminal, a thread does so even in the middle of a run.
-/// Elsewhere, it happens only between runs. Nothing here affects a run.
+/// Tells the reporter each second what a test is doing. A thread does so even in the middle of a run. Nothing here
+/// affects a run.
 enum Progress {
     struct State {
         /// `Target.Class/method`.
-        let test: String
+        fileprivate(set) var test: String
+        /// Whether the `FirstPass` is under way. The seconds are then those of the whole pass.
+        fileprivate(set) var isFirstPass: Bool = false
         fileprivate let start: ContinuousClock.Instant = .now
         fileprivate var due: ContinuousClock.Instant
         fileprivate(set) var seconds: Int64 = 0
@@ -15,13 +18,21 @@ enum Progress {
         fileprivate(set) var situation: String?
 
         var sentences: String {
-            "Still in \(TestName(test).method) after \(seconds) s, \(activity)."
+            let method: Substring = TestName(test).method
+            let work: String =
+                isFirstPass
+                ? "Still running seed 1 of each test after \(seconds) s, now in \(method)"
+                : "Still in \(method) after \(seconds) s, \(activity)"
+            return work + (timeLeft.map { "; \($0) in all." } ?? ".")
                 + (situation.map { "\n  In that run, \($0)" } ?? "")
         }
     }
 
     /// Nil between tests. A forked copy must not take this lock, which the thread may have held.
     private static let state: Mutex<State?> = Mutex(nil)
+    private static let estimate: Mutex<TimeLeft?> = Mutex(nil)
+    /// For all remaining tests; nil if that is not known.
+    static var timeLeft: TimeLeft? { estimate.withLock { $0 } }
     private static let interval: Duration = .seconds(10)
 
     private static let thread: Void = Thread.detachNewThread {
@@ -34,12 +45,22 @@ enum Progress {
     static func testWillBegin(_ test: String) {
         let due: ContinuousClock.Instant = .now + (Terminal.exists ? .seconds(5) : interval)
         state.withLock { $0 = State(test: test, due: due) }
-        if Terminal.exists, !LabEnvironment.current.isGradingSubmission { thread }
+        if !LabEnvironment.current.isGradingSubmission { thread }
     }
 
     static func testDidEnd() { state.withLock { $0 = nil } }
 
-    static func willRunSeed(at index: Int, among seeds: [UInt64]) {
+    static func firstPassWillAwait(_ test: String) {
+        state.withLock {
+            $0?.test = test
+            $0?.isFirstPass = true
+        }
+        begin("running seed 1 of each test first")
+    }
+
+    static func update(timeLeft: TimeLeft) { estimate.withLock { $0 = timeLeft } }
+
+    static func willRunSeed(at index: Int, among seeds: ArraySlice<UInt64>) {
         begin("running seed \(LabEnvironment.name(ofSeed: seeds[index])) (\(index + 1) of \(seeds.count))")
     }
 

@@ -6,6 +6,7 @@ protocol OutputForm {
     func testIsRunning(_ state: Progress.State, isSlow: Bool)
     func testIsLeftOut(_ test: String, reason: String)
     func announce(_ verdict: RunVerdict, of test: String, departure: () -> String?)
+    func firstPassDidEnd(_ sentence: String)
     func testDidEnd(_ test: FinishedTest)
     func lastWords(about test: FinishedTest) -> String
     func scoreIsPostponed(until target: String)
@@ -45,6 +46,9 @@ enum Reporter {
         hasAnnouncedFailure = true
         form.announce(verdict, of: entry.test, departure: departure)
     }
+
+    /// - Parameter sentence: says that the other seeds follow.
+    static func firstPassDidEnd(_ sentence: String) { form.firstPassDidEnd(sentence) }
 
     static func testDidEnd(_ test: FinishedTest) { form.testDidEnd(test) }
 

@@ -36,11 +36,13 @@ final class ScoreObserver: NSObject, XCTestObservation {
         let solution: String = ProcessInfo.processInfo.environment["LAB_SOLUTION", default: ""]
         let isOwn: Bool = solution.isEmpty || solution.split(separator: "/").filter { $0 != "." } == ["Labs"]
         let isShrunk: Bool = Gradebook.current.withLock { $0.shrunkRun != nil }
+        let seeds: Int = isShrunk || FirstPass.current.hasFailed ? 1 : environment.seeds.count
         var summary = Summary(
-            entries: entries, seeds: isShrunk ? 1 : environment.seeds.count, profile: environment.profile,
+            entries: entries, seeds: seeds, profile: environment.profile,
             safetyCap: environment.safetyCap, course: course, isPicked: isPicked, isOver: isOver,
             isHandedIn: isOwn && TestedProgram.command == nil, otherSolution: isOwn ? nil : solution,
             stopsEarly: environment.failures != nil && !environment.isGradingSubmission)
+        if FirstPass.current.hasFailed { summary.seedsIfPassed = environment.seeds.count }
         summary.ownEntries = all.filter { !$0.isScored }
         if !environment.isGradingSubmission, !entries.isEmpty {
             summary.unselected = SelectedTests.unselected(in: Set(entries.compactMap { LabName.lab(of: $0.part) }))

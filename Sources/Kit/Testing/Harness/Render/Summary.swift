@@ -26,6 +26,8 @@ struct Summary {
     var otherSolution: String?
     /// Whether the user has asked to skip seeds after a failure.
     var stopsEarly: Bool = false
+    /// The number of seeds that would have run if the `FirstPass` had not failed.
+    var seedsIfPassed: Int?
     /// The results of the student's own tests, which stay out of the score.
     var ownEntries: [Gradebook.Entry] = []
     /// See `StepProgress`.
@@ -240,6 +242,7 @@ struct Summary {
             lines += GoSummary(entries: entries, asked: SelectedTests.asked).lines.map { ($0, true) }
         }
         lines += [(totals.omission, true), (totals.reservation, true), (Patience.reservation(about: entries), true)]
+        lines.append((seedsIfPassed.map { "Seed 1 has failed, so no other ran. LAB_SEEDS=\($0) runs them all." }, true))
         return lines.flatMap { text, isEssential in
             (text.map { style?.folded("  " + $0) ?? ["  " + $0] } ?? []).map { ($0, isEssential) }
         }

@@ -1,7 +1,6 @@
 import BuildLayout
 import Foundation
 import RunRecord
-import Synchronization
 
 /// The form for people: a row for each test, under its step, and then one report. XCTest prints none of its own lines.
 final class TerminalForm: OutputForm {
@@ -17,11 +16,11 @@ final class TerminalForm: OutputForm {
     let style: TerminalStyle
     private let count: Int
     private let nameWidth: Int
-    /// The number of the running test, which the thread of `Progress` reads.
-    private let number: Atomic<Int> = Atomic(0)
     private var current: Case = Case()
     /// Another process may have listed the earlier tests.
     private var heading: String? = Gradebook.current.withLock { $0.entries.last?.test }.map(TestList.heading)
+    /// The first heading waits for the line about the `FirstPass`, which belongs above it.
+    private var waitingHeading: [String] = []
     /// The tests that XCTest has failed for a reason that no report gives.
     private var otherFailures: [String] = []
 
@@ -37,9 +36,9 @@ final class TerminalForm: OutputForm {
     func caseWillBegin(_ test: String) {
         current = Case()
         let title: String = TestList.heading(of: test)
-        if title != heading { write(style.lines(ofHeading: title)) }
+        if title != heading { waitingHeading = style.lines(ofHeading: title) }
+        if !FirstPass.current.isDue { write([]) }
         heading = title
-        number.store(max(1, count - SelectedTests.following(test).count), ordering: .relaxed)
         StatusLine.show(status(of: test))
     }
 
@@ -102,6 +101,8 @@ final class TerminalForm: OutputForm {
         ])
     }
 
+    func firstPassDidEnd(_ sentence: String) { emit(style.folded(sentence)) }
+
     func testDidEnd(_ test: FinishedTest) {
         guard test.hasEndedProcess else { return current.scenarios.append(test) }
         // Swift prints its message before each crash, and the same line often crashes every test.
@@ -154,7 +155,8 @@ final class TerminalForm: OutputForm {
     // MARK: - Lines
 
     private func status(of test: String) -> String {
-        "[\(number.load(ordering: .relaxed))/\(count)] \(TestName(test).method)"
+        let number: Int = max(1, count - SelectedTests.following(test).count)
+        return "[\(number)/\(count)\(Progress.timeLeft.map { ", \($0)" } ?? "")] \(TestName(test).method)"
     }
 
     private func problem(of verdict: RunVerdict, in rows: Int) -> [String] {
@@ -180,6 +182,11 @@ final class TerminalForm: OutputForm {
     }
 
     private func write(_ lines: [String]) {
+        emit(waitingHeading + lines)
+        waitingHeading = []
+    }
+
+    private func emit(_ lines: [String]) {
         guard !lines.isEmpty else { return }
         StatusLine.startNewLine()
         print(lines.joined(separator: "\n"))

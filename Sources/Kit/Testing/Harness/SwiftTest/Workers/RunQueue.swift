@@ -19,6 +19,15 @@ struct RunQueue {
         var running: Int = 0
         var budget: FailureBudget = FailureBudget()
         var isSpent: Bool = false
+        /// Whether the parent has a run of the first seed, and wants only a second one to compare it with.
+        var hasFirstRun: Bool = false
+
+        /// The state of a test whose first seed needs no further run.
+        static func after(_ first: RunVerdict) -> Progress {
+            var progress: Progress = Progress(nextSeed: 1, running: 1)
+            progress.finish(first)
+            return progress
+        }
 
         /// Takes the index of the next seed, unless the budget is spent.
         /// - Parameter onlyAlone: whether to leave the test to another worker that is running it.

@@ -24,12 +24,14 @@ enum WorkerProcess {
         guard let position = SelectedTests.filter.firstIndex(of: test.name) else { return }
         let isLast: Bool = position == SelectedTests.filter.count - 1
         let seeds: Range<Int> = runner.firstShared..<runner.seeds.count
+        let hasFirstRun: Bool = queue.update(position) { $0.hasFirstRun }
         // Another worker's failing run may spend the budget, so the next test is a better use of this core.
         while let index = queue.update(position, { $0.take(from: seeds, onlyAlone: expectsFailure && !isLast) }) {
             let number: RunNumber = RunNumber(test: position, seed: index)
             send(WorkerMessage(run: number))
             let result: RunResult = runner.run(
-                at: index, observer: Progress.observer { send(WorkerMessage(run: number, situation: $0)) })
+                at: index, isCompared: index > 0 || !hasFirstRun,
+                observer: Progress.observer { send(WorkerMessage(run: number, situation: $0)) })
             send(
                 WorkerMessage(
                     run: number, verdict: result.verdict, evidence: result.failure == nil ? nil : result.evidence))

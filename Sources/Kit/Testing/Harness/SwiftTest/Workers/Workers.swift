@@ -47,22 +47,39 @@ struct Workers {
         let environment: LabEnvironment = .current
         guard environment.jobs > 1, !tests.contains(test) else { return }
         end()
-        var progress: RunQueue.Progress = RunQueue.Progress(nextSeed: 1, running: 1)
-        progress.finish(first)
+        let progress: RunQueue.Progress = .after(first)
         let following: [String] = SelectedTests.following(test).filter(SelectedTests.isGrader)
-        let runsNow: Int = progress.isSpent ? 0 : environment.seeds.count - 1
-        let runsLater: Int = environment.seeds.count * following.count
+        let hasOneSeed: Bool = FirstPass.current.hasFailed
+        let seeds: Int = hasOneSeed ? 1 : environment.seeds.count
+        let runsNow: Int = progress.isSpent ? 0 : seeds - 1
+        let runsLater: Int = seeds * following.count
         let work: Int = runsNow * first.statistics.steps + runsLater * Self.estimatedStepsPerRun
-        let count: Int = min(
-            environment.jobs, runsNow + runsLater, work / Self.minimumStepsPerWorker,
-            Int(Self.memory / Self.minimumMemoryPerWorker))
+        let count: Int = min(Self.mostWorkers, runsNow + runsLater, work / Self.minimumStepsPerWorker)
         guard count > 1 else { return }
-        tests = [test] + following
+        launch(count, for: [test] + following, [progress] + following.map(Self.state), isFirstPass: hasOneSeed)
+    }
+
+    /// Starts workers that run only the first seed of the following tests, and only once. See `FirstPass`.
+    mutating func startFirstPass(after test: String, of following: [String]) {
+        let states: [RunQueue.Progress] = [RunQueue.Progress(nextSeed: 1)] + following.map(Self.state)
+        launch(max(1, min(Self.mostWorkers, following.count)), for: [test] + following, states, isFirstPass: true)
+    }
+
+    private static var mostWorkers: Int { min(LabEnvironment.current.jobs, Int(memory / minimumMemoryPerWorker)) }
+
+    /// What is left to do for a test that has not begun.
+    private static func state(of test: String) -> RunQueue.Progress {
+        guard let first = FirstPass.current.verdict(of: test) else { return RunQueue.Progress() }
+        return SeedRunner.isRepeated(first, at: 0) ? RunQueue.Progress(hasFirstRun: true) : .after(first)
+    }
+
+    private mutating func launch(_ count: Int, for tests: [String], _ states: [RunQueue.Progress], isFirstPass: Bool) {
+        self.tests = tests
+        var variables: [String: String] = [ProcessMode.workerVariable: "\(count)", "SWIFT_BACKTRACE": "enable=no"]
+        if isFirstPass { variables.merge(["LAB_SEEDS": "1", "LAB_RERUNS": "0"]) { $1 } }
         do {
             // The file is positioned at its end, so lab code reads no input.
-            let states: [RunQueue.Progress] = [progress] + following.map { _ in RunQueue.Progress() }
             let queue: FileHandle = try TemporaryFolder.unnamedFile(holding: states.withUnsafeBytes { Data($0) })
-            let variables: [String: String] = [ProcessMode.workerVariable: "\(count)", "SWIFT_BACKTRACE": "enable=no"]
             for _ in 0..<count {
                 children.append(Child(process: try TestProcess.current.start(tests, adding: variables, input: queue)))
             }
@@ -78,17 +95,24 @@ struct Workers {
     ///   - index: the seed's index among the seeds.
     mutating func answer(for test: String, at index: Int) -> Answer {
         guard let position = tests.firstIndex(of: test) else { return .none }
+        if let result = result(of: test, at: index) { return .result(result) }
         let wanted: RunNumber = RunNumber(test: position, seed: index)
-        // Discard the runs that were made beyond an earlier test's budget.
-        if index == 0 { results = results.filter { $0.key >= wanted } }
-        while results[wanted] == nil, children.contains(where: { !$0.hasEnded && $0.latest <= wanted }) {
-            receive(waitingFor: wanted)
-        }
-        if let result = results.removeValue(forKey: wanted) { return .result(result) }
         // The run has ended its worker. If this process survives it, new workers start with the next test.
         let owner: Subprocess? = children.first { $0.hasEnded && $0.latest == wanted }?.process
         end()
         return owner.map { $0.wasSignaled && ForkedCopy.crashSignals.contains($0.wait()) } == true ? .crash : .none
+    }
+
+    /// Like `answer`, but leaves the workers running if none of them has made the run.
+    mutating func result(of test: String, at index: Int) -> RunResult? {
+        guard let position = tests.firstIndex(of: test) else { return nil }
+        let wanted: RunNumber = RunNumber(test: position, seed: index)
+        // Discard the runs that were made beyond an earlier test's budget.
+        if index <= 1 { results = results.filter { $0.key >= wanted } }
+        while results[wanted] == nil, children.contains(where: { !$0.hasEnded && $0.latest <= wanted }) {
+            receive(waitingFor: wanted)
+        }
+        return results.removeValue(forKey: wanted)
     }
 
     /// Waits for output from any worker, so that none is held up by a full pipe.

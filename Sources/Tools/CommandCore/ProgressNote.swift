@@ -12,6 +12,7 @@ package final class ProgressNote: @unchecked Sendable {
     private let start: Date = Date()
     private var lastLogged: Date = Date()
     private var text: String = ""
+    private var isLogged: Bool = false
     private var isShown: Bool = false
     private var timer: DispatchSourceTimer?
 
@@ -19,13 +20,16 @@ package final class ProgressNote: @unchecked Sendable {
 
     /// Shows a text on a terminal, once a second has passed.
     /// - Parameter text: the current activity.
-    package func say(_ text: String) {
+    package func say(_ text: String) { update(text, isLogged: false) }
+
+    private func update(_ text: String, isLogged: Bool) {
         lock.withLock {
             self.text = text
-            guard timer == nil, Self.isOnTerminal else { return }
+            self.isLogged = isLogged
+            guard timer == nil, Self.isOnTerminal || isLogged else { return }
             let timer = DispatchSource.makeTimerSource()
             timer.schedule(deadline: .now() + 1, repeating: 0.5)
-            timer.setEventHandler { [weak self] in self?.show() }
+            timer.setEventHandler { [weak self] in Self.isOnTerminal ? self?.show() : self?.log() }
             timer.resume()
             self.timer = timer
         }
@@ -52,9 +56,13 @@ package final class ProgressNote: @unchecked Sendable {
 
     /// Like `say`, but also prints a line periodically if standard error is not a terminal.
     package func sayAndLog(_ text: String) {
-        say(text)
+        update(text, isLogged: true)
+        if !Self.isOnTerminal { log() }
+    }
+
+    private func log() {
         lock.withLock {
-            guard !Self.isOnTerminal, -lastLogged.timeIntervalSinceNow >= Self.logInterval else { return }
+            guard isLogged, timer != nil, -lastLogged.timeIntervalSinceNow >= Self.logInterval else { return }
             lastLogged = Date()
             note("\(text) (\(Int(-start.timeIntervalSinceNow)) s)")
         }

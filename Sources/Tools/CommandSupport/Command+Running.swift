@@ -12,6 +12,11 @@ extension Command {
         guard let name = arguments.next(), let body = bodies.compactMap({ $0[name] }).first else {
             throw CommandError("this program is started by labs. Run labs help.", status: 2)
         }
+        if let command = all.first(where: { $0.name == name }) {
+            ChosenSolution.current = try ChosenSolution(
+                from: &arguments, for: command, in: ProcessInfo.processInfo.environment)
+            ChosenSolution.current.export()
+        }
         CommandSetup.ofLabs = CommandSetup(
             ProcessInfo.processInfo.environment,
             layout: LaunchVariable.scratch.value.map(BuildLayout.init(continuing:)),
@@ -37,6 +42,11 @@ extension Command {
             return 0
         }
     }
+}
+
+extension ChosenSolution {
+    /// The solution that the user has named. It is set before the command runs.
+    package fileprivate(set) nonisolated(unsafe) static var current: ChosenSolution = .swift
 }
 
 extension CommandSetup {

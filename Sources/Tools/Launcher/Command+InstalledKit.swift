@@ -26,4 +26,12 @@ extension Command {
         }
         setenv(Course.variable, Course.fileName, 1)
     }
+
+    /// Warns a user who may have forgotten `--program` that an installed kit is about to be compiled.
+    func remindOfPrograms(_ arguments: Arguments) {
+        guard testsPrograms, name != "test", !arguments.words.contains("--graders"),
+            ProcessInfo.processInfo.environment["LAB_SOLUTION", default: ""].isEmpty
+        else { return }
+        note("neither --program nor --go was given, so this command needs Swift, and its first build takes minutes.")
+    }
 }

@@ -11,11 +11,12 @@ exit {
     case .print(let text): print(text)
     case .version: print("labs (Quorum) \(KitVersion.number)")
     case .listLabs(let kit): print(TestCatalogue(kit: try KitSearch(option: kit).kit()).names.joined(separator: "\n"))
-    case .run(let command, var arguments, let option):
+    case .run(let command, let arguments, let option):
         try command.checkPlatform()
-        let hasProgram: Bool = try ProgramChoice.take(from: &arguments, for: command) {
-            try KitSearch(option: option, needsNoSwift: true).kit()
-        }
+        // The tool takes these options again. The launcher must only know whether the command needs Swift.
+        var copy: Arguments = arguments
+        let hasProgram: Bool = try ChosenSolution(from: &copy, for: command, in: ProcessInfo.processInfo.environment)
+            .isProgram
         let isGrading: Bool = ["grade", "checkoff"].contains(command.name) && !arguments.asksForSeedsFile
         let search = KitSearch(
             option: option, submissions: isGrading ? submissions(arguments) : [],
@@ -29,12 +30,12 @@ exit {
             note("grading with the kit in \(kit)")
         }
         if KitSearch.prefix != nil, KitSearch.isOwn(kit) { try command.prepareForInstalledKit(arguments, search) }
-        let buildsNothing: Bool = hasProgram && ProgramChoice.prepare(kit: kit) && command.name != "compare"
+        let buildsNothing: Bool = hasProgram && ProgramTests.locate(for: kit) && command.name != "compare"
         let writable = buildsNothing ? kit : try KitSearch.writable(kit)
         if command.name == "play", writable != kit {
             note("using the installed kit, which has only the skeleton. To play your own code, add --kit DIR.")
         }
-        if writable != kit, !hasProgram { ProgramChoice.remind(of: command, with: arguments) }
+        if writable != kit, !hasProgram { command.remindOfPrograms(arguments) }
         setenv(LaunchVariable.kitIsCached.rawValue, writable == kit ? "" : "1", 1)
         try command.tool.run([command.name] + arguments.words, in: writable)
     }

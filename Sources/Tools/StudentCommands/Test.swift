@@ -1,3 +1,4 @@
+import BuildLayout
 import Foundation
 import GradePolicy
 
@@ -10,22 +11,25 @@ func test(_ arguments: inout Arguments) throws -> Int32 {
             "name one lab, part or test, such as Lab2A. Put the command in quotes: --program 'python3 raft.py'.",
             status: 2)
     }
-    guard TestedProgram.command != nil else {
+    guard ChosenSolution.current.isProgram else {
         throw CommandError(
             "labs test needs a program, as in --program 'python3 raft.py', or a solution of MIT's lab, as in "
                 + "--go 6.5840/src/raft. For code in Swift, run swift test.",
             status: 2)
     }
-    let note: ProgressNote = ProgressNote()
-    let isPattern: Bool = words[0].contains(where: "[(|*$".contains)
-    let bundle: String = try TestBundle.build(for: isPattern ? nil : words[0], note)
-    note.end()
-    let tests: [String] =
-        isPattern || LabName(words[0]) != nil
-        ? try Grader(bundle: bundle).listedTests().filter { $0.range(of: words[0], options: .regularExpression) != nil }
-        : [try TestBundle.find(words[0], in: bundle)]
-    guard !tests.isEmpty else { throw CommandError("no test matches \(words[0]). Try Lab2A.", status: 2) }
+    let name: String = words[0]
+    let isPattern: Bool = name.contains(where: "[(|*$".contains)
+    let solution = try PreparedSolution(for: isPattern ? nil : name, graders: nil, ProgressNote()) { bundle in
+        guard isPattern || LabName(name) != nil else { return [try TestLookup.find(name, in: bundle)] }
+        let tests: [String] = try Grader(bundle: bundle).listedTests().filter {
+            $0.range(of: name, options: .regularExpression) != nil
+        }
+        guard !tests.isEmpty else { throw CommandError("no test matches \(name). Try Lab2A.", status: 2) }
+        return tests
+    }
+    let bundle: String = solution.bundle
     setenv("QUORUM_CHECKS_OUTPUT", "1", 1)
-    execv(bundle, [strdup(bundle), strdup(tests.joined(separator: ",")), nil])
+    setenv(CommandSetup.firstPassVariable, "1", 1)
+    execv(bundle, [strdup(bundle), strdup(solution.tests.joined(separator: ",")), nil])
     throw CommandError("\(bundle) cannot be started: \(String(cString: strerror(errno))).")
 }

@@ -363,11 +363,27 @@ done
 ACCIDENT=time LAB_WATCHDOG=1 fails blocked testManyElections 1
 says "computing for too long at $(line 'case "time"')"
 
-# A damaged program is built again, and each run says which Raft it tests.
+# A damaged builder or program is built again, and each run says which Raft it tests.
 cp -R mine/src/raft1 mine/src/raft_new
 truncate -s 1000 "$XDG_CACHE_HOME"/quorum/go/raft-*/raft
+truncate -s 100000 "$XDG_CACHE_HOME"/quorum/go/builder-*
 expect 0 "Built " labs test testInitialElection --go mine
 says "The Raft is in mine/src/raft1. Not tested: the Raft in mine/src/raft_new."
+
+# Settings for cross-compiling do not reach the build.
+printf 'GOOS=windows\nGOARCH=386\n' >settings
+GOENV=$PWD/settings expect 0 "1 of 1" labs test testInitialElection --go mine
+
+# labs watch follows its folder when a copy replaces it.
+copy 2025
+rounds() { [ "$(grep -c 'waiting for the next save' "$folder/watched")" -ge "$1" ]; }
+(cd mine && LAB_STEP=1 exec "$project_labs" --kit "$kit" watch Lab2A --go . >"$folder/watched" 2>&1) &
+holds "it tests" eventually rounds 1
+cp -Rp mine replacement
+sed -i 's/rf.lastApplied++/rf.lastApplied += "1"/' "replacement/${file#mine/}"
+rm -r mine && mv replacement mine
+holds "it builds the new code" eventually grep -q "does not compile" watched
+kill $!
 
 # Without a leader in the trial run, reports still know the candidates.
 copy 2025
@@ -402,6 +418,9 @@ expect 2 "your QuorumView(), the tests cannot find the log" labs test testRejoin
 copy 2025
 change 'rf.lastApplied++' 'rf.lastApplied += "1"'
 expect 3 "mine/src/raft1/$(line 'rf.lastApplied += ')" labs test Lab2A --go mine
+# The arguments are checked before the code is built.
+expect 2 "there is no test" labs test InitialElektion --go mine
+expect 2 "is not a number of seeds" labs soak Lab2A --seeds many --go mine
 # The tests leave out config.go, which is their limit only if the code needs a name from it.
 copy 2021
 printf 'package raft\nimport "testing"\nvar _ testing.T\nconst quorumSize = 3\n' >mine/src/raft/config.go
@@ -421,6 +440,8 @@ copy 2025
 change 'return rf.currentTerm, rf.state == leader' 'return 0, rf.state == leader'
 expect 2 "always returns term 0" labs test Lab2A --go mine
 expect 2 "is not a folder" labs test Lab2A --go "$file"
+mkdir $'\xbf\xce'
+(cd $'\xbf\xce' && expect 2 "is not in UTF-8" labs test Lab2A --go .)
 expect 2 "several Rafts" labs test Lab2A --go "$designs"
 expect 2 "declares MIT's func Make" labs test Lab2A --go "$designs/language"
 expect 2 "both name a solution" labs test Lab2A --go mine --program true

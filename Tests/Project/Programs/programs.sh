@@ -113,11 +113,11 @@ rm -r .labs
 # A program that ignores its input, and its child, end with the tests.
 is_gone() { ! pgrep -f "^sleep 86399.$$" >/dev/null; }
 is_running() { ! is_gone; }
-for signal in TERM KILL; do
-    LAB_WATCHDOG=600 "$project_labs" --kit "$kit" test testInitialElection --program "sleep 86399.$$ & sleep 86399.$$" >/dev/null &
+for ending in test:TERM test:KILL replay:KILL; do
+    LAB_WATCHDOG=600 "$project_labs" --kit "$kit" "${ending%:*}" testInitialElection --program "sleep 86399.$$ & sleep 86399.$$" >/dev/null &
     holds "the program starts" eventually is_running
-    disown && kill -s "$signal" $!
-    holds "it does not outlive SIG$signal" eventually is_gone
+    disown && kill -s "${ending#*:}" $!
+    holds "it does not outlive $ending" eventually is_gone
 done
 
 # --- The starters
@@ -144,6 +144,28 @@ plant() {
     holds "the solution has: $1" grep -qF -- "$1" "$solution"
     echo "${text/"$1"/"$2"}" >raft.py
 }
+
+# --- Seed 1 of every test comes first
+
+few='Lab2.*/(testInitialElection|testBasicAgree|testCrashAfterVote)$'
+# recorded NAME COMMAND...: keeps the results, and the events of each process of the program, in files of that name.
+recorded() { LAB_RESULTS=$1.jsonl LAB_PROGRAM="tee $1.events.\$\$ | python3 raft.py" "${@:2}"; }
+events() { cat "$1".events.* | wc -l; }
+runs() { grep -oE '"(digest|seed|test)":[^,]+' "$1.jsonl"; }
+LAB_SEEDS=3 recorded usual expect 0 "3 of 3" "$QUORUM_PROGRAM_TESTS" "$("$QUORUM_PROGRAM_TESTS" --list-tests | grep -E "$few" | paste -sd ,)"
+for jobs in 1 2; do
+    LAB_JOBS=$jobs LAB_SEEDS=3 recorded "jobs$jobs" expect 0 "Seed 1 of 3 tests: no unsafe behaviour" labs test "$few"
+    holds "the results are those of one pass" cmp <(runs usual) <(runs "jobs$jobs")
+    holds "and so is the work" test "$(events usual)" -eq "$(events "jobs$jobs")"
+done
+plant 'PersistentState(self.term, self.voted_for)' 'PersistentState(self.term, None)'
+LAB_SEEDS='' LAB_RESULTS=failed.jsonl expect 1 "Seed 1 has failed, so no other ran" labs test "$few"
+holds "the score is for one seed" grep -q "Score, with 1 seed for each test" "$work/output"
+holds "each test has run once" test "$(wc -l <failed.jsonl)" -eq 3
+LAB_SEEDS=2 expect 1 "Score, with 2 seeds for each test" labs test "$few"
+# Only the tests that follow the first are nondeterministic, so the second runs that have waited must find it.
+plant 'self.node.random(*' '(__import__("random").randint if len(self.node.peers) > 3 else self.node.random)(*'
+LAB_SEEDS=2 expect 1 'The first output that differs' labs test 'Lab2.*/(testInitialElection|testManyElections)$'
 
 # --- The order of a step's messages does not matter, but other randomness does
 

@@ -16,7 +16,6 @@ extension Command {
             Option("--quick", "Run the test that a bug names, and the others only if that one passes."),
             Option("--harm", "Also look for the harm that each unsafe bug does, in its test and the lab's searches."),
             Option("--shrink", "Also apply labs shrink and labs why to the run that caught each bug."),
-            Option("--release", "Build in release mode, for many seeds."),
             Option("--afresh", "Ignore the results that were kept."),
             Option(
                 "--minutes N", "Run correct alternatives with fresh seeds for this long in all, mostly in searches."),

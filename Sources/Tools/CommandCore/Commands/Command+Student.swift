@@ -10,6 +10,9 @@ extension Command {
             Runs the tests of Lab2, Lab3 or MIT3, of one part, or one test, against a program that sh starts, or \
             against a solution of MIT's labs in Go. LAB can also be a regular expression. An installed labs needs no \
             Swift for this. See Sources/Docs/programs.md and Sources/Docs/go.md.
+            Seed 1 of every test runs first. If it shows unsafe behaviour, a stall or a crash, the command ends with \
+            the report and a score for one seed. Otherwise the other seeds follow. If you set LAB_SEEDS, they follow \
+            in either case.
             """,
         options: [.program, .go, .inspect],
         statuses: "0 all tests passed, 1 some did not, 2 wrong usage, 3 the tests or the Go code do not build.")

@@ -63,7 +63,7 @@ package struct Command: Sendable {
     }
 
     /// Whether a word is an option that a value follows.
-    package func takesValue(_ word: String) -> Bool {
+    private func takesValue(_ word: String) -> Bool {
         (options + Self.common).contains { $0.name == word && $0.value != nil }
     }
 

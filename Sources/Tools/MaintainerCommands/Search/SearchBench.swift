@@ -21,7 +21,7 @@ func benchExplore(_ arguments: inout Arguments) throws {
     let variants = try Variant.all(in: folders).shuffled(using: &random)
     let sources = try VariantSources()
     let jobs = try zip(1..., variants).map { Planter.Job(number: $0, variant: $1, tree: try sources.tree(of: $1)) }
-    var planter = try Planter(weaving: jobs, configuration: "debug")
+    var planter = try Planter(weaving: jobs)
     for job in jobs.sorted(by: { ($0.variant.lab, $0.number) < ($1.variant.lab, $1.number) }) {
         let done = results.filter { $0.lab == job.variant.lab }.map(\.name)
         guard done.count < sample || job.variant.lab == whole, !done.contains(job.variant.name) else { continue }

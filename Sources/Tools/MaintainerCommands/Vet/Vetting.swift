@@ -26,7 +26,7 @@ struct Vetting {
         self.folders = folders
         self.seeds = seeds
         self.takesAll = takesAll
-        builder = VariantBuilder(configuration: "debug", targets: folders.map(\.name))
+        builder = VariantBuilder(targets: folders.map(\.name))
     }
 
     func run(into report: inout VetReport) throws {

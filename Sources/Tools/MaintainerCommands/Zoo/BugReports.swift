@@ -22,7 +22,7 @@ struct BugReports {
             }
             return Planter.Job(number: number, variant: bug, tree: try sources.tree(of: bug))
         }
-        var planter = try Planter(weaving: jobs, configuration: "debug")
+        var planter = try Planter(weaving: jobs)
         for job in jobs.sorted(by: { $0.variant.lab < $1.variant.lab }) {
             let report = try Self.report(of: job.variant, in: planter.plant(job))
             try report.write(toFile: "\(folder)/\(job.variant.name).txt", atomically: true, encoding: .utf8)

@@ -8,20 +8,15 @@ struct FalseAlarmSearch {
 
     private let cores: Int = ProcessInfo.processInfo.activeProcessorCount
 
-    /// - Parameters:
-    ///   - isRelease: whether to use the fast build even if that saves no time.
-    ///   - report: gets the result of each variant, in order.
+    /// - Parameter report: gets the result of each variant, in order.
     /// - Throws: `Interruption.Notice` after Ctrl-C.
-    func test(_ variants: [Variant], isRelease: Bool, report: (VariantResult) -> Void) throws {
+    func test(_ variants: [Variant], report: (VariantResult) -> Void) throws {
         if let other = variants.first(where: { !$0.isAlternative }) {
             let kind: String = other.isBug ? "a bug" : "unfinished"
             throw CommandError("--minutes is for correct alternatives, but \(other.name) is \(kind).", status: 2)
         }
         let end = Date() + minutes * 60
-        let share = minutes * 60 * Double(cores) / Double(variants.count)
-        let isFast = isRelease || FastBuild.pays(forRunsOf: share, solutions: variants.count)
-        let confirmer = isFast ? VariantBuilder(configuration: "debug") : nil
-        var planter = try Planter(weaving: [], configuration: isFast ? "release" : "debug")
+        var planter = try Planter(weaving: [])
         let sources = try VariantSources()
         note("the seeds begin at \(firstSeed)")
         for (index, variant) in variants.enumerated() {
@@ -31,9 +26,7 @@ struct FalseAlarmSearch {
                 let variantRun = VariantRun(job, in: try planter.plant(job))
                 note("running \(job.number) of \(variants.count): \(variant.name)")
                 let deadline = Date() + end.timeIntervalSinceNow / Double(variants.count - index)
-                report(
-                    try variantRun.result(
-                        of: run(variantRun, until: deadline), isShrinking: false, confirmedBy: confirmer))
+                report(variantRun.result(of: try run(variantRun, until: deadline), isShrinking: false))
             } catch let error as CommandError {
                 report(VariantResult(variant, problem: error.message))
             }

@@ -32,9 +32,8 @@ struct Planter {
 
     /// Combines (weaves) all jobs but the correct alternatives. If weaving lost a change by mistake, a bug would
     /// survive and be noticed, whereas a correct alternative would silently pass untested.
-    init(weaving jobs: [Job], configuration: String) throws {
-        try self.init(
-            weaving: jobs.filter { !$0.variant.isAlternative }, builder: VariantBuilder(configuration: configuration))
+    init(weaving jobs: [Job]) throws {
+        try self.init(weaving: jobs.filter { !$0.variant.isAlternative }, builder: VariantBuilder())
     }
 
     /// - Parameter jobs: the variants that may be woven into one program.

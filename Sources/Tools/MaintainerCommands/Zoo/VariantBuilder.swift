@@ -26,15 +26,12 @@ final class VariantBuilder {
         case failed(SwiftBuild.BuildOutput)
     }
 
-    /// `debug`, or `release` for many seeds.
-    private let configuration: String
     /// The folders of hidden tests to build instead of a lab's graders; empty to build the graders.
     private let targets: [String]
     private var count: Int = 0
 
-    init(configuration: String, targets: [String] = []) {
+    init(targets: [String] = []) {
         self.targets = targets
-        self.configuration = configuration
     }
 
     /// - Throws: `CommandError` if the tests do not compile.
@@ -67,11 +64,10 @@ final class VariantBuilder {
         }
         let build = SwiftBuild(
             subject: "\(lab) with \(name)", package: Kit.root, scratch: Self.scratch,
-            isRelease: configuration == "release",
             environment: ["LAB_SOLUTION": Self.solution, "LAB_ONLY": only, "QUORUM_FOLDERS": "\(folders)"])
         let outcome = try build.run()
         guard outcome.isBuilt else { return .failed(outcome) }
         count += 1
-        return .built(try Program(copying: build.graders, to: "\(Self.home)/\(configuration)-\(count).xctest"))
+        return .built(try Program(copying: build.graders, to: "\(Self.home)/debug-\(count).xctest"))
     }
 }

@@ -4,16 +4,16 @@ import Foundation
 /// inputs, so changing the variant, the reference or the graders invalidates the result.
 struct VariantResultCache {
     private static let folder = VariantBuilder.home + "/records"
-    /// The environment variables and build options that affect the results.
+    /// The environment variables and options that affect the results.
     private let settings: String
     /// The fingerprints of the sources that all variants of a lab have in common.
     private var sources: [String: Fingerprint] = [:]
 
-    init(configuration: String, isQuick: Bool, isShrinking: Bool, seeksHarm: Bool) {
+    init(isQuick: Bool, isShrinking: Bool, seeksHarm: Bool) {
         let environment = ProcessInfo.processInfo.environment
         settings =
             ["LAB_SEED", "LAB_SEEDS", "LAB_WATCHDOG", "LAB_PROFILE"].map { "\($0)=\(environment[$0] ?? "")" }
-            .joined(separator: " ") + " " + configuration + (isQuick ? " quick" : "")
+            .joined(separator: " ") + (isQuick ? " quick" : "")
             + (isShrinking ? " shrunk" : "") + (seeksHarm ? " harm" : "")
     }
 

@@ -12,7 +12,6 @@ final class VariantRun {
     /// Whether a `HarmSearch` follows if the bug is unsafe.
     var seeksHarm: Bool = false
 
-    private let tree: SourceTree
     private let planted: Planter.Planted
     private let start: Date = Date()
     private var runs: [Grader.Run] = []
@@ -21,7 +20,6 @@ final class VariantRun {
     /// Prepares the run without starting a process.
     init(_ job: Planter.Job, in planted: Planter.Planted) {
         variant = job.variant
-        tree = job.tree
         self.planted = planted
         grader = Grader(bundle: planted.program.path, lab: variant.selection)
     }
@@ -36,11 +34,9 @@ final class VariantRun {
         }
     }
 
-    /// - Parameters:
-    ///   - isShrinking: whether to shrink the run that killed the bug.
-    ///   - confirmer: makes a debug build to confirm the findings of a release build.
+    /// - Parameter isShrinking: whether to shrink the run that killed the bug.
     /// - Returns: nil while the graders are running.
-    func result(isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws -> VariantResult? {
+    func result(isShrinking: Bool) throws -> VariantResult? {
         if let harmSearch { return try harmSearch.poll() }
         guard runs.allSatisfy(\.isOver) else { return nil }
         var outcome = try grader.finish(runs, environment: environment)
@@ -50,7 +46,7 @@ final class VariantRun {
             runs = try grader.startAll(environment: environment)
             return nil
         }
-        let result: VariantResult = try result(of: outcome, isShrinking: isShrinking, confirmedBy: confirmer)
+        let result: VariantResult = result(of: outcome, isShrinking: isShrinking)
         guard seeksHarm, variant.isBug, result.killers.contains(where: { $0.severity == .safety }) else {
             return result
         }
@@ -58,43 +54,12 @@ final class VariantRun {
         return nil
     }
 
-    func result(of outcome: Grader.RunResults, isShrinking: Bool, confirmedBy confirmer: VariantBuilder?) throws
-        -> VariantResult
-    {
-        var outcome = outcome
-        if let confirmer { try confirm(&outcome, with: confirmer) }
+    func result(of outcome: Grader.RunResults, isShrinking: Bool) -> VariantResult {
         var result = VariantResult(variant, outcome: outcome, seconds: Date().timeIntervalSince(start))
         if isShrinking, let killer = result.killers.first(where: { !$0.isWarning }) {
             result.shrunk = ShrunkRun(of: killer, in: planted)
         }
         return result
-    }
-
-    /// Reproduces each test's first finding in the debug build. If the run differs, the whole test is rerun in the
-    /// debug build.
-    private func confirm(_ outcome: inout Grader.RunResults, with builder: VariantBuilder) throws {
-        let killers = VariantResult(variant, outcome: outcome).killers
-        guard !killers.isEmpty else { return }
-        guard case .built(let program) = try builder.build(tree, named: variant.name, for: variant.lab) else {
-            throw CommandError("it compiles only in a release build")
-        }
-        let ordinary = Grader(bundle: program.path, lab: variant.lab)
-        for killer in killers {
-            let seed = ["LAB_SEED": "\(killer.seed)", "LAB_SEEDS": ""]
-            let again = try ordinary.start([killer.test], environment: environment.merging(seed) { $1 }).finish().first
-            let first = outcome.results.first { $0.test == killer.test && $0.seed == killer.seed }
-            guard again?.digest != first?.digest || again?.finding?.kind != first?.finding?.kind else { continue }
-            note(
-                "note: the two builds of \(variant.name) make different runs of \(killer.test) with seed "
-                    + "\(killer.seed), so the ordinary one runs that test again")
-            let repeated = try ordinary.finish([ordinary.start([killer.test], environment: environment)])
-            // The rerun covers only the default seeds. If the finding came from another seed, keep that seed's result
-            // too.
-            let fresh = repeated.results.contains { $0.seed == killer.seed } ? [] : [again].compactMap(\.self)
-            outcome.results = outcome.results.filter { $0.test != killer.test } + repeated.results + fresh
-            outcome.deaths += repeated.deaths
-        }
-        withExtendedLifetime(program) {}
     }
 
     func giveUp() {

@@ -4,7 +4,6 @@ import GradePolicy
 /// Tests variants on all cores, while the next program is being built.
 struct VariantRunner {
     private var records: VariantResultCache
-    private let configuration: String
     private let isAfresh: Bool
     private let isQuick: Bool
     private let isShrinking: Bool
@@ -13,23 +12,18 @@ struct VariantRunner {
     private var running: [Int: VariantRun] = [:]
     private var ended: [Int: (result: VariantResult, isKept: Bool)] = [:]
     private var reported: Int = 0
-    /// Makes debug builds to confirm the findings of release builds; nil if the tests already run in a debug build.
-    private let confirmer: VariantBuilder?
 
     /// - Parameters:
     ///   - isAfresh: whether to ignore cached results.
     ///   - isQuick: whether a bug's expected test runs first, and the others only if it finds nothing.
     ///   - isShrinking: whether the run that killed a bug is made as small as possible.
     ///   - seeksHarm: whether a `HarmSearch` follows for each unsafe bug.
-    init(configuration: String, isAfresh: Bool, isQuick: Bool, isShrinking: Bool, seeksHarm: Bool) {
-        records = VariantResultCache(
-            configuration: configuration, isQuick: isQuick, isShrinking: isShrinking, seeksHarm: seeksHarm)
-        self.configuration = configuration
+    init(isAfresh: Bool, isQuick: Bool, isShrinking: Bool, seeksHarm: Bool) {
+        records = VariantResultCache(isQuick: isQuick, isShrinking: isShrinking, seeksHarm: seeksHarm)
         self.isAfresh = isAfresh
         self.isQuick = isQuick
         self.isShrinking = isShrinking
         self.seeksHarm = seeksHarm
-        confirmer = configuration == "release" ? VariantBuilder(configuration: "debug") : nil
     }
 
     /// - Parameter report: gets the result of each variant, in order, and whether it came from the cache.
@@ -41,7 +35,7 @@ struct VariantRunner {
         }
         let jobs = try jobs(for: variants)
         let unfair: Set<String> = try hiddenTestsThatFailTheReference(of: Set(jobs.map(\.variant.lab)))
-        var planter = try Planter(weaving: jobs, configuration: configuration)
+        var planter = try Planter(weaving: jobs)
         for job in jobs {
             try collect(report)
             do {
@@ -63,8 +57,7 @@ struct VariantRunner {
         let folders: [String] = try FileManager.default.contentsOfDirectory(atPath: Kit.path("Tests/Hidden"))
         var failed: Set<String> = []
         for lab in labs.sorted() where folders.contains(where: { $0.hasPrefix(lab) }) {
-            let program: VariantBuilder.Program = try VariantBuilder(configuration: configuration).buildReference(
-                of: lab)
+            let program: VariantBuilder.Program = try VariantBuilder().buildReference(of: lab)
             defer { withExtendedLifetime(program) {} }
             let grader: Grader = Grader(bundle: program.path, lab: lab)
             let hidden: [String] = try grader.tests().filter { TestName($0).part == nil }
@@ -114,7 +107,7 @@ struct VariantRunner {
         for (number, variantRun) in running {
             let result: VariantResult?
             do {
-                result = try variantRun.result(isShrinking: isShrinking, confirmedBy: confirmer)
+                result = try variantRun.result(isShrinking: isShrinking)
             } catch let error as CommandError {
                 result = VariantResult(variantRun.variant, problem: error.message)
             }

@@ -17,7 +17,6 @@ func zoo(_ arguments: inout Arguments) throws {
         throw CommandError("--harm does not work in \(Profile.chosen.rawValue). Set LAB_PROFILE=standard.", status: 2)
     }
     let isShrinking = arguments.flag("--shrink")
-    let isRelease = arguments.flag("--release")
     let isChecking = arguments.flag("--check")
     let minutes = try arguments.minutes("--minutes")
     let seed = try FailedRun.seed(in: arguments.option("--seed"))
@@ -40,9 +39,7 @@ func zoo(_ arguments: inout Arguments) throws {
     try Programs.require(["git", "swift"])
     Interruption.watch()
     if let reports { return try BugReports(folder: reports).write(of: variants) }
-    var runner = VariantRunner(
-        configuration: isRelease ? "release" : "debug", isAfresh: isAfresh, isQuick: isQuick, isShrinking: isShrinking,
-        seeksHarm: seeksHarm)
+    var runner = VariantRunner(isAfresh: isAfresh, isQuick: isQuick, isShrinking: isShrinking, seeksHarm: seeksHarm)
     var results: [VariantResult] = []
     var kept = 0
     var isInterrupted = false
@@ -55,7 +52,7 @@ func zoo(_ arguments: inout Arguments) throws {
     do {
         if let minutes {
             try FalseAlarmSearch(minutes: minutes, firstSeed: seed ?? .random(in: 1...1_000_000_000))
-                .test(variants, isRelease: isRelease) { report($0, isKept: false) }
+                .test(variants) { report($0, isKept: false) }
         } else {
             try runner.test(variants, report: report)
         }

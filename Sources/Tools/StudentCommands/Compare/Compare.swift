@@ -10,11 +10,11 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
     let options = try CompareOptions(&arguments)
     let note = ProgressNote()
     defer { note.end() }
-    if options.graders == nil || !options.other.hasSuffix(".xctest") { try TestBundle.check(options.name) }
+    if options.graders == nil || !options.other.hasSuffix(".xctest") { try TestLookup.check(options.name) }
     if options.shown != nil, try !CourseLab.hasReference() {
         throw CommandError("--show needs the reference, which student releases omit.", status: 2)
     }
-    try TestBundle.check(solution: options.other)
+    try OtherSolution.check(options.other)
     if let number = options.shown { return try show(number, options, note) }
     if let seed = options.seed {
         let bundles: (String, String) = (try buildOwn(options, note), try buildOther(options, note))
@@ -62,14 +62,16 @@ func compare(_ arguments: inout Arguments) throws -> Int32 {
 }
 
 private func buildOwn(_ options: CompareOptions, _ note: ProgressNote) throws -> String {
-    try options.graders
-        ?? TestBundle.build(for: options.name, with: TestBundle.limit(to: TestBundle.labs(of: options.name)), note)
+    let limit: [String: String] = LabSelection.limit(to: LabSelection.labs(of: options.name))
+    return options.seed == nil
+        ? try PreparedSolution(forLab: options.name, graders: options.graders, with: limit, note).bundle
+        : try PreparedSolution(forTest: options.name, graders: options.graders, with: limit, note).bundle
 }
 
 /// Builds the other solution's graders. If that has replaced the learner's, it builds those again for `--skip-build`.
 private func buildOther(_ options: CompareOptions, _ note: ProgressNote) throws -> String {
-    let other: String = try TestBundle.build(options.other, for: TestBundle.labs(of: options.name), note)
-    if !TestBundle.buildsOthersAside { _ = try buildOwn(options, note) }
+    let other: String = try OtherSolution.build(options.other, for: LabSelection.labs(of: options.name), note)
+    if !OtherSolution.isBuiltAside { _ = try buildOwn(options, note) }
     return other
 }
 
@@ -80,7 +82,7 @@ private func show(_ number: String, _ options: CompareOptions, _ note: ProgressN
     do {
         bundle = options.other.hasSuffix(".xctest") ? options.other : try buildOwn(options, note)
     } catch let error as CommandError where error.status == 3 {
-        bundle = try TestBundle.build(options.other, for: TestBundle.labs(of: options.name), note)
+        bundle = try OtherSolution.build(options.other, for: LabSelection.labs(of: options.name), note)
     }
     guard let (links, design) = try LinkFinder(Grader(bundle: bundle, lab: options.name)).find(number) else {
         throw CommandError(
@@ -97,7 +99,7 @@ private func show(_ number: String, _ options: CompareOptions, _ note: ProgressN
 private func compareRuns(
     _ options: CompareOptions, _ bundles: (String, String), seed: String, _ note: ProgressNote
 ) throws -> Int32 {
-    let test = try TestBundle.find(options.name, in: bundles.0)
+    let test = try TestLookup.find(options.name, in: bundles.0)
     let records = (
         Array(try recordRun(of: test, seed: seed, in: bundles.0, note)),
         Array(try recordRun(of: test, seed: seed, in: bundles.1, note))
@@ -154,6 +156,7 @@ struct CompareOptions {
             throw CommandError("name one lab, such as Lab2, or with --seed one test.", status: 2)
         }
         name = words[0]
+        _ = try FailedRun.seed(in: seed)
         guard seed != nil || LabName(name) != nil else {
             throw CommandError(
                 "\(name) is not a lab. Name a lab such as Lab2, or add --seed S to compare runs of a test.", status: 2)

@@ -150,14 +150,14 @@ func addLayers(
 ) throws {
     let solution = ProcessInfo.processInfo.environment["LAB_SOLUTION"] ?? ""
     // Prebuilt graders cannot be rebuilt, because their source is unknown.
-    guard options.graders == nil, solution != "reference", TestedProgram.command == nil else { return }
+    guard options.graders == nil, solution != "reference", !ChosenSolution.current.isProgram else { return }
     // The same seed gives a different run with a different Raft, so a rare failure needs more seeds to recur.
     let seeds: Int = min(max(6, 2 * options.seeds), 1_000_000)
     var checked: [String: [ResultLine]] = [:]
     var layers = Layers(solution: Kit.path(solution.isEmpty ? "Labs" : solution)) { name, folders, tests in
         let mixed = Kit.path(".build/layers/\(name)")
         for (lab, folder) in folders { try Folder.copyChanged(from: folder, to: "\(mixed)/\(lab)") }
-        let bundle = try TestBundle.build(mixed, for: TestBundle.labs(of: options.name), progress)
+        let bundle = try OtherSolution.build(mixed, for: LabSelection.labs(of: options.name), progress)
         progress.say("running the failed tests with \(name)")
         return try Grader(bundle: bundle).results(of: tests, seeds: seeds)
     } rerun: { test in
@@ -169,8 +169,8 @@ func addLayers(
         if let known = checked[lab.name] { return known }
         let parts: [String] = TestCatalogue(kit: Kit.root).folders.filter { $0.value == lab.name }.keys.sorted()
         let name: String = parts.count == 1 ? parts[0] : lab.number
-        let limit: [String: String] = TestBundle.limit(to: TestBundle.labs(of: name))
-        let lower: Grader = Grader(bundle: try TestBundle.build(for: name, with: limit, progress), lab: name)
+        let limit: [String: String] = LabSelection.limit(to: LabSelection.labs(of: name))
+        let lower: Grader = Grader(bundle: try GradersBuild.bundle(for: name, with: limit, progress), lab: name)
         progress.say("running the tests of \(lab.name)")
         // A course may have none of them.
         checked[lab.name] = try lower.results(of: (try? lower.tests()) ?? [], seeds: options.seeds)

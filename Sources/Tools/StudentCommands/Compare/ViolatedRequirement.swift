@@ -60,13 +60,13 @@ struct ViolatedRequirement: Encodable {
     /// Continues the build of `labs compare`, which has only the test's lab.
     var replay: String {
         var setup: CommandSetup = .ofLabs
-        setup.apply(TestBundle.limit(to: TestBundle.labs(of: test)))
+        setup.apply(LabSelection.limit(to: LabSelection.labs(of: test)))
         return SuggestedCommand(labs: "replay", test, seed: seed, in: setup).line
     }
 
     /// The command that prints the reference's code; nil if there is none to print.
     var show: String? {
-        guard !links.isEmpty, let lab = TestBundle.labs(of: test).first else { return nil }
+        guard !links.isEmpty, let lab = LabSelection.labs(of: test).first else { return nil }
         return SuggestedCommand(labs: ["compare", lab, "--show", citation.subject], in: .ofLabs).line
     }
 

@@ -6,31 +6,23 @@ import Synchronization
 /// A pool of processes that run one test repeatedly with modified choices (see `ExperimentBench`). If lab code crashes
 /// a process, the crash is the experiment's outcome, and a new process replaces it.
 final class ExperimentPool: Sendable {
-    private let test: String
     private let workers: [Worker]
-    /// The optimised graders and their workers, one for each worker of the debug build.
-    private let fast: (graders: FastGraders, workers: [Worker])?
 
     /// - Parameters:
     ///   - bundle: the built graders.
     ///   - test: `Target.Class/method`.
     init(
         bundle: String, test: String, processes: Int = ProcessInfo.processInfo.activeProcessorCount,
-        profile: Profile = .chosen, environment: [String: String] = [:], fast: FastGraders? = nil
+        profile: Profile = .chosen, environment: [String: String] = [:]
     ) {
         let environment = environment.merging(["LAB_PROFILE": profile.rawValue]) { $1 }
         // Writing to a process that has just died must return an error instead of ending this process.
         signal(SIGPIPE, SIG_IGN)
-        func makeWorkers(_ bundle: String) -> [Worker] {
-            (0..<max(1, processes)).map { _ in Worker(bundle: bundle, test: test, environment: environment) }
-        }
-        self.test = test
-        workers = makeWorkers(bundle)
-        self.fast = fast.map { ($0, makeWorkers($0.bundle)) }
+        workers = (0..<max(1, processes)).map { _ in Worker(bundle: bundle, test: test, environment: environment) }
     }
 
     /// The highest peak memory of the running processes in bytes, or nil if the operating system does not report it.
-    var peakMemory: Int? { (workers + (fast?.workers ?? [])).compactMap(\.peakMemory).max() }
+    var peakMemory: Int? { workers.compactMap(\.peakMemory).max() }
 
     /// Runs experiments, as many at once as there are cores.
     /// - Parameter isEnough: receives each outcome and its index as soon as it is known. Once it returns true, no other
@@ -57,7 +49,7 @@ final class ExperimentPool: Sendable {
                 }
                 guard let index else { return }
                 do {
-                    let outcome = try run(experiments[index], on: number)
+                    let outcome = try workers[number].run(experiments[index])
                     state.withLock {
                         $0.outcomes[index] = outcome
                         if isEnough(index, outcome) { $0.isOver = true }
@@ -71,13 +63,6 @@ final class ExperimentPool: Sendable {
             if let problem = state.problem { throw problem }
             return state.outcomes.compactMap(\.self)
         }
-    }
-
-    private func run(_ experiment: Experiment, on worker: Int) throws -> Outcome {
-        guard let fast else { return try workers[worker].run(experiment) }
-        return try fast.graders.outcome(
-            of: test, seed: experiment.seed, fast: { try fast.workers[worker].run(experiment) },
-            ordinary: { try workers[worker].run(experiment) })
     }
 }
 

@@ -56,11 +56,11 @@ package final class FailedRun {
         let file = seed == nil ? try RunFile(named: words[0]) : nil
         let note = ProgressNote()
         defer { note.end() }
-        let bundle = try graders ?? TestBundle.build(for: file?.test ?? words[0], note)
+        let solution = try PreparedSolution(forTest: file?.test ?? words[0], graders: graders, note)
         try self.init(
-            of: TestBundle.find(file?.test ?? words[0], in: bundle), file?.experiment ?? Experiment(seed: seed ?? 1),
+            of: solution.tests[0], file?.experiment ?? Experiment(seed: seed ?? 1),
             named: file.map { _ in words[0] }, profile: file?.profile ?? .chosen,
-            seconds: seconds, in: bundle, note
+            seconds: seconds, in: solution.bundle, note
         ) { file?.noteAnyChange(to: $0.failure?.rule) }
     }
 

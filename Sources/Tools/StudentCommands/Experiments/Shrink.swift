@@ -27,7 +27,7 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     // Search the whole record, because the cause can lie long before the last events.
     for line in Causes.evidence(inWhole: Array(record)) { print(Terminal.folded(line)) }
     var setup: CommandSetup = .ofLabs
-    setup.apply(TestBundle.environment(for: failed.test))
+    setup.apply(GradersBuild.environment(for: failed.test))
     setup.layout = BuildLayout(of: failed.bundle).flatMap { $0.isReusable ? $0 : nil }
     // `swift test` cannot run chosen graders, and might build other code.
     let command: SuggestedCommand =
@@ -35,7 +35,11 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
         ? SuggestedCommand(variables: ["LAB_REPLAY=\(path.shellQuoted)"], filter: failed.test, in: setup)
         : SuggestedCommand(labs: ["replay", path], in: .ofLabs)
     let replay: String =
-        TestedProgram.command == nil ? "labs replay" : "labs replay with \(TestedProgram.go?.options[0] ?? "--program")"
+        switch ChosenSolution.current {
+        case .swift: "labs replay"
+        case .program: "labs replay with --program"
+        case .go: "labs replay with --go"
+        }
     print("\n  The run is saved in \(path). Give that file to \(replay), or run it with:\n\(command.line)")
     return 0
 }

@@ -12,16 +12,17 @@ func explore(_ arguments: inout Arguments) throws -> Int32 {
     }
     let note = ProgressNote()
     defer { note.end() }
-    let bundle = try graders ?? TestBundle.build(for: lab, note)
-    let tests = try Grader(bundle: bundle, lab: lab).searchTests()
-    guard !tests.isEmpty else {
-        throw CommandError("\(lab) has no adversary. To run many seeds of its tests, use labs soak.", status: 2)
+    let solution = try PreparedSolution(for: lab, graders: graders, note) { bundle in
+        let tests: [String] = try Grader(bundle: bundle, lab: lab).searchTests()
+        guard !tests.isEmpty else {
+            throw CommandError("\(lab) has no adversary. To run many seeds of its tests, use labs soak.", status: 2)
+        }
+        return tests
     }
+    let (bundle, tests): (String, [String]) = (solution.bundle, solution.tests)
     Interruption.watch()
     let store = try ExploreFolder(".labs/explore")
     let corpora = Dictionary(uniqueKeysWithValues: try tests.map { ($0, try store.corpus(of: $0)) })
-    let seconds = minutes * 60 * Double(ProcessInfo.processInfo.activeProcessorCount)
-    let fast = graders == nil ? try TestBundle.buildFast(tests, forRunsOf: seconds, note) : nil
     let end = ContinuousClock.now + .seconds(minutes * 60)
     @Sendable func secondsLeft() -> Double { (end - .now) / .seconds(1) }
     if corpora.values.contains(where: { $0.lastSeed > 0 }) { print("Continuing from the corpus in \(store.path).") }
@@ -29,7 +30,7 @@ func explore(_ arguments: inout Arguments) throws -> Int32 {
     if !earlier.isEmpty {
         print("These saved runs still fail: \(earlier.map(\.failure.rule).joined(separator: ", ")).")
     }
-    let progress = try Explorer(tests: tests, in: bundle, corpora: corpora, fast: fast).search { progress in
+    let progress = try Explorer(tests: tests, in: bundle, corpora: corpora).search { progress in
         let left = max(0, Int(secondsLeft()))
         let kinds = Set((earlier + progress.violations).map(\.failure.rule)).count
         note.sayAndLog("\(progress.summary(kinds: kinds)), \(left / 60):\(String(format: "%02d", left % 60)) left")
@@ -37,7 +38,6 @@ func explore(_ arguments: inout Arguments) throws -> Int32 {
         return secondsLeft() <= min(Double(kinds) * 10, minutes * 30)
     }
     note.end()
-    if let sentence = fast?.disagreement { print("note: \(sentence)") }
     for (test, corpus) in progress.corpora { try store.save(corpus, of: test) }
     let wasInterrupted = Interruption.takeRequest()
     let new = progress.violations.filter { new in !earlier.contains { $0.failure.rule == new.failure.rule } }

@@ -31,18 +31,16 @@ package final class Explorer: Sendable {
     private let bundle: String
     private let tests: [String]
     private let environment: [String: String]
-    private let fast: FastGraders?
     private let progress: Mutex<Progress>
 
     /// - Parameter corpora: the progress of an earlier search, by test.
     package init(
         tests: [String], in bundle: String, environment: [String: String] = [:],
-        corpora: [String: Corpus] = [:], fast: FastGraders? = nil
+        corpora: [String: Corpus] = [:]
     ) {
         self.tests = tests
         self.bundle = bundle
         self.environment = environment
-        self.fast = fast
         progress = Mutex(Progress(corpora: corpora))
     }
 
@@ -50,7 +48,7 @@ package final class Explorer: Sendable {
     package func search(until isEnough: @Sendable (Progress) -> Bool) throws -> Progress {
         DispatchQueue.concurrentPerform(iterations: ProcessInfo.processInfo.activeProcessorCount) { _ in
             let pools = tests.map {
-                ExperimentPool(bundle: bundle, test: $0, processes: 1, environment: environment, fast: fast)
+                ExperimentPool(bundle: bundle, test: $0, processes: 1, environment: environment)
             }
             do {
                 while try makeRun(in: pools, until: isEnough) {}

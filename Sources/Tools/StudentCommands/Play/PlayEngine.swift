@@ -98,11 +98,13 @@ package final class PlayEngine: @unchecked Sendable {
         // Every edit triggers a rebuild, so for a new cluster build only its lab and any labs in the user's LAB_ONLY.
         let only = ProcessInfo.processInfo.environment["LAB_ONLY"] ?? ""
         if start.test == nil, let lab = LabName.lab(of: start.lab), !only.contains(lab) { variables["LAB_ONLY"] = lab }
-        let bundle = try graders ?? TestBundle.build(for: start.test ?? start.lab, with: variables, note)
-        start.test = try start.test.map { try TestBundle.find($0, in: bundle) }
-        // The engine runs inside a test, replacing its body. For a new cluster, any test will do.
-        let test = try start.test ?? Grader(bundle: bundle, lab: LabName.lab(of: start.lab)).listedTests()[0]
-        if start.test != nil { start.lab = TestName(test).coursePart }
+        let solution = try PreparedSolution(for: start.test ?? start.lab, graders: graders, with: variables, note) {
+            if let name = start.test { return [try TestLookup.find(name, in: $0)] }
+            // The engine runs inside a test, replacing its body. For a new cluster, any test will do.
+            return try Grader(bundle: $0, lab: LabName.lab(of: start.lab)).listedTests()
+        }
+        let (bundle, test): (String, String) = (solution.bundle, solution.tests[0])
+        if start.test != nil { (start.test, start.lab) = (test, TestName(test).coursePart) }
         try lock.withLock {
             let isFirst = process == nil
             process = PlayProcess(bundle: bundle, test: test)

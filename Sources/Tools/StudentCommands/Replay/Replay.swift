@@ -131,10 +131,10 @@ private func words(for failure: RecordValue, isWarning: Bool = false) -> [String
 private func runRecorded(_ options: ReplayOptions) throws -> Data {
     let note = ProgressNote()
     defer { note.end() }
-    let bundle = try options.graders ?? TestBundle.build(for: options.test, note)
-    let test = try TestBundle.find(options.test!, in: bundle)
+    _ = try FailedRun.seed(in: options.seed)
+    let solution = try PreparedSolution(forTest: options.test!, graders: options.graders, note)
     return try recordRun(
-        of: test, seed: options.seed, in: bundle, shrunk: options.shrunk,
+        of: solution.tests[0], seed: options.seed, in: solution.bundle, shrunk: options.shrunk,
         environment: options.variables?.environment ?? [:], note)
 }
 
@@ -151,17 +151,13 @@ package func recordRun(
     let folder: TemporaryFolder = try TemporaryFolder()
     defer { folder.remove() }
     _ = try FailedRun.seed(in: seed)
-    note.say("running \(test), seed \(seed)")
+    note.sayAndLog("running \(test), seed \(seed)")
     let (_, output) = try Shell.run(
         [bundle, test],
         environment: [
             "LAB_TRACE": folder.path, "LAB_SEED": seed, "LAB_RESULTS": "", "LAB_PICTURES": "", "LAB_EVENTS": "",
             "LAB_REPLAY": shrunk ?? "",
         ].merging(environment) { $1 })
-    // A record that was cut short could pass for a shorter run.
-    guard (try? Data("probe".utf8).write(to: folder.url(of: "probe"))) != nil else {
-        throw CommandError("the disk of the temporary folder is full. Free some space, or set TMPDIR.", status: 2)
-    }
     let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     guard let file = files.first(where: { $0.hasSuffix(".jsonl") }) else {
         throw CommandError("\(test) wrote no record. Its output was:\n\(output.suffix(2000))", status: 2)

@@ -8,8 +8,9 @@ func soak(_ arguments: inout Arguments) throws -> Int32 {
     let options = try SoakOptions(&arguments)
     let note = ProgressNote()
     defer { note.end() }
-    let bundle = try options.graders ?? TestBundle.build(for: options.name, note)
-    let sweep = Sweep(bundle: bundle, tests: try options.tests(in: bundle), keepingIn: ".labs/failures", note)
+    let solution = try PreparedSolution(for: options.name, graders: options.graders, note, selecting: options.tests)
+    let sweep = Sweep(
+        bundle: solution.bundle, tests: solution.tests, seeds: options.seeds, keepingIn: ".labs/failures", note)
     Interruption.watch()
     let start = ContinuousClock.now
     let stillFailing = try sweep.tryKept()
@@ -18,19 +19,11 @@ func soak(_ arguments: inout Arguments) throws -> Int32 {
 
     var peaks: [Int?] = []
     var done = 0
-    var fast: FastGraders?
     for seeds in options.rounds {
-        var rest = seeds
-        // Time the first two seeds to estimate how long the rest will take.
-        if done == 0, seeds.count > 2, options.graders == nil {
-            try sweep.run(1...2)
-            rest = 3...seeds.upperBound
-            let seconds = sweep.tallies.reduce(0) { $0 + $1.secondsForEachSeed } * Double(options.seeds - 2)
-            if !Interruption.isAsked {
-                fast = try TestBundle.buildFast(sweep.tallies.map(\.test), forRunsOf: seconds, note)
-            }
-        }
-        try sweep.run(rest, fast: fast)
+        // Two seeds of every test show how long the rest will take.
+        let isSplit: Bool = done == 0 && seeds.count > 2
+        if isSplit { try sweep.run(1...2) }
+        try sweep.run(isSplit ? 3...seeds.upperBound : seeds)
         note.end()
         peaks.append(sweep.peakMemory)
         if Interruption.isAsked { break }
@@ -40,7 +33,6 @@ func soak(_ arguments: inout Arguments) throws -> Int32 {
     }
     let report = SoakReport(tallies: sweep.tallies, failures: sweep.failures)
     print(report.text)
-    if let sentence = fast?.disagreement { print("note: \(sentence)") }
     print(sweep.summary(seeds: done, of: options.seeds))
     print(
         "\(counted(report.runs, "run")) of \(counted(report.tests, "test")) in \(Int((.now - start) / .seconds(1))) s")
@@ -84,7 +76,7 @@ struct SoakOptions {
 
     /// The tests that `name` selects.
     func tests(in bundle: String) throws -> [String] {
-        if let name, LabName(name) == nil { return [try TestBundle.find(name, in: bundle)] }
+        if let name, LabName(name) == nil { return [try TestLookup.find(name, in: bundle)] }
         return try Grader(bundle: bundle, lab: name).tests()
     }
 

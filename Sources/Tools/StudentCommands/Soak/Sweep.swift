@@ -1,6 +1,7 @@
-import GradePolicy
+import BuildLayout
 import Experiments
 import Foundation
+import GradePolicy
 import Synchronization
 
 /// The results of many seeds of one test.
@@ -13,16 +14,22 @@ struct Tally: Sendable {
     /// The digest of the first run of seed 1.
     private var digest: String?
     /// The processor time of the runs that `share` counts.
-    private var seconds: Double = 0
+    private(set) var seconds: Double = 0
+
+    private static let enoughFailures: Int = 50
 
     init(test: String) { self.test = test }
 
     /// Whether there are enough failures to estimate the failure rate, so that the test needs no more runs.
-    var isKnown: Bool { share.hits >= 50 }
+    var isKnown: Bool { share.hits >= Self.enoughFailures }
 
-    /// The mean processor time of a run, to decide whether the fast build pays off. It is 0 for a failing test, which
-    /// will stop early.
-    var secondsForEachSeed: Double { share.hits == 0 ? seconds / Double(max(1, share.runs)) : 0 }
+    /// The processor time that the test still needs for this number of seeds; nil before its first run.
+    func secondsLeft(until seeds: Int) -> Double? {
+        guard share.runs > 0 else { return nil }
+        // A test that fails stops early.
+        let runs: Int = share.hits == 0 ? seeds : min(seeds, share.runs * Self.enoughFailures / share.hits)
+        return seconds / Double(share.runs) * Double(max(0, runs - share.runs))
+    }
 
     /// Counts a run. A second run of seed 1 is not counted, but must behave like the first.
     /// - Returns: the run's failure, if any.
@@ -59,17 +66,21 @@ final class Sweep: Sendable {
 
     private let bundle: String
     private let tests: [String]
+    private let seeds: Int
+    private let start: ContinuousClock.Instant = .now
     private let note: ProgressNote
     private let state: Mutex<State>
 
     /// - Parameters:
     ///   - bundle: the built graders.
     ///   - tests: as `Target.Class/method`.
+    ///   - seeds: how many each test is to get in all.
     ///   - folder: where each distinct failure is kept.
     ///   - note: shows the progress.
-    init(bundle: String, tests: [String], keepingIn folder: String, _ note: ProgressNote) {
+    init(bundle: String, tests: [String], seeds: Int, keepingIn folder: String, _ note: ProgressNote) {
         self.bundle = bundle
         self.tests = tests
+        self.seeds = seeds
         self.note = note
         var failures = KeptFailures(in: folder)
         failures.origin = (.chosen, .current)
@@ -90,7 +101,7 @@ final class Sweep: Sendable {
         guard !runs.isEmpty else { return nil }
         var failed = 0
         for (number, (path, run)) in runs.enumerated() where !Interruption.isAsked {
-            note.say("earlier failures: \(number + 1) of \(runs.count)")
+            note.sayAndLog("earlier failures: \(number + 1) of \(runs.count)")
             let outcome = try run.repeated(in: bundle)
             guard let failure = outcome.failure else { continue }
             failed += 1
@@ -101,12 +112,13 @@ final class Sweep: Sendable {
     }
 
     /// Runs each test with these seeds until Ctrl-C, skipping tests whose failure rate is already known.
-    func run(_ seeds: ClosedRange<UInt64>, fast: FastGraders? = nil) throws {
+    func run(_ seeds: ClosedRange<UInt64>) throws {
         for index in tests.indices where !Interruption.isAsked {
             guard !state.withLock({ $0.tallies[index].isKnown }) else { continue }
             // Repeating seed 1 at the end, in a process that has run other seeds, reveals nondeterminism.
             let numbers = Array(seeds) + (seeds.lowerBound == 1 ? [1] : [])
-            let pool = ExperimentPool(bundle: bundle, test: tests[index], fast: fast)
+            state.withLock { showProgress($0.tallies, at: index, until: seeds.upperBound) }
+            let pool = ExperimentPool(bundle: bundle, test: tests[index])
             try pool.run(numbers.map { Experiment(seed: $0) }) { number, outcome in
                 self.add(outcome, index, seed: numbers[number], until: seeds.upperBound)
             }
@@ -127,12 +139,22 @@ final class Sweep: Sendable {
                     state.problem = CommandError("a failure cannot be saved: \(error.localizedDescription)")
                 }
             }
-            let tally = state.tallies[index]
-            let failed = state.tallies.reduce(0) { $0 + $1.share.hits }
-            note.say(
-                "test \(index + 1) of \(tests.count), \(tally.share.runs) of \(last) seeds, \(failed) runs failed")
-            return tally.isKnown || state.problem != nil || Interruption.isAsked
+            showProgress(state.tallies, at: index, until: last)
+            return state.tallies[index].isKnown || state.problem != nil || Interruption.isAsked
         }
+    }
+
+    private func showProgress(_ tallies: [Tally], at index: Int, until last: UInt64) {
+        let failed: Int = tallies.reduce(0) { $0 + $1.share.hits }
+        let needs: [Double] = tallies.compactMap { $0.secondsLeft(until: seeds) }
+        let timeLeft: TimeLeft? =
+            needs.count < tallies.count
+            ? nil
+            : TimeLeft(
+                done: tallies.reduce(0) { $0 + $1.seconds }, remaining: needs.reduce(0, +), after: .now - start)
+        note.sayAndLog(
+            "test \(index + 1) of \(tests.count), \(tallies[index].share.runs) of \(last) seeds, "
+                + "\(counted(failed, "run")) failed" + (timeLeft.map { ", \($0)" } ?? ""))
     }
 
     /// A one-line summary of the results for this number of seeds.

@@ -13,18 +13,26 @@ func watch(_ arguments: inout Arguments) throws -> Int32 {
     }
     let program: WatchedProgram? = try WatchedProgram(build: build)
     let files: WatchedFiles = try program?.files ?? WatchedFiles()
+    if graders == nil { try TestLookup.check(words[0]) }
+    let folder: String = FileManager.default.currentDirectoryPath
+    func currentVersion() -> [String: Date] {
+        // The current folder itself may have been deleted, and made again.
+        _ = chdir(folder)
+        return files.version
+    }
     Interruption.watch()
     var screen = WatchScreen(lab: words[0], seeds: seeds)
     while !Interruption.isAsked {
-        let version = files.version
-        let isCurrent = { !Interruption.isAsked && files.version == version }
+        let version: [String: Date] = currentVersion()
+        let isCurrent = { !Interruption.isAsked && currentVersion() == version }
         do {
             screen.begin()
-            let bundle = try graders ?? TestBundle.build(for: words[0], ProgressNote())
-            let variables: [String: String] = try program?.build(for: words[0]) ?? [:]
-            try WatchRound(grader: Grader(bundle: bundle, lab: words[0]), variables: variables, isCurrent: isCurrent)
+            let solution = try PreparedSolution(forLab: words[0], graders: graders, ProgressNote())
+            try program?.build()
+            try WatchRound(grader: Grader(bundle: solution.bundle), tests: solution.tests, isCurrent: isCurrent)
                 .run(on: &screen)
-        } catch let error as CommandError where error.status == 3 {
+        } catch let error as CommandError where error.status == 3 || ChosenSolution.current.go != nil {
+            // The next save can also bring back a folder, or fix a design in Go that cannot be read.
             screen.end(problem: error.message)
         } catch is Interruption.Notice {}
         while isCurrent() { usleep(200_000) }

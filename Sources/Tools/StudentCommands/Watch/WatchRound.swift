@@ -8,14 +8,12 @@ struct WatchRound {
     private typealias Ending = (summary: TestSummary, hasPassed: Bool)
 
     let grader: Grader
-    /// Added to the environment of the tests.
-    var variables: [String: String] = [:]
+    let tests: [String]
     /// False once a file has been saved again, or the user has quit.
     let isCurrent: () -> Bool
 
     /// - Throws: `Interruption.Notice` when the round is no longer current.
     func run(on screen: inout WatchScreen) throws {
-        let tests: [String] = try grader.listedTests()
         if let last = screen.lastFailure, tests.contains(last.test) { try replay(last, on: &screen) }
         var ending: Ending = try run(tests, seeds: 1, on: &screen)
         if screen.seeds > 1 { ending = try run(tests, seeds: screen.seeds, on: &screen) }
@@ -55,7 +53,6 @@ struct WatchRound {
         -> Ending
     {
         var environment: [String: String] = ["LAB_SEED": "", "LAB_SEEDS": "", "LAB_REPLAY": ""].merging(seeds) { $1 }
-        environment.merge(variables) { $1 }
         // `Grader` would override these two.
         for name in ["LAB_JOBS", "LAB_STEP"] { environment[name] = ProcessInfo.processInfo.environment[name] ?? "" }
         let folder: TemporaryFolder = try TemporaryFolder()

@@ -31,10 +31,18 @@ package struct WatchedFiles {
         }
     }
 
-    /// Changes whenever a file is saved, added or removed.
+    /// Changes whenever a file is saved, added, removed or replaced.
     package var version: [String: Date] {
-        paths().reduce(into: [:]) {
-            $0[$1] = try? FileManager.default.attributesOfItem(atPath: $1)[.modificationDate] as? Date
+        paths().reduce(into: [:]) { version, path in
+            var status: stat = stat()
+            guard stat(path, &status) == 0 else { return }
+            // Unlike the time of modification, this one is new in a copy or in a file from an archive.
+            #if canImport(Darwin)
+                let time: timespec = status.st_ctimespec
+            #else
+                let time: timespec = status.st_ctim
+            #endif
+            version[path] = Date(timeIntervalSince1970: Double(time.tv_sec) + Double(time.tv_nsec) / 1e9)
         }
     }
 }

@@ -1,7 +1,7 @@
 import Foundation
 import RunRecord
 
-/// What `labs watch` watches and builds for a program.
+/// What `labs watch` watches for a program, and how it builds one that `--program` names.
 struct WatchedProgram {
     private static let sourceTypes: Set<String> = [
         "c", "cc", "clj", "cpp", "cs", "ex", "erl", "go", "h", "hpp", "hs", "java", "kt", "ml", "py", "rs", "scala",
@@ -15,20 +15,12 @@ struct WatchedProgram {
     /// - Throws: `CommandError` if there is nothing to watch.
     init?(build: String?) throws {
         buildCommand = build
-        guard build == nil || TestedProgram.command != nil && TestedProgram.go == nil else {
-            throw CommandError("--build needs --program. Swift and --go are built without it.", status: 2)
-        }
-        guard let command = TestedProgram.command else { return nil }
-        if let go = TestedProgram.go {
-            // Raft and the store are packages side by side, and the user may have named either.
-            let isPackage: Bool = ["raft.go", "client.go"].contains {
-                FileManager.default.fileExists(atPath: "\(go.folder)/\($0)")
+        guard case .program(let command) = ChosenSolution.current else {
+            guard build == nil else {
+                throw CommandError("--build needs --program. Swift and --go are built without it.", status: 2)
             }
-            files = WatchedFiles {
-                WatchedFiles.files(
-                    below: go.folder + (isPackage ? "/.." : ""), ofTypes: ["go"], depth: isPackage ? 1 : 4)
-                    + [go.view].compactMap(\.self)
-            }
+            guard let go = ChosenSolution.current.go else { return nil }
+            files = WatchedFiles { Self.files(of: go) }
             return
         }
         files = WatchedFiles {
@@ -39,6 +31,16 @@ struct WatchedProgram {
             build == nil
                 ? "the command names no file here to watch. Add the command that builds the program with --build."
                 : "this folder has no source files to watch. Change to the folder of your code.", status: 2)
+    }
+
+    private static func files(of go: GoSolution) -> [String] {
+        // Raft and the store are packages side by side, and the user may have named either.
+        let isPackage: Bool = ["raft.go", "client.go"].contains {
+            FileManager.default.fileExists(atPath: "\(go.folder)/\($0)")
+        }
+        let folder: String = go.folder + (isPackage ? "/.." : "")
+        return WatchedFiles.files(below: folder, ofTypes: ["go", "mod"], depth: isPackage ? 1 : 4)
+            + [go.view].compactMap(\.self)
     }
 
     private static func files(namedIn command: String) -> [String] {
@@ -57,20 +59,11 @@ struct WatchedProgram {
         }
     }
 
-    /// - Returns: the variables that make the graders test the new build.
-    /// - Throws: `CommandError` with status 3 if the build fails.
-    func build(for lab: String) throws -> [String: String] {
-        if let go = TestedProgram.go {
-            let store: GoSolution.Store = GoSolution.Store(about: lab, in: Kit.root)
-            do { return [TestedProgram.variable: try GoBuild.command(for: go, store: store, kit: Kit.root)] } catch let
-                error as CommandError
-            {
-                // A design that cannot be read yet is also fixed by the next save.
-                throw CommandError(error.message, status: 3)
-            }
-        }
+    /// Runs the command of `--build`, if there is one.
+    /// - Throws: `CommandError` with status 3 if it fails.
+    func build() throws {
         guard let buildCommand, case let built = try Shell.run(["sh", "-c", buildCommand]), built.status != 0 else {
-            return [:]
+            return
         }
         let lines: [String] = built.output.components(separatedBy: "\n").prefix(40).map(\.plain)
         throw CommandError((["the build has failed:"] + lines).joined(separator: "\n"), status: 3)

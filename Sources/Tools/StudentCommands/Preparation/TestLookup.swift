@@ -1,0 +1,67 @@
+import CourseFile
+import Foundation
+import GradePolicy
+
+/// Finds the test that the user has named.
+enum TestLookup {
+    /// Rejects a name that cannot be a test, before a build that takes minutes.
+    static func check(_ name: String) throws {
+        if ChosenSolution.current.isProgram, case let labs = LabSelection.parts(of: name).compactMap(LabName.lab),
+            let lab = labs.first,
+            !labs.contains(where: TestedProgram.labs.contains)
+        {
+            throw CommandError(
+                "a program can solve only \(TestedProgram.labsInWords), and not \(lab). Try Lab2A.", status: 2)
+        }
+        if LabName(name) != nil {
+            try Kit.check(lab: name)
+        } else if let method = name.split(separator: "/").last, method.hasPrefix("test"),
+            !Kit.swiftSources(in: Kit.path("Tests")).contains(where: { $0.localizedCaseInsensitiveContains(method) })
+        {
+            throw noTest(name)
+        }
+    }
+
+    /// Expands part of a test's name to `Target.Class/method`.
+    /// - Throws: `CommandError` if there is none, or several.
+    static func find(_ name: String, in bundle: String) throws -> String {
+        // A fully qualified name may refer to a test outside the labs.
+        if name.contains("/"), (try? Grader(bundle: bundle, lab: name).listedTests())?.contains(name) == true {
+            return name
+        }
+        let tests = try Grader(bundle: bundle).listedTests()
+        if tests.contains(name) { return name }
+        let exact = tests.filter { $0.hasSuffix("/" + name) }
+        var found = exact.isEmpty ? tests.filter { $0.localizedCaseInsensitiveContains(name) } : exact
+        // The 6.5840 track shares test names with the standard labs, so prefer the track that the course uses.
+        let preferred = found.filter { LabName.isOnTrack($0) == Course.current.hasTrack }
+        if !preferred.isEmpty { found = preferred }
+        // Every program has a Raft, but not every one has a store.
+        let ofRaft: [String] = exact.filter { $0.hasPrefix("Lab2") && found.contains($0) }
+        if ChosenSolution.current.isProgram, !ofRaft.isEmpty { found = ofRaft }
+        guard !found.isEmpty else { throw noTest(name, among: tests) }
+        guard found.count == 1 else {
+            let names = found.prefix(8).joined(separator: ", ")
+            throw CommandError("\(name) may be one of \(names). Name one test, such as testReElection.", status: 2)
+        }
+        return found[0]
+    }
+
+    /// Blames `LAB_ONLY` only if the test exists and is not among those that were built.
+    private static func noTest(_ name: String, among built: [String] = []) -> CommandError {
+        let method = String(TestName(name).method)
+        let declared = TestCatalogue(kit: Kit.root).tests()
+        let unbuilt = declared.first { test in
+            [method, "test" + method].contains(test.method)
+                && (!name.contains(".") || TestName(name).coursePart == test.part)
+                && !built.contains { TestName($0).coursePart == test.part && TestName($0).method == test.method }
+        }
+        if let unbuilt, case let only = LabSelection.only, !only.isEmpty {
+            return CommandError(
+                "there is no test \(name) with LAB_ONLY=\(only). Set that variable to \(unbuilt.part).", status: 2)
+        }
+        let suggestion = declared.map(\.method).filter { $0 != name }.suggestion(for: method)
+        let remedy = suggestion.isEmpty ? " Name one test, such as testReElection." : suggestion
+        return CommandError("there is no test \(name).\(remedy)", status: 2)
+    }
+}

@@ -10,6 +10,7 @@ type event struct {
 	Seed        uint64
 	ID, Servers int
 	Call, Index int
+	Ordinal     int
 	// From and Message are JSON. From is a number for a peer, and a name for a clerk or its server.
 	From, Message         []byte
 	Command, Data         []byte
@@ -43,6 +44,8 @@ func parse(line []byte) (e event) {
 			e.Call = int(in.Integer())
 		case "index":
 			e.Index = int(in.Integer())
+		case "ordinal":
+			e.Ordinal = int(in.Integer())
 		case "from":
 			e.From = in.Raw()
 		case "message":

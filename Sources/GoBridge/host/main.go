@@ -93,7 +93,7 @@ func Main(p Program) {
 			} else if len(servers) == 0 {
 				registerTypes(solution)
 			}
-			servers[e.Handle] = &server{layout: layout, solution: solution, noStore: p.NoStore}
+			servers[e.Handle] = &server{layout: layout, solution: solution, noStore: p.NoStore, isFirst: len(servers) == 0}
 		}
 		s := servers[e.Handle]
 		if _, err := output.Write(s.step(&e)); err != nil {

@@ -33,6 +33,8 @@ type server struct {
 	// waitsForService says that the service may take a snapshot after any entry.
 	waitsForService bool
 	wantsVariables  bool
+	// isFirst says that the process has not answered any event yet.
+	isFirst bool
 	// These say whether a reply to a peer leaves in this step, and whether the step saves.
 	hasReplied, hasSaved bool
 }
@@ -84,7 +86,7 @@ func (s *server) start(e *event) {
 	case e.Kind == "clerk":
 		// Clerks start at the same instant, and many take their ID from the clock.
 		machine.Skew = time.Duration(e.Seed % uint64(time.Second))
-		s.addresses, s.Node = e.Addresses, node.StartClerk(machine, s.solution, len(e.Addresses), e.Seed, s)
+		s.addresses, s.Node = e.Addresses, node.StartClerk(machine, s.solution, len(e.Addresses), e.Ordinal, s)
 		return
 	default:
 		limit := -1
@@ -204,6 +206,10 @@ func (s *server) finish(e *event) []byte {
 	}
 	if 0 <= state.VotedFor && state.VotedFor < s.size {
 		s.out.integer("votedFor", state.VotedFor)
+	}
+	if s.isFirst {
+		s.isFirst = false
+		s.out.json("about", about())
 	}
 	if e.Kind == "store" {
 		s.out.json("inspectable", []byte("true"))

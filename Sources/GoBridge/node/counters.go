@@ -7,7 +7,7 @@ import (
 )
 
 // In MIT's tester, all clerks share the package-level variables, so a counter there gives each its own ID. Here a clerk
-// may have a process of its own, and does not know how many came before it. So its counters start at a random value.
+// may have a process of its own, so its counters are advanced by the number of clerks that came before it.
 
 // Nowhere ignores all that a server does.
 type Nowhere struct{}
@@ -40,8 +40,8 @@ func findCounters(solution *Solution, size int) map[string]int64 {
 	return steps
 }
 
-// advanceCounters acts as if many clerks had been made before this one.
-func (n *Node) advanceCounters(seed uint64) {
+// advanceCounters acts as if so many clerks had been made before this one.
+func (n *Node) advanceCounters(earlier int) {
 	if len(n.solution.counters) == 0 {
 		return
 	}
@@ -50,13 +50,7 @@ func (n *Node) advanceCounters(seed uint64) {
 		if step == 0 {
 			continue
 		}
-		// The ID stays within 31 bits, because a solution may pack it into one integer with a sequence number.
-		bits := integer.Type().Bits()
-		if bits > 32 {
-			bits = 32
-		}
-		source := sim.Source(seed)
-		distance := step * int64(source.Uint64()%(1<<(bits-2)))
+		distance := step * int64(earlier)
 		if integer.CanInt() {
 			integer.SetInt(integer.Int() + distance)
 		} else {

@@ -43,15 +43,15 @@ func fieldOfType(v reflect.Value, t reflect.Type, depth int) reflect.Value {
 	return reflect.Value{}
 }
 
-// StartClerk calls the solution's MakeClerk. The seed differs from clerk to clerk.
-func StartClerk(server *sim.Server, solution *Solution, size int, seed uint64, outside Outside) *Node {
+// StartClerk calls the solution's MakeClerk. The ordinal is the number of clerks that were made before.
+func StartClerk(server *sim.Server, solution *Solution, size int, ordinal int, outside Outside) *Node {
 	if solution.counters == nil {
 		solution.counters = findCounters(solution, size)
 	}
 	n := &Node{Server: server, solution: solution, outside: outside, calls: map[int]*call{}}
 	n.Go(makeClerkCall, func() {
 		sim.Initialise(true)
-		n.advanceCounters(seed)
+		n.advanceCounters(ordinal)
 		n.clerk = solution.MakeClerk.Call([]reflect.Value{n.ends(size)})[0]
 		if n.firstOperation != nil {
 			n.firstOperation()

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 
 extension Rubric {
     /// Lab 2C: persistence.
@@ -6,8 +7,8 @@ extension Rubric {
         Requirement(
             "2C.1",
             """
-            A server's term, vote and log are on its disk before it sends a message that depends on them, and `init` \
-            restores them.
+            A server's term, vote and log are on its disk before it sends a message that depends on them, and \
+            \(word: .restore) restores them.
             """,
             kinds: [.notDurable], isGeneral: true,
             tests: [
@@ -25,7 +26,7 @@ extension Rubric {
         Requirement(
             "2C.4",
             """
-            A server that restarts knows only what is on its disk, so it keeps nothing in static or global variables.
+            A server that restarts knows only what is on its disk, so it keeps nothing in \(word: .globalVariable)s.
             """,
             kinds: [.stateOutsideDisk], isGeneral: true, tests: ["testPersist1"]),
         Requirement(

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 
 extension Rubric {
     // The requirements that checks cite by number, because any test may check them.
@@ -23,20 +24,20 @@ extension Rubric {
             ]),
         Requirement(
             "2B.2",
-            "A leader's `start` accepts every command, whatever its bytes.",
+            "A leader's `\(word: .start)` accepts every command, whatever its bytes.",
             kinds: [.commandRefused], isGeneral: true, tests: ["testCommandsOfAnyBytes"]),
         Requirement(
             "2B.3",
             """
-            `start` gives each command the next free index, and whatever is applied with that index and term is that \
-            command.
+            `\(word: .start)` gives each command the next free index, and whatever is applied with that index and term \
+            is that command.
             """,
             kinds: [.wrongSubmission], isGeneral: true, tests: ["testConcurrentStarts"]),
         Requirement(
             "2B.4",
             """
-            The log holds only the commands given to `start`, from index 1 on, because MIT's tester refuses a new \
-            leader's no-op entry.
+            The log holds only the commands given to `\(word: .start)`, from index 1 on, because MIT's tester refuses \
+            a new leader's no-op entry.
             """,
             kinds: [.extraEntry], isGeneral: true, tests: ["testBasicAgree"], isMITs: true),
         Requirement(
@@ -108,8 +109,8 @@ extension Rubric {
         Requirement(
             "2B.16",
             """
-            A server applies only committed entries, each once and in order from index 1 after every start, and \
-            awaits each call of `apply` before the next.
+            A server applies only committed entries, each once and in order from index 1 after every start\
+            \(inSwift: ", and awaits each call of `apply` before the next").
             """,
             kinds: [.appliedUncommitted, .applyOrder], isGeneral: true, tests: ["testSlowServicesHoldUpNobody"]),
         Requirement(

@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import SimulatedWorld
 
@@ -40,11 +41,13 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                 .wrongSubmission, nodes: [first.server, server].uniqued(), term: position.term, index: position.index,
                 section: "5.3",
                 message: """
-                    \(cluster.name(server))'s start() promised index \(position.index) of term \(position.term) to \
-                    \(oneLine(bytes: command)), but \(cluster.name(first.server)) had promised it to \
-                    \(oneLine(bytes: first.command)).
+                    \(cluster.name(server))'s \(word: .start) promised index \(position.index) of term \
+                    \(position.term) to \(oneLine(bytes: command)), but \(cluster.name(first.server)) had promised it \
+                    to \(oneLine(bytes: first.command)).
                     """,
-                question: "Does start() choose the index and append the entry with no await in between?")
+                question: """
+                    Does \(word: .start) choose the index and append the entry with no \(word: .suspension) in between?
+                    """)
         }
         promises[position] = Promise(command: command, server: server, crashes: crashes)
     }
@@ -70,7 +73,7 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                 .extraEntry, nodes: [server], term: term, index: index, section: "5.3",
                 message: """
                     \(cluster.name(server)) \(action) at index \(index) of term \(term), but \
-                    no start() ever promised that index to a command in that term.
+                    no \(word: .start) ever promised that index to a command in that term.
                     """,
                 question: """
                     Does a new leader append a no-op (section 8)? That is safe, but MIT's tester counts entries and \
@@ -78,8 +81,8 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
                     """)
         }
         let fact =
-            ownPosition.map { "start() had promised it index \($0.index) of term \($0.term)" }
-            ?? "start() had promised that index to \(oneLine(bytes: promise?.command ?? []))"
+            ownPosition.map { "\(word: .start) had promised it index \($0.index) of term \($0.term)" }
+            ?? "\(word: .start) had promised that index to \(oneLine(bytes: promise?.command ?? []))"
         throw LabFailure(
             .wrongSubmission, nodes: [server], term: term, index: index, section: "5.3",
             message: """
@@ -92,18 +95,18 @@ final class AcknowledgedCommands: SubmissionRule, ApplyRule {
     private func question(_ index: Int, _ promised: Position?) -> String {
         guard let promised else {
             return """
-                Does start() return the index and term of the entry that it appended? Is the first index 1? Does the \
-                log hold only commands?
+                Does \(word: .start) return the index and term of the entry that it appended? Is the first index 1? \
+                Does the log hold only commands?
                 """
         }
         return promised.index == index
             ? """
-            Does start() return the term of the new entry? Does apply receive the entry's own term, and not the \
-            current term?
+            Does \(word: .start) return the term of the new entry? Does \(word: .apply) receive the entry's own term, \
+            and not the current term?
             """
             : """
-            Does start() return the index of the entry that it appended, counting from 1? Does a server append a lost \
-            command again?
+            Does \(word: .start) return the index of the entry that it appended, counting from 1? Does a server append \
+            a lost command again?
             """
     }
 }

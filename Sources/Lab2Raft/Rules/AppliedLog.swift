@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import SimulatedWorld
 import Simulation
@@ -123,7 +124,7 @@ package struct AppliedLog {
                 .misuse, nodes: [server], term: term, index: index,
                 message: """
                     S\(server) applied a snapshot up to index \(index), but Lab 2 has no snapshots. Pass every command \
-                    to apply, in order.
+                    to \(word: .apply), in order.
                     """)
         }
         // A snapshot exactly at the last applied index is allowed, because it changes nothing.
@@ -141,7 +142,7 @@ package struct AppliedLog {
                 .wrongSnapshot, "applied \(bytes.count) bytes as a snapshot that the service never made.",
                 isFromDisk && bytes.isEmpty
                     ? Self.savingQuestion
-                    : "Are the bytes that snapshot(upTo:state:) received saved and sent unchanged?")
+                    : "Are the bytes that \(word: .snapshot) received saved and sent unchanged?")
         }
         guard state.index == index, digests.indices.contains(index), state.digest == digests[index] else {
             let flaw: String =
@@ -184,7 +185,10 @@ package struct AppliedLog {
             expected == 1 ? "before anything else since it started" : "after everything up to \(expected - 1)"
         let question =
             if index < expected {
-                "Does only one task apply entries? Does it raise lastApplied before the next await?"
+                """
+                Does only one \(word: .task) apply entries? Does it raise lastApplied before the next \
+                \(word: .suspension)?
+                """
             } else if expected == 1, hasSnapshots {
                 """
                 Did a snapshot replace the earlier entries? A server that restarts with a snapshot must first apply \
@@ -193,7 +197,8 @@ package struct AppliedLog {
             } else {
                 """
                 Does the server apply every entry from lastApplied + 1 to commitIndex, in order? commitIndex can grow \
-                during an await. Does the applier set lastApplied from the index of the entry that it applied?
+                after an \(word: .suspension). Does the applier set lastApplied from the index of the entry that it \
+                applied?
                 """
             }
         throw LabFailure(

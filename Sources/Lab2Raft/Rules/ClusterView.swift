@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import SimulatedWorld
 import Simulation
@@ -153,7 +154,7 @@ package final class ClusterView {
     func name(ofVote vote: Int, by server: Int) -> String {
         if names.indices.contains(vote) { return names[vote] }
         refuse(
-            ReportedNumber(vote, as: "votedFor", from: "\(name(server))'s inspect()")
+            ReportedNumber(vote, as: "votedFor", from: "\(name(server))'s \(word: .inspect)")
                 .misuse("no vote is nil, and the servers' IDs are 0 to \(names.count - 1)", nodes: [server]))
         return "\(vote)"
     }
@@ -161,7 +162,7 @@ package final class ClusterView {
     /// The term after one that a server has reported. If there is none, the run ends.
     func term(after term: Int) -> Int {
         if term < .max { return term + 1 }
-        refuse(ReportedNumber(term, as: "term", from: "a server's inspect()").misuse())
+        refuse(ReportedNumber(term, as: "term", from: "a server's \(word: .inspect)").misuse())
         return term
     }
 

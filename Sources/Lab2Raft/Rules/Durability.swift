@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import SimulatedWorld
 
@@ -168,7 +169,8 @@ struct Durability {
             throw violation(
                 nil, "in term \(restored.term)",
                 """
-                Is every change of currentTerm saved with node.disk.save before any message leaves? Does init load it?
+                Is every change of currentTerm saved with \(word: .save) before any message leaves? Does \
+                \(word: .restore) load it?
                 """)
         }
         if restored.term == revealed.term, let vote = revealed.votedFor, restored.votedFor != vote,
@@ -180,8 +182,8 @@ struct Durability {
             throw violation(
                 nil, "\(found), but had voted for \(cluster.name(ofVote: vote, by: server))",
                 """
-                Is votedFor saved before the vote leaves the server, and does init load it? A server that forgets its \
-                vote can help to elect two leaders in one term.
+                Is votedFor saved before the vote leaves the server, and does \(word: .restore) load it? A server that \
+                forgets its vote can help to elect two leaders in one term.
                 """)
         }
         guard revealed.lastIndex > 0 else { return }
@@ -205,7 +207,7 @@ struct Durability {
             throw violation(
                 index,
                 "with \(found) at index \(index), but it had confirmed the entry of term \(term) there",
-                "Are new entries saved before the reply to AppendEntries leaves? Does init load the log?")
+                "Are new entries saved before the reply to AppendEntries leaves? Does \(word: .restore) load the log?")
         }
     }
 }

@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import SimulatedWorld
 
@@ -64,7 +65,8 @@ struct DurableQuorum {
             restarts: describe(restored) { "in term \($0.term) with a log up to index \($0.lastIndex)" },
             question: """
                 Does a follower save its term and new entries before it confirms them? Does the leader save an entry \
-                before it counts its own copy, even if it has no follower to send it to? Does init load all of it?
+                before it counts its own copy, even if it has no follower to send it to? Does \(word: .restore) load \
+                all of it?
                 """
         ).citing(suspicion.requirement ?? (lacksOnlyOwnCopy ? Durability.leadersOwnCopy : nil))
     }
@@ -85,9 +87,9 @@ struct DurableQuorum {
             kept: "that term and \(vote), or with a later term", holders, of: cluster.voters(for: leader, in: term),
             term: term, index: nil, restarts: describe(restored, by: termAndVote),
             question: """
-                Are currentTerm and votedFor saved with node.disk.save before the vote leaves the server, including a \
-                candidate's own vote? Does init load them? A server that forgets its vote can help to elect two \
-                leaders in one term.
+                Are currentTerm and votedFor saved with \(word: .save) before the vote leaves the server, including a \
+                candidate's own vote? Does \(word: .restore) load them? A server that forgets its vote can help to \
+                elect two leaders in one term.
                 """
         ).citing(suspicion.requirement)
     }

@@ -1,3 +1,4 @@
+import KitSupport
 import SimulatedWorld
 
 /// Only the leader of a term creates entries in it. Other servers copy its entries, and remove only those that it does
@@ -96,9 +97,9 @@ final class EntriesOfTheLeader: ChangeRule {
                 terms, role changes, votes, and requests from older terms.
                 """
                 : """
-                Does start() check that this server is still the leader? Is there an await between checking the term \
-                of a request and storing its entries? With snapshots, does InstallSnapshot discard the whole log \
-                unless the log has the snapshot's last entry?
+                Does \(word: .start) check that this server is still the leader? Is there an \(word: .suspension) \
+                between checking the term of a request and storing its entries? With snapshots, does InstallSnapshot \
+                discard the whole log unless the log has the snapshot's last entry?
                 """
         return LabFailure(
             .foreignEntry, nodes: [change.server, leader ?? change.server].uniqued(), term: change.after.term,

@@ -1,3 +1,4 @@
+import KitSupport
 import LabRPC
 import SimulatedWorld
 import Simulation
@@ -18,8 +19,8 @@ final class FalseLeader: RequestRule {
     }
 
     private static let question: String = """
-        Can a task that the leader started run after the leader is deposed? Build the request before you start the \
-        task, or check the role and the term again inside it.
+        Can a \(word: .task) that the leader started run after the leader is deposed? Build the request before you \
+        start the \(word: .task), or check the role and the term again inside it.
         """
 
     /// For each server, what it sent in the last term that it led.

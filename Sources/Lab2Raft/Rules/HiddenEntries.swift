@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import SimulatedWorld
 
@@ -80,8 +81,11 @@ struct HiddenEntries {
                 .extraEntry, nodes: [change.server], term: change.after.term, section: "5.4",
                 message: """
                     \(cluster.name(change.server)) \(action). That was accepted as safe only because \(holder) had \
-                    saved an entry of term \(entryTerm) that inspect() leaves out.
+                    saved an entry of term \(entryTerm) that its \(word: .inspect) leaves out.
                     """,
-                question: "Do inspect() and logTerm(at:) count every entry of the log, including a leader's no-op?"))
+                question: """
+                    Does the log\(inSwift: " of inspect() and logTerm(at:)") hold every entry, including a leader's \
+                    no-op?
+                    """))
     }
 }

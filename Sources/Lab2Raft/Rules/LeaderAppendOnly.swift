@@ -1,3 +1,4 @@
+import KitSupport
 import SimulatedWorld
 
 /// Leader Append-Only (section 5.3, Figure 3): a leader never overwrites or deletes entries in its log; it only appends
@@ -34,7 +35,7 @@ final class LeaderAppendOnly: ChangeRule {
                     \(cluster.term(at: index, on: change.server) ?? 0) at index \(index).
                     """,
                 question:
-                    "Does start() give a new entry the leader's current term?")
+                    "Does \(word: .start) give a new entry the leader's current term?")
         }
     }
 }

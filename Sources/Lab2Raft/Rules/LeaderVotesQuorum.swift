@@ -1,3 +1,4 @@
+import KitSupport
 import SimulatedWorld
 
 /// A leader was voted for by a majority of all servers, in its own term (section 5.2).
@@ -27,8 +28,8 @@ final class LeaderVotesQuorum: ChangeRule {
             question: !lost.isEmpty
                 ? "Does a server save its term and its vote before it replies, and restore both?"
                 : """
-                Is each vote counted once, only if it was granted, and only in the term of its request? Does inspect() \
-                report votedFor, including a candidate's vote for itself?
+                Is each vote counted once, only if it was granted, and only in the term of its request?\
+                \(askIfReported: "votedFor, including a candidate's vote for itself")
                 """)
     }
 }

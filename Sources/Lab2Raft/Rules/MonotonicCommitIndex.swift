@@ -1,3 +1,4 @@
+import KitSupport
 import SimulatedWorld
 
 /// Committed entries stay committed: the commit index never points past the log, and no entry up to it is removed
@@ -33,8 +34,8 @@ final class MonotonicCommitIndex: ChangeRule {
                     \(after.lastIndex).
                     """,
                 question: """
-                    Does a follower set commitIndex to min(leaderCommit, index of last new entry)? Does inspect() \
-                    report the last index of the log?
+                    Does a follower set commitIndex to min(leaderCommit, index of last new entry)?\
+                    \(askIfReported: "the last index of the log")
                     """)
         }
     }

@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import SimulatedWorld
 import Simulation
@@ -135,9 +136,10 @@ package final class SafetyMonitor {
             throw LabFailure(
                 .misuse, nodes: [server], term: state.term, index: state.lastIndex,
                 message: """
-                    \(cluster.name(server))'s inspect() reports \(state.lastIndex) as the index of its last entry.
+                    \(cluster.name(server))'s \(word: .inspect) reports \(state.lastIndex) as the index of its last \
+                    entry.
                     """,
-                question: "Does inspect() report 0 as lastIndex for an empty log? The first entry has index 1.")
+                question: "The first entry has index 1.\(askIfReported: "0 as lastIndex for an empty log")")
         }
         if isRestart, followsCrashes {
             try checkRestart(of: server, state, isTrial: false, logTerm: logTerm)
@@ -198,9 +200,9 @@ package final class SafetyMonitor {
         throw LabFailure(
             .misuse, nodes: [server], term: state.term, index: state.lastIndex,
             message: """
-                \(cluster.name(server))'s inspect() reports \(state.lastTerm) as the term of its last entry, at index \
-                \(state.lastIndex), but its logTerm(at: \(state.lastIndex)) is \(term.map { "\($0)" } ?? "nil"). The \
-                graders rely on both, so both must report the server's own log.
+                \(cluster.name(server))'s \(word: .inspect) reports \(state.lastTerm) as the term of its last entry, \
+                at index \(state.lastIndex), but its logTerm(at: \(state.lastIndex)) is \
+                \(term.map { "\($0)" } ?? "nil"). The graders rely on both, so both must report the server's own log.
                 """,
             question: "Do inspect() and logTerm(at:) read the same log, with the same first index?")
     }
@@ -325,8 +327,8 @@ extension LabFailure {
             // The commit index is not persistent, so keep the invariant's original advice.
             if kind == .commitBelowSnapshot { return failure }
             failure.question = """
-                Does init restore exactly what was saved? Are the term, the vote and the log saved in one call, before \
-                any message that depends on them?
+                Does \(word: .restore) restore exactly what was saved? Are the term, the vote and the log saved in one \
+                call, before any message that depends on them?
                 """
         }
         return failure

@@ -1,3 +1,4 @@
+import KitSupport
 import SimulatedWorld
 import Simulation
 
@@ -52,6 +53,7 @@ final class StateMachineSafety: ChangeRule, WaitingRule, ApplyRule {
         throw LabFailure(
             .appliedUncommitted, nodes: [server], term: term, index: index, section: "5.3",
             message: "\(cluster.name(server)) applied index \(index), but its own commit index is \(commitIndex).",
-            question: "Does the task that applies entries stop at commitIndex? Does inspect() report commitIndex?")
+            question: "Does the \(word: .task) that applies entries stop at commitIndex?\(askIfReported: "commitIndex")"
+        )
     }
 }

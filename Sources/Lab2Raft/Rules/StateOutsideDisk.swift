@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import SimulatedWorld
 
@@ -67,7 +68,8 @@ struct StateOutsideDisk {
             message: """
                 \(names[server]) crashed, and the test created a copy of it on \(disk). The copy starts \(words).
                 """,
-            question: "Does the server keep state in a static or global variable? Only node.disk may survive a crash.")
+            question:
+                "Does the server keep state in a \(word: .globalVariable)? Only \(word: .disk) may survive a crash.")
     }
 
     /// The role, the last term and the snapshot are mentioned only if they differ from those of `other`.

@@ -1,3 +1,4 @@
+import KitSupport
 import SimulatedWorld
 
 /// A vote in a term goes to a candidate of that same term (section 5.2; Figure 2, RequestVote step 1).
@@ -21,8 +22,8 @@ final class VotesAreAsked: ChangeRule {
                 """,
             question: """
                 Is a request from an older term rejected first (Figure 2, RequestVote step 1)? Does a candidate vote \
-                for itself, and does inspect() report that? Is the request built when the election starts, and not \
-                later in the task that sends it?
+                for itself?\(askIfReported: "that") Is the request built when the election starts, and not \
+                later in the \(word: .task) that sends it?
                 """)
     }
 }

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 
 extension Rubric {
@@ -129,7 +130,7 @@ extension Rubric {
             kinds: [.wrongValue, .notLinearizable], tests: ["testASnapshotAnswersNobody"]),
         Requirement(
             "3B.17",
-            "Raft's saved state never takes more than 8 times `maxRaftState`, also while clients only read.",
+            "Raft's saved state never takes more than 8 times `\(word: .maxRaftState)`, also while clients only read.",
             kinds: [.stateTooLarge], tests: ["testSnapshotSize", "testSnapshotsWhileClientsOnlyRead"],
             alsoIn: [
                 "testSnapshotRPC", "testSnapshotRecover", "testSnapshotRecoverManyClients", "testSnapshotUnreliable",
@@ -143,7 +144,7 @@ extension Rubric {
             kinds: [.stateTooLarge], tests: ["testSnapshotSize"]),
         Requirement(
             "3B.19",
-            "A server takes no snapshots if `maxRaftState` is nil.",
+            "A server takes no snapshots if `\(word: .maxRaftState)` is \(word: .noLimit).",
             kinds: [.unrequestedSnapshot], isGeneral: true, tests: ["testBasic"]),
     ]
 }

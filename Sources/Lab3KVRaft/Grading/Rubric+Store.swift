@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 
 extension Rubric {
@@ -87,8 +88,8 @@ extension Rubric {
         Requirement(
             "3A.9",
             """
-            Every clerk has an ID that no other has, even after its machine restarts, and a clerk whose machine \
-            crashes throws instead of returning.
+            Every clerk has an ID that no other has, even after its machine restarts\
+            \(inSwift: ", and a clerk whose machine crashes throws instead of returning").
             """,
             kinds: [.wrongValue, .notLinearizable], tests: ["testClientsRestart", "testManyClientsComeAndGo"]),
         Requirement(

@@ -1,3 +1,4 @@
+import KitSupport
 import LabKit
 import ProgramHost
 import SimulatedWorld
@@ -19,6 +20,14 @@ final class ClerkAdapter: EffectHandler, @unchecked Sendable {
         init(_ fields: [JSON.Field]) { self.fields = fields }
     }
 
+    private struct Started {
+        weak var world: World?
+        var count: Int = 0
+    }
+
+    /// The clerks of the current run. Only the run's thread uses this.
+    nonisolated(unsafe) private static var started = Started()
+
     private let clerk: ProgramServer
     /// The first is under way. A program cannot be told that its caller has given up, so a later one must wait.
     private var operations: [Operation] = []
@@ -36,7 +45,14 @@ final class ClerkAdapter: EffectHandler, @unchecked Sendable {
                 ("version", .integer(1)), ("kind", .text("clerk")),
                 ("addresses", .list(servers.map { .text($0.name) })), ("state", saved),
                 ("wantsVariables", .flag(clerk.wantsVariables)),
-            ])
+            ] + (ProgramTraits.current.countsClerks ? [("ordinal", .integer(nextOrdinal()))] : []))
+    }
+
+    private func nextOrdinal() -> Int {
+        let world: World = clerk.platform.world
+        Self.started.count = Self.started.world === world ? Self.started.count + 1 : 1
+        Self.started.world = world
+        return Self.started.count - 1
     }
 
     var commonFields: [JSON.Field] { [] }

@@ -15,8 +15,7 @@ final class StoreAdapter: HostedService, @unchecked Sendable {
     init(on node: Node, maxRaftState: Int?) {
         platform = node.platform as! SimulatedPlatform
         self.maxRaftState = maxRaftState
-        // gob writes a map in a random order, and so a snapshot.
-        if TestedProgram.go != nil { platform.world.network.digestsOnlyLengths = true }
+        if ProgramTraits.current.lacks.contains(.orderedSnapshots) { platform.world.network.digestsOnlyLengths = true }
     }
 
     var fieldsOfStart: [JSON.Field] {
@@ -29,7 +28,7 @@ final class StoreAdapter: HostedService, @unchecked Sendable {
     }
 
     func finishStep(_ done: Effect) throws(ProgramFault) {
-        guard TestedProgram.go == nil else { return }
+        guard !ProgramTraits.current.lacks.contains(.storeSizes) else { return }
         // Such a program can go on with the tests that need only Raft.
         guard done.has("store") else { return platform.world.fail(missingStore) }
         let form: String = "an object with the counts \"duplicateTableEntries\" and \"waitingRequests\""

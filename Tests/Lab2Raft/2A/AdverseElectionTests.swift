@@ -1,3 +1,4 @@
+import KitSupport
 import Lab2RaftGrading
 import Lab2RaftSolution
 
@@ -322,16 +323,16 @@ extension RaftCluster {
         try expectSameTerm(
             status.term, as: try settledTerm(though: period), though: period,
             question: """
-                Does a leader send heartbeats if it is deposed and elected again within 100 ms? The heartbeat task of \
-                its earlier term may still be asleep.
+                Does a leader send heartbeats if it is deposed and elected again within 100 ms? The heartbeat \
+                \(word: .task) of its earlier term may still be asleep.
                 """)
         try expectRPCs(
             callsMade(by: leader) - calls, within: 0...60,
             to: "let S\(leader) lead for an idle second, when it had been deposed and at once elected again",
             since: before,
             question: """
-                Does the heartbeat task of the earlier term end? When it wakes, the server is the leader again, so the \
-                task must also compare the term.
+                Does the heartbeat \(word: .task) of the earlier term end? When it wakes, the server is the leader \
+                again, so the \(word: .task) must also compare the term.
                 """)
     }
 

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import LabKit
 
@@ -165,7 +166,9 @@ extension RaftScenarios {
                     throw LabFailure(
                         .commandRefused, nodes: [leader], term: first.term,
                         message: "S\(leader) accepted only \(indexes.count) of five concurrent commands.",
-                        question: "Does start() accept every command on a leader, even while others are uncommitted?")
+                        question: """
+                            Does \(word: .start) accept every command on a leader, even while others are uncommitted?
+                            """)
                 }
 
                 // All servers must apply them, at the indexes that `start` returned.

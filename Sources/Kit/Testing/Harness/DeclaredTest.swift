@@ -55,13 +55,13 @@ struct DeclaredTest {
 
     /// Nil if the profile or the course leaves the test out.
     var points: Int? {
-        if isLeftOutForGo { return nil }
+        if isExempt { return nil }
         return TestName.isOwn(name) ? 0 : environment.course.points(of: TestName(name), usually: pointsInProfile)
     }
 
     /// What leaves the test out, if it has no `points`.
     var excluder: String {
-        if isLeftOutForGo { return "the tests for MIT's Go" }
+        if isExempt { return "what this \(word: .solution) can run" }
         return pointsInProfile == nil ? "the profile \(environment.profile.rawValue)" : "the course"
     }
 
@@ -69,7 +69,7 @@ struct DeclaredTest {
         rubric.points(of: TestName(name), declared: declaredPoints, in: environment.profile)
     }
 
-    private var isLeftOutForGo: Bool { TestedProgram.go != nil && GoSolution.leavesOut(test: name) }
+    private var isExempt: Bool { ProgramTraits.current.lacks.leavesOut(test: name) }
 }
 
 extension Series {

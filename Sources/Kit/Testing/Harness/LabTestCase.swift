@@ -154,7 +154,8 @@ open class LabTestCase: XCTestCase {
         case .done: break
         case .failed(let text, let assertion): fail(text, at: assertion ?? test.source)
         case .leftOut(let reason):
-            omission = XCTSkip(reason, file: file, line: line)
+            // The path in an installed program is where the tarball was built, and XCTest takes only a literal.
+            omission = "\(file)" == test.source.file ? XCTSkip(reason, file: file, line: line) : XCTSkip(reason, file: "")
             Reporter.testIsLeftOut(test.name, reason: reason)
         }
     }

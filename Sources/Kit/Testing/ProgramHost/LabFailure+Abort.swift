@@ -5,8 +5,9 @@ import RunRecord
 extension LabFailure {
     /// The failure that a program reports of one of its servers, while the program itself goes on.
     init(abort effect: Effect, of machine: Machine) throws(ProgramFault) {
-        // Only the kit's own reading of MIT's Go can be in doubt. Any other program reports its state itself.
-        let kinds: [Kind] = [.crashed, .blocked, .misuse] + (TestedProgram.go == nil ? [] : [.notJudged])
+        // Only a reading from outside can be in doubt.
+        let isRead: Bool = ProgramTraits.current.lacks.contains(.ownState)
+        let kinds: [Kind] = [.crashed, .blocked, .misuse] + (isRead ? [.notJudged] : [])
         let kind: Kind = try effect.get("kind", as: "crashed, blocked or misuse") { value in
             kinds.first { $0.rawValue == value.text }
         }

@@ -1,5 +1,6 @@
-import Harness
 import Foundation
+import Harness
+import KitSupport
 import LabKit
 import Simulation
 
@@ -268,13 +269,13 @@ extension RaftCluster {
         let missed: String = "it was not applied by \(serverCount(servers)) within 2 s"
         guard attempts.count > 1 else {
             let state: String = last.wasCommitted ? " That index was committed in that time." : ""
-            return " At index \(last.index), which start() returned, \(missed).\(state)"
+            return " At index \(last.index), which \(word: .start) returned, \(missed).\(state)"
         }
         let indexes: String = attempts.map { "\($0.index)" }.joined(separator: ", ")
         let committed: Int = attempts.filter { $0.wasCommitted }.count
         let share: String = committed == attempts.count ? "every attempt" : "\(committed) of the attempts"
         let state: String = committed == 0 ? "" : " In \(share), that index was committed in time."
-        return " Each time, \(missed) at the newest index that start() had returned (\(indexes)).\(state)"
+        return " Each time, \(missed) at the newest index that \(word: .start) had returned (\(indexes)).\(state)"
     }
 
     private func noAgreement(
@@ -355,7 +356,7 @@ extension RaftCluster {
                 .notRecovered, nodes: connectedServers, term: status(of: leader)?.term, since: start, section: "5.3",
                 message: """
                     all faults have ended and all servers are running and connected, but for 10 seconds no new command \
-                    was applied by all of them within 2 s at the index that start() had returned. \(situation) \
+                    was applied by all of them within 2 s at the index that \(word: .start) had returned. \(situation) \
                     \(newestLeaders.isEmpty ? obstacles(among: connectedServers) : "")
                     """,
                 question: stuckQuestion(since: start))

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import LabKit
 import LabRPC
 
@@ -14,7 +15,9 @@ extension RaftCluster {
             throw LabFailure(
                 .wrongSubmission, nodes: connectedServers, index: agreed, section: "5.3",
                 message: "\(name) was promised index \(agreed), but \(other) was applied there.",
-                question: "Does start() return the index of the entry that it appended? Can that entry be replaced?")
+                question: """
+                    Does \(word: .start) return the index of the entry that it appended? Can that entry be replaced?
+                    """)
         }
         guard agreed != index else { return }
         try world.report(
@@ -22,8 +25,8 @@ extension RaftCluster {
                 agreed > index ? .extraEntry : .wrongSubmission, nodes: connectedServers, index: agreed, section: "5.3",
                 message: "\(name) was committed at index \(agreed), but should be at index \(index).",
                 question: """
-                    Is the first index 1, and does start() return the index of the new entry? Does the log hold \
-                    anything but commands?
+                    Is the first index 1, and does \(word: .start) return the index of the new entry? Does the log \
+                    hold anything but commands?
                     """))
     }
 
@@ -63,10 +66,10 @@ extension RaftCluster {
             submission.isLeader ? wrongIndex : .commandRefused, nodes: [server], term: submission.term,
             index: submission.isLeader ? submission.index : nil,
             message: """
-                S\(server) was the leader a moment ago and should accept '\(command)' at \(expected), but start() \
-                returned \(answer). \(situation)
+                S\(server) was the leader a moment ago and should accept '\(command)' at \(expected), but \
+                \(word: .start) returned \(answer). \(situation)
                 """,
-            question: "Does start() accept every command on a leader, append it at once, and return its index?")
+            question: "Does \(word: .start) accept every command on a leader, append it at once, and return its index?")
         guard failure.kind == .extraEntry else { throw failure }
         try world.report(failure)
         return submission.index
@@ -78,16 +81,17 @@ extension RaftCluster {
     ///   - first: the result for the first command of the series.
     ///   - number: how many commands after the first this one came.
     package func expectNext(_ submission: Submission, after first: Submission, number: Int, from server: Int) throws {
-        let next: Int = try ReportedNumber(first.index, as: "index", from: "S\(server)'s start()").adding(number)
+        let next: Int = try ReportedNumber(first.index, as: "index", from: "S\(server)'s \(word: .start)").adding(
+            number)
         guard submission.index != next else { return }
         let failure = LabFailure(
             submission.index > next ? .extraEntry : .wrongSubmission, nodes: [server],
             term: first.term, index: submission.index,
             message: """
-                S\(server)'s start() returned index \(submission.index) for command \(number + 1) of a series. The \
-                first command got index \(first.index), so this one must get \(next).
+                S\(server)'s \(word: .start) returned index \(submission.index) for command \(number + 1) of a series. \
+                The first command got index \(first.index), so this one must get \(next).
                 """,
-            question: "Is the command already in the log when start() returns?")
+            question: "Is the command already in the log when \(word: .start) returns?")
         guard failure.kind == .extraEntry else { throw failure }
         try world.report(failure)
     }
@@ -103,8 +107,8 @@ extension RaftCluster {
             .lostCommand, nodes: connectedServers, section: "5.4",
             message: "'\(lost)' is not in the log, though \(reason).",
             question: """
-                Can a server lose entries in a crash? Does start() choose the index and append the entry with no await \
-                in between?
+                Can a server lose entries in a crash? Does \(word: .start) choose the index and append the entry with \
+                no \(word: .suspension) in between?
                 """
         )
     }
@@ -126,8 +130,8 @@ extension RaftCluster {
                     """,
                 question: """
                     Does the leader commit what a majority stores, even while later entries are in flight? Does a \
-                    follower reply without waiting for apply? Is leaderCommit the leader's commitIndex, and not its \
-                    lastApplied?
+                    follower reply without waiting for \(word: .apply)? Is leaderCommit the leader's commitIndex, and \
+                    not its lastApplied?
                     """))
     }
 
@@ -421,7 +425,7 @@ extension RaftCluster {
                 question: """
                     Does nextIndex advance after a success, and go back only as far as needed after a rejection? Is an \
                     entry sent again while its first copy is in flight? Can a late reply, or a copy made before an \
-                    await, overwrite newer progress?
+                    \(word: .suspension), overwrite newer progress?
                     """
             ).showing(messages: world.recorder?.largestMessages(inLast: count) ?? []))
     }

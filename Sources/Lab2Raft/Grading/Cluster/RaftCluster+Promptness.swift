@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 
 extension RaftCluster {
     /// Checks that the next leader among these servers sends its first heartbeats to the others at once.
@@ -105,9 +106,9 @@ extension RaftCluster {
         let question =
             if fault == nil {
                 """
-                Does start() send a new command at once? When a reply arrives, does the leader note that no request is \
-                in flight any more? Does it then update commitIndex, and send the commands that have been waiting? \
-                Does a re-elected leader still wait for a reply from its earlier term?
+                Does \(word: .start) send a new command at once? When a reply arrives, does the leader note that no \
+                request is in flight any more? Does it then update commitIndex, and send the commands that have been \
+                waiting? Does a re-elected leader still wait for a reply from its earlier term?
                 """
             } else {
                 """
@@ -121,7 +122,7 @@ extension RaftCluster {
             message: """
                 S\(leader) was given rounds of one to three commands, each after the previous round was committed. It \
                 has committed \(round) of \(count) such rounds in \(limit.inSeconds) s, though a message takes only a \
-                few milliseconds. It sent a request within 1 ms of start() in \(counted(prompt, "round")). \
+                few milliseconds. It sent a request within 1 ms of \(word: .start) in \(counted(prompt, "round")). \
                 \(circumstance)\(situation)
                 """,
             question: question)

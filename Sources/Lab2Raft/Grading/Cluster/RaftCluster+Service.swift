@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import LabRPC
 
 // Faults and checks for servers that run a solution's own service on top of Raft.
@@ -35,8 +36,8 @@ extension RaftCluster {
         try world.report(
             LabFailure(
                 .unrequestedSnapshot, nodes: [server], section: "7",
-                message: "S\(server) saved a snapshot, although maxRaftState is nil.",
-                question: "Does the server skip snapshots when maxRaftState is nil?"
+                message: "S\(server) saved a snapshot, although \(word: .maxRaftState) is \(word: .noLimit).",
+                question: "Does the server skip snapshots when \(word: .maxRaftState) is \(word: .noLimit)?"
             ))
     }
 
@@ -78,8 +79,8 @@ extension RaftCluster {
                     \(limit.inSeconds) s\(allowance).
                     """,
                 question: """
-                    Does start() send the new entry at once, without waiting for the next heartbeat? Does the server \
-                    poll for applied commands? Do clients have to wait while it takes a snapshot?
+                    Does \(word: .start) send the new entry at once, without waiting for the next heartbeat? Does the \
+                    server poll for applied commands? Do clients have to wait while it takes a snapshot?
                     """
             ).citing(requirement))
     }

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import LabKit
 import LabRPC
 import Simulation
@@ -63,7 +64,7 @@ extension RaftCluster {
         } else if led.commitIndex < led.lastIndex, size == 1 {
             advice = """
                 The last entry is from the current term, but S\(leader) has not committed it. A single server gets no \
-                replies. Does the leader also try to raise commitIndex when start() appends an entry?
+                replies. Does the leader also try to raise commitIndex when \(word: .start) appends an entry?
                 """
         } else if led.commitIndex < led.lastIndex {
             advice = """
@@ -78,9 +79,9 @@ extension RaftCluster {
                 """
         } else {
             advice = """
-                Every connected server has committed its whole log. Does start() append the command? Does each rise \
-                of commitIndex wake the task that applies entries, on leaders and on followers? Does that task then \
-                apply all committed entries, and not only one?
+                Every connected server has committed its whole log. Does \(word: .start) append the command? Does each \
+                rise of commitIndex wake the \(word: .task) that applies entries, on leaders and on followers? Does \
+                that \(word: .task) then apply all committed entries, and not only one?
                 """
         }
         let elected: Int = electedTerms(since: start).count
@@ -149,7 +150,7 @@ extension RaftCluster {
         guard let last = candidacies.max() else {
             return """
                 Does the election timer fire when no leader of the current term sends requests? Does the server then \
-                increment its term, become a candidate and request votes? Does inspect() report the role?
+                increment its term, become a candidate and request votes?\(askIfReported: "the role")
                 """
         }
         guard world.now - last < .seconds(3) else {

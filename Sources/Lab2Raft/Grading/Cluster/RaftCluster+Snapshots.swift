@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import LabKit
 
 /// The fault that makes a server fall behind, so that it needs a snapshot.
@@ -112,8 +113,8 @@ extension RaftCluster {
                 replaced any entry by a snapshot: every snapshotIndex is 0.
                 """,
             question: """
-                Does the service call snapshot(upTo:state:) when Raft's state reaches maxRaftState? Does Raft then \
-                discard the entries up to that index, and does inspect() report it as snapshotIndex?
+                Does the service call \(word: .snapshot) when Raft's state reaches \(word: .maxRaftState)? Does Raft \
+                then discard the entries up to that index?\(askIfReported: "it as snapshotIndex")
                 """)
     }
 
@@ -173,7 +174,7 @@ extension RaftCluster {
                 """,
             question: """
                 Does the leader send its snapshot to a follower that needs discarded entries, and then continue from \
-                there? Does installing a snapshot wake the task that applies?
+                there? Does installing a snapshot wake the \(word: .task) that applies?
                 """)
     }
 

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Simulation
 
 // Steady streams of commands. Whether a leader's batching works depends on how the gap between commands compares with
@@ -68,8 +69,8 @@ extension RaftCluster {
                 \(prelude(toTermAfter: term))
                 """,
             question: """
-                Does start() postpone the next heartbeat or batch? Then a steady stream of commands silences the \
-                leader. Does every request from the leader reset a follower's election timer?
+                Does \(word: .start) postpone the next heartbeat or batch? Then a steady stream of commands silences \
+                the leader. Does every request from the leader reset a follower's election timer?
                 """
         ).citing(Rubric.regularRequests)
     }

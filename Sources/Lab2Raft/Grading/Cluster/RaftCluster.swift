@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import LabKit
 import LabRPC
 import RunRecord
@@ -214,7 +215,8 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
                         S\(server) called apply with \(AppliedDetail(message).describe(.applied)) while the service \
                         was still busy with the previous entry.
                         """,
-                    question: "Is each call of apply awaited before the next? Does only one task call apply?")
+                    question: "\(inSwift: "Is each call of apply awaited before the next? ")"
+                        + "Does only one \(word: .task) pass entries to \(word: .apply)?")
             }
             try applyHiddenNoOps(before: message, on: server)
             try applied.apply(message, on: server)
@@ -279,11 +281,11 @@ public final class RaftCluster<Raft: RaftPeer>: @unchecked Sendable {
             LabFailure(
                 .misuse, nodes: [server], term: status.term,
                 message: """
-                    S\(server)'s status() says that it \(status.isLeader ? "leads" : "does not lead") and is in term \
-                    \(status.term), but its inspect() reports a \(state.role.rawValue) in term \(state.term). The \
-                    graders rely on inspect(), so it must report the server's own variables.
+                    S\(server)'s \(word: .status) says that it \(status.isLeader ? "leads" : "does not lead") and is \
+                    in term \(status.term), but its \(word: .inspect) reports a \(state.role.rawValue) in term \
+                    \(state.term). The graders rely on \(word: .inspect), so it must report the server's own variables.
                     """,
-                question: "Do status() and inspect() read the current values of the same variables?"))
+                question: "Do \(word: .status) and \(word: .inspect) read the current values of the same variables?"))
     }
 
     /// The result of a server's `inspect()`; nil if it isn't running.
@@ -345,7 +347,7 @@ extension RaftCluster: LifecycleObserver {
         world.hint(
             """
             when S\(server) crashed, no server had saved anything on its disk yet. Save the persistent state of Figure \
-            2 with node.disk.save before you send any message that depends on it (Lab 2C).
+            2 with \(word: .save) before you send any message that depends on it (Lab 2C).
             """)
     }
 }

@@ -1,4 +1,5 @@
 import Experiments
+import KitSupport
 
 /// The names of the metrics for a Raft cluster of five servers.
 enum Raft5 {
@@ -41,7 +42,9 @@ enum Raft5 {
     private static let reasons: [Yardstick.Reason] = [
         .init(
             [commit], and: [crowd, catchUp, recovery],
-            "A new command waits for the next heartbeat: send AppendEntries as soon as start() has appended it.",
+            """
+            A new command waits for the next heartbeat: send AppendEntries as soon as \(word: .start) has appended it.
+            """,
             section: "5.3", file: "Sources/Lab2Raft/Reference/Raft.swift"),
         .init(
             [crowd, crowdRequests], and: [catchUp, recovery, bytes],
@@ -108,7 +111,10 @@ enum Raft5 {
             section: "5.4.2", file: "Sources/Lab2Raft/Reference/DurableCore.swift"),
         .init(
             [Measured.memory],
-            "Memory grows beyond the log: do tasks end when their request is answered, or when the server steps down?",
+            """
+            Memory grows beyond the log: do \(word: .task)s end when their request is answered, or when the server \
+            steps down?
+            """,
             section: "5.3", file: "Sources/Lab2Raft/Reference/Raft.swift"),
     ]
 }

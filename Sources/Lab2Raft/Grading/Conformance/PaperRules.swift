@@ -16,7 +16,7 @@ enum PaperRules {
         guard try previous < 0 || step.request.end > step.state.lastIndex else { return nil }
         return """
             sent \(step.request.to) prevLogIndex \(previous) and entries up to index \(try step.request.end), while \
-            inspect() reported a log that ends at index \(step.state.lastIndex)
+            its \(word: .inspect) reported a log that ends at index \(step.state.lastIndex)
             """
     }
 
@@ -338,8 +338,8 @@ enum PaperRules {
                 step.after.snapshotIndex > step.before.snapshotIndex
             else { return nil }
             return """
-                installed a snapshot up to index \(step.after.snapshotIndex) and replied, but node.disk.snapshot had \
-                not changed
+                installed a snapshot up to index \(step.after.snapshotIndex) and replied, but the snapshot on its disk \
+                had not changed
                 """
         },
     ]
@@ -371,7 +371,7 @@ enum PaperRules {
             }
             return """
                 \(step.isRestart ? "restarted with a snapshot" : "compacted its log") up to index \(index). That entry \
-                had term \(old), but logTerm(at: \(index)) then returned \(new)
+                had term \(old), but \(inSwift: "logTerm(at:) showed that ")its log then had term \(new) there
                 """
         }
     ]

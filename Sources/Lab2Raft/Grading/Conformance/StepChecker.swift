@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import RunRecord
 
 extension RaftRules {
@@ -269,7 +270,7 @@ final class StepChecker: StepObserver, LifecycleObserver {
             ["State: \(state.words(names: names))", "To \(request.to): \(request.words)"]
         }
         guard log.check(step, against: [PaperRules.numbering], at: place) else {
-            return earlyEnd = "Later steps, because requests and inspect() may number the entries differently."
+            return earlyEnd = "Later steps, because requests and \(word: .inspect) may number the entries differently."
         }
         log.check(step, against: PaperRules.sending, at: place)
         server.term.didSend(request, to: peer)

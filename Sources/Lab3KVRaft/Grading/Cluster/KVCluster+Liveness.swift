@@ -28,7 +28,8 @@ extension KVCluster {
             message: """
                 \(occasion), and \(world.names[waiting.machineNumber]) has waited since \
                 \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for an answer to \
-                \(waiting.call). \(servers.situation)\(TestedProgram.go == nil ? requests : "")
+                \(waiting.call). \(servers.situation)\
+                \(ProgramTraits.current.lacks.contains(.storeSizes) ? "" : requests)
                 """,
             question: raftAdvice ?? """
                 If the request is waiting in a server, does the wait end when its entry is executed, when another \
@@ -57,7 +58,7 @@ extension KVCluster {
         else { return nil }
         return "Look at Raft first: its leader has not committed index \(leader.commitIndex + 1). "
             + (size == 1
-                ? "A single server gets no replies. Does start() also try to advance commitIndex?"
+                ? "A single server gets no replies. Does \(word: .start) also try to advance commitIndex?"
                 : "Does your Raft pass the tests of Lab 2B?")
     }
 

@@ -53,8 +53,8 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
             world.hint(evidence)
             let question = """
                 Does the InstallSnapshot handler save the snapshot and Raft's state in one call of \
-                node.disk.save(_:snapshot:)? Otherwise a server can restart with a snapshot that ends before its log \
-                begins.
+                \(word: .save)\(inSwift: "(_:snapshot:)")? Otherwise a server can restart with a snapshot that ends \
+                before its log begins.
                 """
             clients.questionOfValues = question
             clients.questionOfOrder = question
@@ -115,9 +115,9 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
         }
     }
 
-    /// Returns the size of a server's bookkeeping, or nil if the server is not running, or was written for MIT's labs.
+    /// Returns the size of a server's bookkeeping, or nil if the server is not running, or cannot show that.
     public func inspect(_ server: Int) -> KeyValueServerState? {
-        guard servers.group.has(server), TestedProgram.go == nil else { return nil }
+        guard servers.group.has(server), !ProgramTraits.current.lacks.contains(.storeSizes) else { return nil }
         guard let running = servers.group.running[server], let whole = running.replica.whole as? Server else {
             return nil
         }

@@ -14,10 +14,7 @@ package struct FailureReport: Codable, Sendable {
 
         package init(_ kind: Kind, _ text: String) {
             self.kind = kind
-            // The other kinds come from a finding, which is worded already, or quote the solution.
-            self.text =
-                [.test, .departure, .rule, .stuck, .hint, .notChecked].contains(kind)
-                ? text.plain.forSolution : text.plain
+            self.text = text.plain
         }
 
         /// Its words before the sentence of its first question, and from there on. A check counts as one question.

@@ -34,10 +34,7 @@ struct Explainer {
     private static let validatesPasses: Bool = ProcessInfo.processInfo.environment[Conformance.variable] == "1"
 
     private static let unrepeatable: String =
-        "The same seed gave another run, so a replay may not fail. Look for "
-        + (TestedProgram.command == nil
-            ? "Int.random without 'using: &node.random', UUID(), and real clocks on macOS."
-            : "\(RunResult.causesInPrograms).")
+        "The same seed gave another run, so a replay may not fail. Look for \(word: .nondeterminism)."
     private static let undiagnosed: String = "The replay that follows your variables crashed or took too long."
 
     /// Replays the one run that failed with a record, and at most twice more to read the servers' variables.

@@ -30,7 +30,7 @@ extension FailureReport {
         title = finding.citation.title
         add(.test, description)
         let place: String? = source.map { "\($0.file.trimmingPrefix(LabEnvironment.kit + "/")):\($0.line)" }
-        if TestedProgram.go == nil { add(.scenario, place.map(TestedProgram.path)) }
+        if !ProgramTraits.current.isWrittenForMIT { add(.scenario, place.map(TestedProgram.path)) }
         addProblem(finding, of: run, explanation)
         // A story names the machines and the times itself.
         if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }

@@ -38,6 +38,7 @@ struct Summary {
     var page: (_ test: String) -> LabPage? = { _ in nil }
     /// Nil unless this is the terminal's form, whose list of tests already shows each failure and warning.
     var style: TerminalStyle?
+    var traits: ProgramTraits = .current
 
     private var progress: StepProgress {
         StepProgress(
@@ -64,7 +65,7 @@ struct Summary {
         let owner: String? =
             TestedProgram.command == nil
             ? otherSolution.map { $0 == "reference" ? $0 : "solution in \($0.plain)" }
-            : TestedProgram.go == nil ? "program" : "solution in Go"
+            : Word.solution.text
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test "
             + "(profile \(profile.rawValue))"
@@ -229,23 +230,33 @@ struct Summary {
             (style == nil || part == nil ? totals.mit?.line : nil, false),
         ]
         lines +=
-            style == nil && TestedProgram.go == nil
+            style == nil && !traits.isWrittenForMIT
             ? (totals.consequences + totals.scalings + totals.caps).map { ($0, false) }
-            : ((listsLosses && TestedProgram.go == nil ? totals.losses : []) + totals.scalings).map { ($0, false) }
+            : ((listsLosses && !traits.isWrittenForMIT ? totals.losses : []) + totals.scalings).map { ($0, false) }
                 + totals.briefCaps.map { ($0, true) }
         if !totals.caps.isEmpty, safetyCap == course.safetyCap { lines.append((course.safetyCapDoubt, true)) }
-        // A cap says more than this line, and seems to contradict it.
-        if hasFailureWithoutPoints, totals.caps.isEmpty, ordered.allSatisfy({ $0.points == 0 || $0.worst == nil }) {
+        if traits.isWrittenForMIT {
+            lines += MITSummary(entries: entries).lines.map { ($0, true) }
+        } else if hasFailureWithoutPoints, totals.caps.isEmpty,
+            ordered.allSatisfy({ $0.points == 0 || $0.worst == nil })
+        {
+            // A cap says more than this line, and seems to contradict it.
             lines.append(("A test of 0 points failed. It costs no points itself, but it has found a bug.", true))
         }
-        if TestedProgram.go != nil {
-            lines += GoSummary(entries: entries, asked: SelectedTests.asked).lines.map { ($0, true) }
-        }
+        lines += exemptions.map { ($0, true) }
         lines += [(totals.omission, true), (totals.reservation, true), (Patience.reservation(about: entries), true)]
         lines.append((seedsIfPassed.map { "Seed 1 has failed, so no other ran. LAB_SEEDS=\($0) runs them all." }, true))
         return lines.flatMap { text, isEssential in
             (text.map { style?.folded("  " + $0) ?? ["  " + $0] } ?? []).map { ($0, isEssential) }
         }
+    }
+
+    /// What was not asked of a program, because it has said that it cannot do that.
+    private var exemptions: [String] {
+        guard !traits.lacks.isEmpty else { return [] }
+        let leftOut: [String] = SelectedTests.asked.filter { test in !entries.contains { $0.test == test } }
+        let notes: [String] = traits.lacks.notes(leftOut: leftOut, parts: entries.map(\.part))
+        return notes.isEmpty || traits.isWrittenForMIT ? notes : notes + ["Grading makes no such exception."]
     }
 
     private var buildAdvice: [String] {
@@ -321,7 +332,7 @@ struct Summary {
             return ("run more seeds than \(seeds)", SuggestedCommand(variables: variables, filter: filter))
         }
         if entries.count == 1 || isPicked {
-            let page: String = TestedProgram.go == nil ? "continue with the lab's page, or " : ""
+            let page: String = traits.isWrittenForMIT ? "" : "continue with the lab's page, or "
             return ("\(page)run all tests of this part", SuggestedCommand(filter: ran[0]))
         }
         if seeds < 100 {

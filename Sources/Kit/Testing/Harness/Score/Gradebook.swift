@@ -37,6 +37,8 @@ struct Gradebook: Sendable {
         /// The number of its pinned seeds and runs that have passed.
         var pins: Int = 0
         private(set) var failures: [Occurrences] = []
+        /// What ended the runs that went on after their failure.
+        private(set) var laterFailures: [Citation] = []
         private(set) var warnings: [Occurrences] = []
         /// The part that the student has not started, if that explains every failure of this test.
         private(set) var beginning: Beginning?
@@ -74,6 +76,9 @@ struct Gradebook: Sendable {
                 failureTexts.insert("\(finding.failure.message) \(finding.failure.question ?? "")")
                 let isAccident: Bool = ["crashed", "blocked"].contains(finding.failure.kind.rawValue)
                 if isAccident, accident == nil { accident = finding.failure.message }
+            }
+            if let later = verdict.restOfTest?.finding?.citation, !laterFailures.contains(later) {
+                laterFailures.append(later)
             }
             for citation in verdict.warnings.map(\.citation).uniqued() {
                 Self.count(citation, of: verdict, in: &warnings)

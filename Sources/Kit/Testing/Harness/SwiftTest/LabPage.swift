@@ -214,7 +214,7 @@ struct LabPage {
     /// The page of one of the labs' own tests; nil for any other test. A page that is missing has no steps.
     static func of(_ test: String) -> LabPage? {
         // A solution of MIT's labs has not followed these steps.
-        guard TestedProgram.go == nil else { return nil }
+        guard !ProgramTraits.current.isWrittenForMIT else { return nil }
         return TestName(test).part.flatMap(LabName.init(label:)).flatMap { folders[$0.description] }.map(page)
     }
 

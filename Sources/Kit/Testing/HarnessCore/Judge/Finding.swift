@@ -1,4 +1,3 @@
-import KitSupport
 import Foundation
 import RunRecord
 
@@ -13,15 +12,11 @@ package struct Finding: Sendable {
     }
 
     init(_ failure: LabFailure, breaking requirement: Requirement?) {
-        var failure: LabFailure = failure
-        // The message of a crash quotes the solution.
-        if TestedProgram.go != nil, !failure.isMisbehaviour { failure.message = failure.message.forSolution }
-        failure.question = failure.question?.forSolution
         self.init(
             failure,
             Citation(
                 kind: failure.kind.rawValue, severity: failure.severity, requirement: requirement?.number,
-                sentence: requirement?.sentence.forSolution))
+                sentence: requirement?.sentence))
     }
 
     /// Describes a secondary finding, such as a warning.

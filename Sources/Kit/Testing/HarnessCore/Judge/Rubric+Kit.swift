@@ -1,3 +1,5 @@
+import KitSupport
+
 extension Rubric {
     /// What every lab requires.
     package static let kit: Rubric = Rubric(
@@ -12,7 +14,8 @@ extension Rubric {
                 "Time, randomness and concurrency come from the node, so that a seed always makes the same run.",
                 kinds: [.nondeterminism, kind(.realSleep), kind(.foreignThread)], isGeneral: true),
             Requirement(
-                "Kit.4", "The code uses the kit as documented, and `run()` throws only when it is cancelled.",
+                "Kit.4",
+                "The code uses the kit as documented\(inSwift: ", and `run()` throws only when it is cancelled").",
                 kinds: [.misuse, .runThrew, .testError, kind(.nestedRun), kind(.noHook)], isGeneral: true),
             Requirement(
                 "Kit.5",

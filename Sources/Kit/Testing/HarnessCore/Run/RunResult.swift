@@ -82,15 +82,6 @@ extension RunResult {
         verdict.warnings.append(Finding(failure, found.citation))
     }
 
-    /// The usual causes of nondeterminism in a program.
-    package static let causesInPrograms: String =
-        TestedProgram.go != nil
-        ? "a range over a map whose keys are pointers or channels, addresses, files, and packages from other modules"
-        : """
-        random numbers that do not come from the events' seeds, a real clock, the order of a hash map or of its keys \
-        in JSON, threads, and state that servers share or that outlasts a start
-        """
-
     /// Compares this run with a second one of the same seed. If they differ, the run cannot be replayed or graded.
     /// - Returns: this result, or a failed one if the runs differ.
     package func compared(with second: RunResult) -> RunResult {
@@ -99,18 +90,11 @@ extension RunResult {
         let outcome = (failure ?? second.failure).map { " One of the two runs failed: \($0.message)" } ?? ""
         let difference = history.flatMap { second.history.flatMap($0.firstDifference) }
         var result = self
-        let causes: String =
-            TestedProgram.command == nil
-            ? """
-            SystemRandomNumberGenerator (Int.random without 'using: &node.random'), UUID(), real clocks on macOS, \
-            static variables that keep state between runs
-            """
-            : Self.causesInPrograms
         var failure = LabFailure(
             .nondeterminism,
             message: """
                 two runs with the same seed differed (digests \(digests[0]) and \(digests[1])), so failures cannot \
-                be replayed. Check for sources of nondeterminism: \(causes).\(outcome)
+                be replayed. Check for sources of nondeterminism: \(word: .nondeterminism).\(outcome)
                 """, picture: difference?.lines ?? [])
         failure.virtualTime = difference?.time.seconds ?? min(self.virtualSeconds, second.virtualSeconds)
         if difference != nil { result.evidence.events = [] }

@@ -1,7 +1,7 @@
 import KitSupport
 
 /// Sorts the failures of a solution of MIT's labs by what they mean to someone who has passed MIT's tester.
-struct GoSummary {
+struct MITSummary {
     private enum Group: String, CaseIterable {
         case unsafe = "Unsafe behaviour"
         case stalls = "Stalls and crashes"
@@ -11,24 +11,13 @@ struct GoSummary {
     }
 
     let entries: [Gradebook.Entry]
-    /// The tests that were asked for.
-    let asked: [String]
 
-    var lines: [String] {
-        let leftOut: [String] =
-            asked.contains { test in GoSolution.leavesOut(test: test) && !entries.contains { $0.test == test } }
-            ? ["Left out: the tests of a cluster of one, which MIT never runs."] : []
-        let unchecked: [String] =
-            entries.contains { $0.part == "Lab3A" }
-            ? [GoSolution.uncheckedSizes] : []
-        guard entries.contains(where: { $0.worst != nil }) else { return unchecked + leftOut }
-        return Group.allCases.compactMap(line) + unchecked + leftOut
-    }
+    var lines: [String] { entries.contains { $0.worst != nil } ? Group.allCases.compactMap(line) : [] }
 
     private func line(of group: Group) -> String? {
         let failures: [[String]] = entries.map { entry in
-            entry.failures.map(\.citation).filter { !$0.isNotJudged && Self.group(of: $0, in: entry) == group }
-                .map(\.kind)
+            (entry.failures.map(\.citation) + entry.laterFailures)
+                .filter { !$0.isNotJudged && Self.group(of: $0, in: entry) == group }.map(\.kind)
         }
         let kinds: [String] = failures.flatMap(\.self).uniqued()
         guard !kinds.isEmpty else { return group == .unsafe ? "\(group.rawValue): none found." : nil }

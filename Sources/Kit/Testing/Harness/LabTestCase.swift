@@ -155,7 +155,8 @@ open class LabTestCase: XCTestCase {
         case .failed(let text, let assertion): fail(text, at: assertion ?? test.source)
         case .leftOut(let reason):
             // The path in an installed program is where the tarball was built, and XCTest takes only a literal.
-            omission = "\(file)" == test.source.file ? XCTSkip(reason, file: file, line: line) : XCTSkip(reason, file: "")
+            let isTrue: Bool = "\(file)" == test.source.file
+            omission = isTrue ? XCTSkip(reason, file: file, line: line) : XCTSkip(reason, file: #fileID)
             Reporter.testIsLeftOut(test.name, reason: reason)
         }
     }

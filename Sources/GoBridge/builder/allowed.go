@@ -37,7 +37,7 @@ var allowedNames map[string]string = map[string]string{
 		Redirect Request ResponseWriter ServeMux StatusText StripPrefix`,
 	"os": `Args DirEntry DirFS Environ ErrClosed ErrDeadlineExceeded ErrExist ErrInvalid ErrNotExist ErrPermission
 		Executable Expand ExpandEnv File FileInfo FileMode Getegid Getenv Geteuid Getgid Getpagesize Getuid Getwd Hostname
-		Interrupt IsExist IsNotExist IsPathSeparator IsPermission IsTimeout Kill LinkError LookupEnv Lstat Open PathError
+		Interrupt IsExist IsNotExist IsPathSeparator IsPermission IsTimeout Kill LinkError LookupEnv Lstat PathError
 		ReadDir ReadFile Readlink SameFile Setenv Signal Stat Stderr Stdout SyscallError TempDir Unsetenv UserCacheDir
 		UserConfigDir UserHomeDir`,
 	"reflect": `Append AppendSlice ArrayOf ChanDir ChanOf Copy DeepEqual FuncOf Indirect Kind MakeChan MakeFunc MakeMap

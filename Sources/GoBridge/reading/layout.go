@@ -235,7 +235,29 @@ func (l *Layout) findRole(t *trial) string {
 			l.candidate = value
 		}
 	}
+	if l.candidate == nil {
+		l.candidate = l.thirdRoleOfSenders(t)
+	}
 	return ""
+}
+
+// thirdRoleOfSenders is for a server whose first request is a pre-vote. It returns the role in which servers with their
+// own vote have sent requests, apart from a leader's and a new server's; nil unless there is exactly one.
+func (l *Layout) thirdRoleOfSenders(t *trial) (role any) {
+	for _, sendings := range t.sendings {
+		for _, s := range sendings {
+			value := s.values[l.role.name]
+			if s.sender[l.term.name] == 0 || s.sender[l.votedFor.name]+l.votedFor.offset != s.server ||
+				value == nil || value == l.leader || value == t.fresh[0].values[l.role.name] {
+				continue
+			}
+			if role != nil && role != value {
+				return nil
+			}
+			role = value
+		}
+	}
+	return role
 }
 
 func (l *Layout) findCommit(t *trial) string {

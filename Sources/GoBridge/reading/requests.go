@@ -7,7 +7,12 @@ import (
 )
 
 // A sending has the integers of a request, and those of its sender at that moment.
-type sending struct{ request, sender map[string]int }
+type sending struct {
+	request, sender map[string]int
+	server          int
+	// values has all of the sender's variables, because a role need not be an integer.
+	values map[string]any
+}
 
 // sendingsPerServer is how many requests of each type the trial keeps from one server.
 const sendingsPerServer int = 8
@@ -41,9 +46,10 @@ func (t *trial) watchRequest(m *member, request []byte) {
 	if m.requests[kind]++; m.requests[kind] > sendingsPerServer {
 		return
 	}
-	s := sending{integers, map[string]int{}}
+	s := sending{integers, map[string]int{}, m.id, map[string]any{}}
 	value, name := root(m.Node)
 	walk(value, path{name: name}, nil, func(p path, v reflect.Value) {
+		s.values[p.name] = scalar(v)
 		if number, isInteger := integer(v); isInteger {
 			s.sender[p.name] = number
 		}

@@ -226,6 +226,11 @@ package final class ClusterView {
         }.max() ?? 0
     }
 
+    /// Whether a request that the candidate sent in this term has reached the voter.
+    package func hasAsked(_ voter: Int, by candidate: Int, in term: Int) -> Bool {
+        unseenVotes.hasAsked(voter, by: candidate, in: term)
+    }
+
     /// Records a server's new state.
     /// - Returns: what changed, or nil if nothing did.
     func look(

@@ -19,17 +19,18 @@ final class LeaderVotesQuorum: ChangeRule {
             .sortedUnspecialised()
         let losses: String = lost.map { " \(cluster.name($0)) had voted for it too, but lost that vote in a crash." }
             .joined()
+        let noVotes: String =
+            "Does a candidate enter the new term before it asks? Does a voter adopt that term, and set votedFor?"
+        let counting: String = "Is each vote counted once, only if it was granted, and only in the term of its request?"
         throw LabFailure(
             .unelectedLeader, nodes: ([change.server] + lost).uniqued(), term: term, section: "5.2",
             message: """
-                \(cluster.name(change.server)) became leader of term \(term) with the votes of \(names) (according to \
-                their votedFor and their replies), but \(cluster.quorum(for: change.server)).\(losses)
+                \(cluster.name(change.server)) became leader of term \(term) with the votes of \(names) (counting \
+                only what was voted in that term), but \(cluster.quorum(for: change.server)).\(losses)
                 """,
             question: !lost.isEmpty
                 ? "Does a server save its term and its vote before it replies, and restore both?"
-                : """
-                Is each vote counted once, only if it was granted, and only in the term of its request?\
-                \(askIfReported: "votedFor, including a candidate's vote for itself")
-                """)
+                : (voters.isEmpty ? noVotes : counting)
+                    + "\(askIfReported: "votedFor, including a candidate's vote for itself")")
     }
 }

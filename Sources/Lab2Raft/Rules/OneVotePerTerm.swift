@@ -24,14 +24,15 @@ final class OneVotePerTerm: ChangeRule {
         let name = cluster.name(server)
         let firstName: String = cluster.name(ofVote: first, by: server)
         let question = """
-            Does the server reject a candidate if votedFor names another one? Is votedFor cleared only in a newer \
-            term? From Lab 2C on, is it saved before the reply leaves?
+            Does the server reject a candidate if votedFor names another one? Does anything but a vote or a newer \
+            term write votedFor? From Lab 2C on, is it saved before the reply leaves?
             """
         guard let second = change.after.votedFor else {
             throw LabFailure(
                 .votedTwice, nodes: [server], term: term, section: "5.2",
                 message: """
-                    \(name) forgot in term \(term) that it had voted for \(firstName), and is free to vote again.
+                    \(name) forgot in term \(term) that it had voted for \(firstName). By Figure 2, it may then \
+                    vote again.
                     """,
                 question: """
                     Is votedFor cleared only when the term increases? A heartbeat or a change of role must not clear \
@@ -41,7 +42,7 @@ final class OneVotePerTerm: ChangeRule {
         throw LabFailure(
             .votedTwice, nodes: [server, first, second].uniqued(), term: term, section: "5.2",
             message: """
-                \(name) voted twice in term \(term): first for \(firstName), then for \
+                \(name) changed its votedFor within term \(term), from \(firstName) to \
                 \(cluster.name(ofVote: second, by: server)).
                 """,
             question: question)

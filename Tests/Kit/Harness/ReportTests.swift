@@ -43,7 +43,7 @@ final class ReportTests: XCTestCase {
               Index:       7
               Time:        3.250000 s of virtual time
               Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift;
-                           the test may add faults
+                           the test may add faults and delays
               Seeds:       2 of 3 failed: 0x2a 0x2b
 
               The last events of these machines:
@@ -86,7 +86,7 @@ final class ReportTests: XCTestCase {
                            cancelled.
               Time:        0.000000 s of virtual time
               Run:         seed 0x2a, 3 servers, reliable network, messages take 0.1 to 1.0 ms, no clock drift;
-                           the test may add faults
+                           the test may add faults and delays
 
               The last events:
                 0.000000 s  S0 starts

@@ -3,6 +3,8 @@ package os
 
 import (
 	"fmt"
+	"io"
+	"math/rand"
 	"os"
 	"path/filepath"
 	"syscall"
@@ -15,11 +17,30 @@ func Exit(status int) {
 	sim.Abort(sim.Crashed, fmt.Sprintf("called os.Exit(%d)", status), "Why did that check fail?")
 }
 
+func Open(name string) (*os.File, error) { return OpenFile(name, os.O_RDONLY, 0) }
+
 func OpenFile(name string, flags int, mode os.FileMode) (*os.File, error) {
+	if path := filepath.Clean(name); path == "/dev/urandom" || path == "/dev/random" {
+		return randomDevice()
+	}
 	if flags == os.O_RDONLY {
 		return os.OpenFile(name, flags, mode)
 	}
 	return Create(name)
+}
+
+// randomDevice returns a pipe whose bytes the seed decides. Its writer ends once the pipe is closed or collected.
+func randomDevice() (*os.File, error) {
+	reader, writer, err := os.Pipe()
+	if err != nil {
+		return nil, err
+	}
+	random := rand.New(sim.NewSource(sim.Random().Int63()))
+	go func() {
+		defer writer.Close()
+		_, _ = io.Copy(writer, random)
+	}()
+	return reader, nil
 }
 
 // Create returns a copy of standard error, because the sandbox of grading lets no file be opened for writing.

@@ -184,6 +184,9 @@ extension RaftCluster {
         guard voter != candidate, let end = cluster.candidates[term]?[candidate] else { return nil }
         if let other = cluster.votes[term]?[voter] { return other == candidate ? nil : "S\(voter) voted for S\(other)" }
         let state = cluster.servers[voter].state
+        guard state.term >= term || cluster.hasAsked(voter, by: candidate, in: term) else {
+            return "no request has reached S\(voter) yet"
+        }
         let isBehind = end.term != state.lastTerm ? end.term < state.lastTerm : end.index < state.lastIndex
         return isBehind ? "S\(voter) did not vote, and its log is more up-to-date" : "S\(voter) did not vote"
     }

@@ -66,7 +66,7 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(2, term: 4, vote: 0)
         assertViolates(
             .votedTwice, nodes: [2, 0, 1], term: 4, section: "5.2",
-            says: ["S2 voted twice in term 4: first for S0, then for S1", "if votedFor names another one"]
+            says: ["S2 changed its votedFor within term 4, from S0 to S1", "if votedFor names another one"]
         ) { try story.step(2, term: 4, vote: 1) }
     }
 
@@ -153,7 +153,7 @@ final class ElectionRulesTests: XCTestCase {
         try story.step(2, term: 4, vote: 0)
         story.reply(2)
         try story.step(2, term: 4, vote: 0, isRestart: true)
-        assertViolates(.votedTwice, nodes: [2, 0, 1], term: 4, section: "5.2", says: ["voted twice in term 4"]) {
+        assertViolates(.votedTwice, nodes: [2, 0, 1], term: 4, section: "5.2", says: ["votedFor within term 4"]) {
             try story.step(2, term: 4, vote: 1)
         }
     }

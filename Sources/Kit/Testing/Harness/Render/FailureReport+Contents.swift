@@ -34,7 +34,7 @@ extension FailureReport {
         addProblem(finding, of: run, explanation)
         // A story names the machines and the times itself.
         if !isStory { addPlace(of: finding.failure, in: run, isBrief: explanation.isBrief) }
-        let caveat: String = run.evidence.omitsFaultsOfTest ? "; the test may add faults" : ""
+        let caveat: String = run.evidence.omitsFaultsOfTest ? "; the test may add faults and delays" : ""
         add(.run, "seed \(LabEnvironment.name(ofSeed: seed)), \(run.evidence.options)\(caveat)")
         let gaps: [String] = (explanation.conformance?.gaps ?? []) + [explanation.diagnosis?.gap].compactMap(\.self)
         if !gaps.isEmpty {

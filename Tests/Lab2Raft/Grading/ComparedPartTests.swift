@@ -22,7 +22,7 @@ final class ComparedPartTests: XCTestCase {
 
     private func log(for part: String) -> DepartureLog {
         setenv(Conformance.partVariable, part, 1)
-        return DepartureLog(names: [], numbers: [])
+        return DepartureLog(names: [])
     }
 
     func testElectionsAreMeasuredWithoutReplication() {

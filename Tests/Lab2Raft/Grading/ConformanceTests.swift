@@ -11,7 +11,7 @@ import XCTest
 
 /// The comparison of a run's steps with Figures 2 and 13.
 final class ConformanceTests: XCTestCase {
-    override func tearDown() { SwitchedRaft.mistake = nil }
+    override func tearDown() { (SwitchedRaft.mistake, SwitchedRaft.habit) = (nil, nil) }
 
     /// A deposed leader with a long log, a snapshot for a follower, and then late messages and restarts.
     private func scenario<Peer: RaftPeer>(_ type: Peer.Type) -> Scenario<RaftCluster<Peer>> {
@@ -72,6 +72,55 @@ final class ConformanceTests: XCTestCase {
         }
     }
 
+    func testAHarmlessDepartureDoesNotDisplaceTheCause() {
+        SwitchedRaft.habit = .omitsTermInVotes
+        let harmless = validated(scenario(SwitchedRaft.self))
+        XCTAssertNil(harmless.failure)
+        XCTAssertEqual(harmless.recording?.conformance?.departures.first?.fact.contains("with term 0"), true)
+        for mistake: SwitchedRaft.Mistake in [.ignoresPrevLogTerm, .matchesItsOwnLog, .neverGoesBack] {
+            let report = report(of: mistake)
+            XCTAssertEqual(report.first(.departure)?.text.contains(mistake.rawValue), true, report.text)
+            XCTAssertFalse(report.text.contains("with term 0, although"), report.text)
+        }
+    }
+
+    func testAFailureThatNoDepartureLedToGetsItsCheck() {
+        SwitchedRaft.habit = .omitsTermInVotes
+        for kind: LabFailure.Kind in [.applyOrder, .tooSlow, .misuse] {
+            let scenario = Scenario(
+                RaftCluster<SwitchedRaft>.self, .init(servers: 3, stage: .replication), timeLimit: .seconds(9)
+            ) {
+                try await $0.agree(on: "first", servers: 3, retry: true)
+                try await $0.sleep(for: .seconds(3))
+                throw LabFailure(kind, nodes: [0, 1, 2], index: 1, message: "planted", question: "Why?")
+            }
+            let run = scenario.run(seed: 1)
+            let report = FailureReport(of: run, test: "T.C/m", explanation: Explainer(of: scenario).explain(run))
+            XCTAssertNil(report.first(.departure), report.text)
+            XCTAssertEqual(report.mainFacts.last?.text, "Why?")
+        }
+    }
+
+    func testAViolationOfSafetyKeepsItsCheckBesideADeparture() {
+        XCTAssertEqual(
+            report(of: .ignoresPrevLogTerm).mainFacts.map(\.kind), [.problem, .departure, .rule, .evidence, .check])
+    }
+
+    func testARoleThatWasNeverSeenSupportsNoStatement() {
+        SwitchedRaft.habit = .hasNoCandidateRole
+        let report = report(of: .needsTermAndLength)
+        XCTAssertEqual(report.first(.departure)?.text.contains("refused its vote"), true, report.text)
+        XCTAssertEqual(report.first(.stuck)?.text.contains("has started"), true, report.text)
+        XCTAssertFalse(report.text.contains("not been a candidate"), report.text)
+    }
+
+    func testASnapshotMayBeInstalledAfterTheReply() {
+        SwitchedRaft.habit = .installsSnapshotsLater
+        let run = validated(scenario(SwitchedRaft.self))
+        XCTAssertNil(run.failure)
+        XCTAssertEqual(run.recording?.conformance?.departures.map(\.fact), [])
+    }
+
     func testCorrectRaftsAreFullyCheckedAndTheirRunsDoNotChange() {
         for scenario in [scenario(SwitchedRaft.self), scenario(Raft.self)] as [any Runnable] {
             for seed in 1...3 as ClosedRange<UInt64> {
@@ -125,7 +174,7 @@ final class ConformanceTests: XCTestCase {
             }
             var failure = LabFailure(.noAgreement, message: "")
             failure.virtualTime = 3
-            XCTAssertEqual(StallFinder(group: group, failure: failure).stall?.since, 2_000_000_000)
+            XCTAssertEqual(StallFinder(group: group, failure: failure).found?.stall.since, 2_000_000_000)
         }
         XCTAssertNil(run.failure)
     }

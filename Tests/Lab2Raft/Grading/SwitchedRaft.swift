@@ -15,7 +15,6 @@ actor SwitchedRaft: RaftPeer {
         case echoesTheTerm = "(Figures 2 and 13, results)"
         case staysACandidate = "remained a candidate in term"
         case needsTermAndLength = "is newer than its own 1 (Figure 2, RequestVote, rule 2)"
-        case hidesItsRole = "inspect() had only ever reported a follower"
         case keepsItsVote = "without clearing the votedFor of term"
         case forgetsItsVote = "without setting votedFor"
         case ignoresPrevLogTerm = "(Figure 2, AppendEntries, rule 2)"
@@ -49,6 +48,9 @@ actor SwitchedRaft: RaftPeer {
         case hasNoTimer = "it received 0 requests"
         case neverTimesOut = "had started no election for"
     }
+
+    /// Harmless traits, which can be combined with a mistake.
+    enum Habit { case omitsTermInVotes, hasNoCandidateRole, installsSnapshotsLater }
 
     struct Entry: Codable {
         var term: Int
@@ -89,6 +91,7 @@ actor SwitchedRaft: RaftPeer {
     }
 
     nonisolated(unsafe) static var mistake: Mistake?
+    nonisolated(unsafe) static var habit: Habit?
 
     nonisolated let node: Node
     private let peers: [Peer], me: Int, apply: Apply
@@ -113,7 +116,8 @@ actor SwitchedRaft: RaftPeer {
     func logTerm(at index: Int) -> Int? { (saved.base...last).contains(index) ? entry(index).term : nil }
     func inspect() -> RaftState {
         RaftState(
-            role: has(.hidesItsRole) ? .follower : role, term: saved.term, votedFor: saved.vote, lastIndex: last,
+            role: Self.habit == .hasNoCandidateRole && role == .candidate ? .follower : role, term: saved.term,
+            votedFor: saved.vote, lastIndex: last,
             lastTerm: entry(last).term,
             commitIndex: commit, snapshotIndex: saved.base)
     }
@@ -220,16 +224,17 @@ actor SwitchedRaft: RaftPeer {
 
     private func answer(_ request: RequestVote) -> Answer {
         observe(request.term)
+        let term = Self.habit == .omitsTermInVotes && request.term == saved.term ? 0 : saved.term
         let isUpToDate =
             (request.lastTerm, request.lastIndex) >= (entry(last).term, last)
             && (request.lastIndex >= last || !has(.needsTermAndLength))
         guard request.term == saved.term, saved.vote ?? request.sender == request.sender, isUpToDate else {
-            return Answer(term: saved.term, granted: false)
+            return Answer(term: term, granted: false)
         }
         if !has(.forgetsItsVote) { saved.vote = request.sender }
         node.disk.save(saved)
         resetTimer()
-        return Answer(term: saved.term, granted: true)
+        return Answer(term: term, granted: true)
     }
 
     private func follows(_ term: Int) -> Bool {
@@ -261,6 +266,18 @@ actor SwitchedRaft: RaftPeer {
         guard follows(request.term), !has(.ignoresSnapshots) else {
             return Answer(term: saved.term, success: request.term == saved.term)
         }
+        if Self.habit == .installsSnapshotsLater {
+            Task {
+                try await node.clock.sleep(for: .microseconds(10))
+                install(request)
+            }
+        } else {
+            install(request)
+        }
+        return Answer(term: saved.term)
+    }
+
+    private func install(_ request: Image) {
         if request.index > saved.base {
             let kept = logTerm(at: request.index) == request.lastTerm ? last - request.index : 0
             (saved.log, saved.base) = ([Entry(term: request.lastTerm)] + saved.log.suffix(kept), request.index)
@@ -269,6 +286,5 @@ actor SwitchedRaft: RaftPeer {
         } else if request.index == saved.base, has(.dropsTheSuffix) {
             saved.log = [saved.log[0]]
         }
-        return Answer(term: saved.term)
     }
 }

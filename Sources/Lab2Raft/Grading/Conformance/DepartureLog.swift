@@ -2,29 +2,41 @@ import Foundation
 import Harness
 import RunRecord
 
-/// Applies rules to the steps of one group, and keeps each server's first departure from each rule.
+/// A step that has departed from a rule.
+struct ObservedDeparture {
+    let rule: RuleWording
+    let fact: String
+    let place: DepartureLog.Place
+    let scope: StepScope
+
+    /// Some rules are taught in two steps, and count as two.
+    var ruleName: String { "\(rule.lesson.step) \(rule.text)" }
+
+    /// The rules on terms and heartbeats also apply to steps that concern the log.
+    var concernsElections: Bool { scope.entries == nil || Stage.election.includes(rule.lesson) }
+
+    func concerns(_ index: Int) -> Bool { scope.entries?.contains(index) == true }
+}
+
+/// Applies rules to the steps of one group, and keeps the departures.
 final class DepartureLog {
     /// Where and when a step happened.
     struct Place {
         let server: Int
         var peer: Int?
         let time: VirtualTime
+        let scope: () -> StepScope
         let details: () -> [String]
     }
 
     private let names: [String]
-    private let numbers: [Int]
     /// The last stage whose rules apply. Only `labs compare` leaves any out.
     private let lastStage: Stage = Stage(reachedIn: ProcessInfo.processInfo.environment[Conformance.partVariable])
-    private var found: [(rule: RuleWording, fact: String, place: Place)] = []
+    private var found: [ObservedDeparture] = []
     /// The names for want of which a rule was skipped.
     var missing: Set<PaperName> = []
-    var hasRestarts: Bool = false
 
-    init(names: [String], numbers: [Int]) {
-        self.names = names
-        self.numbers = numbers
-    }
+    init(names: [String]) { self.names = names }
 
     /// The first rule that a step departs from. The later ones would mostly describe the same mistake.
     func firstDeparture<Step>(of step: Step, from rules: [PaperRule<Step>]) -> (rule: RuleWording, fact: String)? {
@@ -42,37 +54,38 @@ final class DepartureLog {
     @discardableResult
     func check<Step>(_ step: Step, against rules: [PaperRule<Step>], at place: Place) -> Bool {
         guard let (rule, fact) = firstDeparture(of: step, from: rules) else { return true }
-        if !found.contains(where: { $0.place.server == place.server && $0.rule == rule }) {
-            found.append((rule, fact, place))
-        }
+        found.append(ObservedDeparture(rule: rule, fact: fact, place: place, scope: place.scope()))
         return false
     }
 
-    /// Those that can have led to a failure, or all if there is none.
-    func departures(before failure: LabFailure?) -> [Departure] {
-        found.filter { rule, _, place in failure.map { canExplain($0, rule, place) } ?? true }.map {
-            rule, fact, place in
-            Departure(
-                time: place.time.nanoseconds, machine: names[place.server],
-                fact: "At \(place.time), \(names[place.server]) \(fact) (\(rule.source)).", rule: rule.text,
-                details: place.details(),
-                isInvolved: [place.server, place.peer ?? place.server].contains {
-                    failure?.nodes.contains(numbers[$0]) == true
-                }, lesson: rule.lesson, isOmission: rule.isOmission)
+    /// One for each rule. If the run has failed, only those that its record connects with the failure.
+    func departures(with links: FailureLinks?) -> [Departure] {
+        let all: [ObservedDeparture] = found.sorted { $0.place.time < $1.place.time }
+        guard let links else { return firstOfEachRule(all).map { departure($0, isPrime: false) } }
+        let possible: [ObservedDeparture] = all.filter(links.isPossible)
+        // The run has got over these before.
+        let habits: [String] = firstOfEachRule(possible).filter { !links.isLinked($0) }.map(\.ruleName)
+        func isPrime(_ step: ObservedDeparture) -> Bool {
+            links.isDelay ? !habits.contains(step.ruleName) : links.isInFailingStep(step)
         }
+        let linked: [ObservedDeparture] = possible.filter {
+            links.isLinked($0) && (isPrime($0) || !links.isDelay || !$0.rule.isOftenHarmless)
+        }
+        return firstOfEachRule(linked.filter(isPrime) + linked).map { departure($0, isPrime: isPrime($0)) }
     }
 
-    private func canExplain(_ failure: LabFailure, _ rule: RuleWording, _ place: Place) -> Bool {
-        let end: Double =
-            failure.severity == .liveness ? failure.virtualTime : failure.lastEvent?.seconds ?? failure.virtualTime
-        if place.time.seconds > end || place.time.seconds == end && rule.invariants.contains(failure.kind) {
-            return false
-        }
-        switch rule.purpose {
-        case .safety: return true
-        case .progress: return failure.severity != .safety
-        case .durability: return hasRestarts || failure.kind == .notDurable
-        }
+    private func firstOfEachRule(_ steps: [ObservedDeparture]) -> [ObservedDeparture] {
+        var seen: Set<String> = []
+        return steps.filter { seen.insert($0.ruleName).inserted }
+    }
+
+    /// - Parameter isPrime: whether it is shown before those that came earlier.
+    private func departure(_ step: ObservedDeparture, isPrime: Bool) -> Departure {
+        let (rule, place): (RuleWording, Place) = (step.rule, step.place)
+        return Departure(
+            time: place.time.nanoseconds, machine: names[place.server],
+            fact: "At \(place.time), \(names[place.server]) \(step.fact) (\(rule.source)).", rule: rule.text,
+            details: place.details(), isInvolved: isPrime, lesson: rule.lesson, isOmission: rule.isOmission)
     }
 
     /// A sentence about the rules that were skipped, if any.

@@ -23,6 +23,10 @@ final class ObservedGroup {
     private(set) var states: [ServerState]
     private(set) var histories: [[(time: VirtualTime, state: RaftState)]]
     private(set) var campaignTerms, ledTerms: [Set<Int>]
+    /// The roles that any server has been seen in. A design may lack a role, or the tests may be unable to read it, so
+    /// the absence of any other role supports no statement.
+    private(set) var seenRoles: Set<Role> = []
+    var restarts: [[VirtualTime]]
     private(set) var highestLeaderCommit: Int = 0
     private let rules: RaftRules
     private var variables: [PaperName: PeerVariable?] = [:]
@@ -32,13 +36,14 @@ final class ObservedGroup {
         self.numbers = numbers
         self.rules = rules
         self.world = world
-        log = DepartureLog(names: names, numbers: numbers)
+        log = DepartureLog(names: names)
         channels = names.map { _ in names.map { _ in Channel() } }
         isRunning = names.map { _ in false }
         states = names.indices.map { ServerState(rules.lastSeen($0), log: []) }
         histories = names.map { _ in [] }
         campaignTerms = names.map { _ in [] }
         ledTerms = campaignTerms
+        restarts = names.map { _ in [] }
     }
 
     var hasFixedMembers: Bool { rules.hasFixedMembers }
@@ -53,6 +58,7 @@ final class ObservedGroup {
         states[id] = state
         isRunning[id] = true
         histories[id].append((world.now, state.reported))
+        seenRoles.insert(state.role)
         if state.role != .follower { campaignTerms[id].insert(state.term) }
         guard state.role == .leader else { return }
         ledTerms[id].insert(state.term)

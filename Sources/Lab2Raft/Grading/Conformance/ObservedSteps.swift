@@ -6,16 +6,24 @@ import Harness
 struct Sending {
     let request: PaperRequest
     let state: ServerState
-    /// Whether it has been a candidate, or the leader, in the request's term. A request can leave late.
-    let hasCampaigned, hasLed: Bool
-    /// Whether it has been a follower in every term.
-    let hasOnlyFollowed: Bool
+    /// Whether it has been a candidate, or the leader, in the request's term. A request can leave late. Nil if no
+    /// server has been seen in that role.
+    let hasCampaigned, hasLed: Bool?
     /// A leader's commit index some heartbeats earlier.
     let earlierCommitIndex: Int
     /// Its term when it last saved anything.
     let savedTerm: Int
 
     func isLeaders(_ kind: PaperName) -> Bool { request.kind == kind && state.leads(request.term) }
+
+    var scope: StepScope {
+        var scope: StepScope =
+            request.kind == .requestVote
+            ? .election(in: request.term, state.term)
+            : .log(of: state, including: [try? request[.prevLogIndex], try? request.end])
+        scope.request = request
+        return scope
+    }
 }
 
 /// A server has handled a request, and nothing else.
@@ -39,6 +47,13 @@ struct Handling {
     func isCurrent(_ kind: PaperName) -> Bool {
         request.kind == kind && request.term >= before.term
             && (kind == .installSnapshot ? request.fields.flag != false : after.snapshotIndex == before.snapshotIndex)
+    }
+
+    func scope(endingAt end: VirtualTime) -> StepScope {
+        let changed: [Int?] = [before.firstIndex(notIn: after), after.firstIndex(notIn: before), try? request.end]
+        let log: StepScope = .log(of: before, including: changed + [max(before.commitIndex + 1, after.lastIndex)])
+        return StepScope(
+            terms: [request.term, after.term], entries: request.kind == .requestVote ? nil : log.entries, end: end)
     }
 
     /// Whether the server had already voted for the sender in the request's term.
@@ -136,4 +151,9 @@ struct Compaction {
 struct Restart {
     let server: Int
     let before, after: ServerState
+
+    var scope: StepScope {
+        StepScope(
+            terms: [before.term, after.term], entries: before.firstIndex(notIn: after).map { $0...before.lastIndex })
+    }
 }

@@ -13,22 +13,27 @@ final class PaperRule<Step>: Sendable {
     ///   - earlierStep: the step that already teaches this case of the rule, if there is one.
     ///   - brokenUntil: the step before which correct code breaks it, and still passes its tests.
     ///   - invariants: the failures that say the same if they occur in the same step.
+    ///   - harms: the only violations of safety that it can lead to, all in the step's term.
+    ///   - onlyDelays: whether a step that departs has done too little, which is safe.
+    ///   - isOftenHarmless: whether many solutions break it and still make progress.
     init(
         _ source: String, lab: Int = 2, step: Int, earlierStep: @escaping @Sendable (Step) -> Int? = { _ in nil },
         brokenUntil: Int? = nil, for purpose: RuleWording.Purpose, invariants: [LabFailure.Kind] = [],
-        _ text: String, departure: @escaping @Sendable (Step) throws -> String?
+        harms: [LabFailure.Kind]? = nil, onlyDelays: @escaping @Sendable (Step) -> Bool = { _ in false },
+        isOftenHarmless: Bool = false, _ text: String, departure: @escaping @Sendable (Step) throws -> String?
     ) {
         wording = {
             let lesson: Lesson = Lesson(lab: "Lab\(lab)", step: earlierStep($0) ?? step)
             return RuleWording(
-                source: source, text: text, lesson: lesson, isOmission: lesson.step == brokenUntil, purpose: purpose,
-                invariants: invariants)
+                source: source, text: text, lesson: lesson, isOmission: lesson.step == brokenUntil,
+                purpose: onlyDelays($0) ? .progress : purpose, invariants: invariants, harms: harms,
+                isOftenHarmless: isOftenHarmless)
         }
         self.departure = departure
     }
 }
 
-struct RuleWording: Equatable {
+struct RuleWording {
     /// What a departure puts at risk. A report leaves out those that cannot have caused its failure.
     enum Purpose { case safety, progress, durability }
 
@@ -37,4 +42,6 @@ struct RuleWording: Equatable {
     let isOmission: Bool
     let purpose: Purpose
     let invariants: [LabFailure.Kind]
+    let harms: [LabFailure.Kind]?
+    let isOftenHarmless: Bool
 }

@@ -22,27 +22,20 @@ enum PaperRules {
 
     static let sending: [PaperRule<Sending>] = [
         PaperRule(
-            "Figure 2, candidates", step: 1, for: .safety,
-            "To start an election, a server becomes a candidate. inspect() must report that role."
-        ) { step in
-            // In Go, the tests find the role themselves.
-            guard step.request.kind == .requestVote, step.hasOnlyFollowed, TestedProgram.go == nil else { return nil }
-            return "sent RequestVote with term \(step.request.term), but inspect() had only ever reported a follower"
-        },
-        PaperRule(
             "Figure 2, arguments", step: 3, earlierStep: { $0.request.kind == .requestVote ? 2 : nil }, for: .safety,
             invariants: [.falseLeader],
             "A request carries the term in which its sender became a candidate or the leader."
         ) { step in
             let isVote: Bool = step.request.kind == .requestVote
-            guard isVote ? !step.hasCampaigned : !step.hasLed else { return nil }
+            guard (isVote ? step.hasCampaigned : step.hasLed) == false else { return nil }
             return """
                 sent \(step.request.kind.rawValue) with term \(step.request.term), although it had not been \
                 \(isVote ? "a candidate" : "the leader") in that term
                 """
         },
         PaperRule(
-            "Figure 2, RequestVote, arguments", step: 9, for: .safety,
+            "Figure 2, RequestVote, arguments", step: 9, for: .safety, harms: [.votedForOutdated, .incompleteLeader],
+            isOftenHarmless: true,
             "lastLogIndex and lastLogTerm are the index and term of the candidate's last log entry."
         ) { step in
             let own: ServerState = step.state
@@ -70,7 +63,9 @@ enum PaperRules {
             }
         },
         PaperRule(
-            "Figure 2, AppendEntries, arguments", step: 8, for: .safety, "leaderCommit is the leader's commitIndex."
+            "Figure 2, AppendEntries, arguments", step: 8, for: .safety,
+            onlyDelays: { (try? $0.request[.leaderCommit]) ?? 0 <= $0.state.commitIndex },
+            "leaderCommit is the leader's commitIndex."
         ) { step in
             guard step.isLeaders(.appendEntries) else { return nil }
             let sent: Int = try step.request[.leaderCommit]
@@ -131,6 +126,8 @@ enum PaperRules {
         },
         PaperRule(
             "Figures 2 and 13, results", step: 2, for: .safety,
+            // Only the term says whether a snapshot was refused.
+            onlyDelays: { $0.request.kind != .installSnapshot }, isOftenHarmless: true,
             "A reply carries currentTerm, for the sender to update itself."
         ) { step in
             guard let term = try step.reply?[.term], term != step.after.term, term != step.before.term else {
@@ -215,7 +212,7 @@ enum PaperRules {
 
     private static let appendEntries: [PaperRule<Handling>] = [
         PaperRule(
-            "Figure 2, AppendEntries, rule 2", step: 8, for: .safety,
+            "Figure 2, AppendEntries, rule 2", step: 8, for: .safety, onlyDelays: { $0.reply?.flag == false },
             "Reply false if the log has no entry at prevLogIndex whose term is prevLogTerm, and otherwise true."
         ) { step in
             guard step.isCurrent(.appendEntries), let isConsistent = try step.isConsistent,
@@ -269,6 +266,7 @@ enum PaperRules {
         },
         PaperRule(
             "Figure 2, AppendEntries, rule 5", step: 8, for: .safety,
+            onlyDelays: { $0.after.commitIndex == $0.before.commitIndex },
             "On success, if leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)."
         ) { step in
             guard step.isCurrent(.appendEntries) else { return nil }
@@ -302,24 +300,35 @@ enum PaperRules {
                 \(try step.request.end), although it had the snapshot's last entry
                 """
         },
-        PaperRule(
-            "Figure 13, rules 5 and 7", lab: 3, step: 6, for: .safety,
-            "If the log lacks the snapshot's last entry, save the snapshot and discard the entire log."
-        ) { step in
-            guard step.isCurrent(.installSnapshot) else { return nil }
+        PaperRule("Figure 13, rules 5 and 7", lab: 3, step: 6, for: .safety, ruleOfInstallation) { step in
+            guard step.isCurrent(.installSnapshot), step.after.snapshotIndex != step.before.snapshotIndex else {
+                return nil
+            }
             let (index, term): (Int, Int) = try (step.request.end, step.request[.lastIncludedTerm])
             guard step.before.holds(index, term: term) == false else { return nil }
-            let snapshot: String = "a snapshot that ends with index \(index) of term \(term)"
-            if step.after.snapshotIndex == step.before.snapshotIndex {
-                return step.reply == nil ? nil : "did not install \(snapshot), although \(step.before.words(at: index))"
-            }
             guard step.after.lastIndex != index || step.after.lastTerm != term else { return nil }
             return """
-                installed \(snapshot), which did not match its log. Afterwards, its log ended with index \
-                \(step.after.lastIndex) of term \(step.after.lastTerm)
+                installed a snapshot that ends with index \(index) of term \(term), which did not match its log. \
+                Afterwards, its log ended with index \(step.after.lastIndex) of term \(step.after.lastTerm)
                 """
         },
     ]
+
+    private static let ruleOfInstallation: String =
+        "If the log lacks the snapshot's last entry, save the snapshot and discard the entire log."
+
+    /// A server may reply first, and install the snapshot once its service has taken it. So this rule is applied only
+    /// after the run, to the snapshots that a server still lacks.
+    static let installation: PaperRule<Handling> = PaperRule(
+        "Figure 13, rules 5 and 7", lab: 3, step: 6, for: .progress, ruleOfInstallation
+    ) { step in
+        let (index, term): (Int, Int) = try (step.request.end, step.request[.lastIncludedTerm])
+        guard step.before.holds(index, term: term) == false else { return nil }
+        return """
+            did not install a snapshot that ends with index \(index) of term \(term), although \
+            \(step.before.words(at: index))
+            """
+    }
 
     // MARK: - Persistent state
 
@@ -460,7 +469,7 @@ enum PaperRules {
 
     static let bookkeeping: [PaperRule<Bookkeeping>] = [
         PaperRule(
-            "Figure 2, state on leaders", step: 10, for: .safety,
+            "Figure 2, state on leaders", step: 10, for: .safety, onlyDelays: { $0.new.match == $0.old?.match },
             "nextIndex and matchIndex are reinitialized after an election, so replies from earlier terms do not count."
         ) { step in
             guard let old = step.old, let term = step.answeredTerms.max(), term < step.leader.term,
@@ -485,8 +494,10 @@ enum PaperRules {
                 \(step.peer), whose log did not match its own that far
                 """ + (step.acknowledged > 0 ? " and which had acknowledged index \(step.acknowledged)" : "")
         },
-        PaperRule("Figure 2, state on leaders", step: 8, for: .progress, "matchIndex increases monotonically.") {
-            step in
+        PaperRule(
+            "Figure 2, state on leaders", step: 8, for: .progress, isOftenHarmless: true,
+            "matchIndex increases monotonically."
+        ) { step in
             guard step.hasFixedMembers, let old = step.old?.match, let new = step.new.match, new < old else {
                 return nil
             }

@@ -3,6 +3,16 @@ import RunRecord
 
 /// Finds the server that was stuck when a run ended, and the exchange that repeated. It needs no names of the paper.
 struct StallFinder {
+    /// What the stuck server is waiting for.
+    enum Need {
+        case leader
+        /// To store or to commit the entry at this index.
+        case entry(Int)
+        case application
+    }
+
+    typealias Found = (stall: Stall, need: Need)
+
     let group: ObservedGroup
     let failure: LabFailure
 
@@ -12,7 +22,7 @@ struct StallFinder {
     private var now: VirtualTime { group.world.now }
     private var names: [String] { group.names }
 
-    var stall: Stall? {
+    var found: Found? {
         guard failure.severity == .liveness, !failure.isMisbehaviour, failure.virtualTime == now.seconds else {
             return nil
         }
@@ -31,7 +41,7 @@ struct StallFinder {
         let followers: [Int] = reach(leader).filter {
             group.hasFixedMembers || failure.since != nil && words.contains(names[$0][...])
         }
-        let stalls: [Stall?] =
+        let stalls: [Found?] =
             followers.map { log(of: $0, behind: leader) } + [commit(of: leader, with: followers)]
             + followers.map { commit(of: $0, behind: leader) } + ([leader] + followers).map(applier)
         return stalls.compactMap(\.self).first
@@ -53,17 +63,20 @@ struct StallFinder {
         group.histories[id].reversed().prefix { condition($0.state) }.last?.time ?? now
     }
 
-    private func stall(of id: Int, since start: VirtualTime, _ fact: String, _ pair: (from: Int, to: Int)?) -> Stall? {
+    private func stall(
+        of id: Int, for need: Need, since start: VirtualTime, _ fact: String, _ pair: (from: Int, to: Int)?
+    ) -> Found? {
         guard isOld(start) else { return nil }
-        return Stall(
+        let stall: Stall = Stall(
             machines: [id, pair?.from ?? id, pair?.to ?? id].uniqued().map { group.numbers[$0] },
             since: start.nanoseconds, fact: "Since \(start), \(fact).",
             exchange: pair.map { exchange(from: $0.from, to: $0.to, since: start) })
+        return (stall, need)
     }
 
     // MARK: - Kinds of stall
 
-    private func log(of id: Int, behind leader: Int) -> Stall? {
+    private func log(of id: Int, behind leader: Int) -> Found? {
         let own: ServerState = group.states[id]
         guard let first = group.states[leader].firstIndex(notIn: own) else { return nil }
         let index: Int = min(first, own.lastIndex + 1)
@@ -74,10 +87,10 @@ struct StallFinder {
             since(leader) { $0.lastIndex >= index && $0.lastTerm >= term })
         let fact: String =
             "\(names[id]) has lacked entry \(index) of the present leader \(names[leader]): \(own.words(at: index))"
-        return stall(of: id, since: start, fact, (leader, id))
+        return stall(of: id, for: .entry(index), since: start, fact, (leader, id))
     }
 
-    private func commit(of leader: Int, with followers: [Int]) -> Stall? {
+    private func commit(of leader: Int, with followers: [Int]) -> Found? {
         let own: ServerState = group.states[leader]
         let start: VirtualTime = since(leader) {
             $0.commitIndex == own.commitIndex && $0.lastIndex > own.commitIndex && $0.lastTerm == own.term
@@ -86,35 +99,40 @@ struct StallFinder {
             the leader \(names[leader]) has had uncommitted entries of its own term, and its commitIndex has stayed \
             at \(own.commitIndex)
             """
-        return stall(of: leader, since: start, fact, followers.first.map { (leader, $0) })
+        return stall(
+            of: leader, for: .entry(own.commitIndex + 1), since: start, fact, followers.first.map { (leader, $0) })
     }
 
-    private func commit(of id: Int, behind leader: Int) -> Stall? {
+    private func commit(of id: Int, behind leader: Int) -> Found? {
         let index: Int = group.states[id].commitIndex
         let start: VirtualTime = max(since(id) { $0.commitIndex == index }, since(leader) { $0.commitIndex > index })
         let fact: String =
             "\(names[id])'s commitIndex has stayed at \(index), below that of the present leader \(names[leader])"
-        return stall(of: id, since: start, fact, (leader, id))
+        return stall(of: id, for: .entry(index + 1), since: start, fact, (leader, id))
     }
 
     /// Only the tests' own service shows what is applied.
-    private func applier(of id: Int) -> Stall? {
+    private func applier(of id: Int) -> Found? {
         let applied: [Int?] = group.numbers.map { group.world.recorder?.value(of: "lastApplied", on: $0)?.number }
         guard applied.contains(where: { $0 != nil }) else { return nil }
         let index: Int = applied[id] ?? 0
         let fact: String = "\(names[id])'s commitIndex has been above \(index), the last index that it has applied"
-        return stall(of: id, since: since(id) { $0.commitIndex > index }, fact, nil)
+        return stall(of: id, for: .application, since: since(id) { $0.commitIndex > index }, fact, nil)
     }
 
     /// No server may refuse the most up-to-date log, so its owner is the one that should win.
-    private func election(among able: [Int]) -> Stall? {
+    private func election(among able: [Int]) -> Found? {
         func rank(_ id: Int) -> (Int, Int, Int) {
             (group.states[id].lastTerm, group.states[id].lastIndex, group.campaignTerms[id].count)
         }
         guard let best = able.max(by: { rank($0) < rank($1) }) else { return nil }
         let start: VirtualTime = able.map { since($0) { $0.role != .leader } }.reduce(failure.since ?? .zero, max)
+        // Where no candidate can be seen, a server's vote for itself shows its election.
+        let showsCandidates: Bool = group.seenRoles.contains(.candidate)
         let terms: Set<Int> = Set(
-            group.histories[best].filter { $0.time >= start && $0.state.role == .candidate }.map(\.state.term))
+            group.histories[best].filter {
+                $0.time >= start && (showsCandidates ? $0.state.role == .candidate : $0.state.votedFor == best)
+            }.map(\.state.term))
         // A server that asks for pre-votes begins no term, and need not report that it is a candidate.
         let isAsking: Bool = !terms.isEmpty || group.channels[best].contains { $0.arrivals.last ?? .zero > start }
         let pairs: [(from: Int, to: Int)] = names.indices.filter { $0 != best }.map {
@@ -124,14 +142,16 @@ struct StallFinder {
         let refusal: (from: Int, to: Int)? = pairs.first {
             MessageFields(group.channels[$0.from][$0.to].lastReply?.reply ?? [], answering: .requestVote).flag != true
         }
+        let candidacy: String = showsCandidates ? "become a candidate" : "been seen to vote for itself"
         let deeds: String =
             terms.isEmpty && isAsking
-            ? "has sent requests, but has not become a candidate" : "has started \(counted(terms.count, "election"))"
+            ? "has sent requests, but has not \(candidacy)"
+            : "has started \(counted(terms.count, "election"))"
         let fact: String = """
             none of \(able.map { names[$0] }.joined(separator: ", ")) has led. \(names[best]), whose log is at least \
             as up-to-date as the others', \(deeds)
             """
-        return stall(of: best, since: start, fact, refusal ?? pairs.first)
+        return stall(of: best, for: .leader, since: start, fact, refusal ?? pairs.first)
     }
 
     private func exchange(from: Int, to: Int, since start: VirtualTime) -> String {

@@ -45,6 +45,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
         var sent: [(request: PaperRequest, number: Int, peer: Int)] = []
         var arrived: [(request: PaperRequest?, message: Message)] = []
         var open: [OpenRequest] = []
+        /// The snapshots that it has answered, and whose last entries it still lacks.
+        var uninstalled: [(step: Handling, place: DepartureLog.Place)] = []
         var lastReplyArrival: VirtualTime?
         /// Its state at its last immediate reply.
         var revealed: ServerState?
@@ -62,6 +64,8 @@ final class StepChecker: StepObserver, LifecycleObserver {
 
     /// Bounds the time that a report takes.
     private static let mostMessages: Int = 10_000
+    /// A server may need this long to hand a snapshot to its service, and to install it then.
+    private static let longestInstallation: Duration = .seconds(1)
 
     private let group: ObservedGroup
     private let stage: Stage
@@ -98,6 +102,11 @@ final class StepChecker: StepObserver, LifecycleObserver {
             // If all servers are asleep, no step has checked their timers.
             checkTimers(of: server)
         }
+        for case let server? in servers where earlyEnd == nil {
+            for (step, place) in server.uninstalled where world.now - place.time > Self.longestInstallation {
+                log.check(step, against: [PaperRules.installation], at: place)
+            }
+        }
         if kinds.values.contains(nil) {
             let hasInstalled: Bool = group.histories.contains { history in
                 zip(history, history.dropFirst()).contains { $1.state.snapshotIndex > $0.state.lastIndex }
@@ -111,10 +120,11 @@ final class StepChecker: StepObserver, LifecycleObserver {
             group.hasFixedMembers
             ? nil
             : "Raft's rules on timers, counting votes and commits, and most on replies, because the members can change."
+        let found: StallFinder.Found? = failure.flatMap { StallFinder(group: group, failure: $0).found }
         return Conformance(
-            departures: log.departures(before: failure),
+            departures: log.departures(with: failure.map { FailureLinks(of: $0, stall: found, in: group) }),
             gaps: [log.gap, members, overlaps, earlyEnd].compactMap(\.self),
-            stall: failure.flatMap { StallFinder(group: group, failure: $0).stall })
+            stall: found?.stall)
     }
 
     // MARK: - Messages
@@ -196,6 +206,9 @@ final class StepChecker: StepObserver, LifecycleObserver {
         let old: ServerState = server.state
         checkTimers(of: server)
         server.state = state
+        server.uninstalled.removeAll { step, _ in
+            (try? state.holds(step.request.end, term: step.request[.lastIncludedTerm])) != false
+        }
         server.timers.didChange(from: old, to: state)
         if state.term != old.term { server.term = TermObserver(of: id, in: state, group: group) }
     }
@@ -236,7 +249,9 @@ final class StepChecker: StepObserver, LifecycleObserver {
         guard isRestart || new.snapshotIndex > old.snapshotIndex,
             new.snapshotIndex <= old.commitIndex || !isRestart && old.leads(new.term)
         else { return }
-        let place: DepartureLog.Place = .init(server: id, time: world.now) { [names = group.names] in
+        let place: DepartureLog.Place = .init(server: id, time: world.now) {
+            StepScope(terms: [new.term], entries: new.snapshotIndex...new.snapshotIndex + 1)
+        } details: { [names = group.names] in
             ["Before: \(old.words(names: names))", "After: \(new.words(names: names))"]
         }
         log.check(Compaction(before: old, after: new, isRestart: isRestart), against: PaperRules.compaction, at: place)
@@ -248,7 +263,9 @@ final class StepChecker: StepObserver, LifecycleObserver {
         guard state.role == .leader, state.commitIndex > server.commitIndex, group.hasFixedMembers else { return }
         let step: Commit = Commit(
             leader: state, followers: group.states.filter { $0 !== state }, savedIndex: server.saved?.lastIndex ?? 0)
-        let place: DepartureLog.Place = .init(server: id, time: world.now) { [names = group.names] in
+        let place: DepartureLog.Place = .init(server: id, time: world.now) {
+            .log(of: state, including: [step.savedIndex + 1])
+        } details: { [names = group.names] in
             ["After: \(state.words(names: names))"]
         }
         log.check(step, against: PaperRules.commit, at: place)
@@ -263,10 +280,13 @@ final class StepChecker: StepObserver, LifecycleObserver {
     private func check(_ request: PaperRequest, from server: Server, _ id: Int, to peer: Int) {
         let state: ServerState = server.state
         let step: Sending = Sending(
-            request: request, state: state, hasCampaigned: group.campaignTerms[id].contains(request.term),
-            hasLed: group.ledTerms[id].contains(request.term), hasOnlyFollowed: group.campaignTerms[id].isEmpty,
+            request: request, state: state,
+            hasCampaigned: group.seenRoles.contains(.candidate) ? group.campaignTerms[id].contains(request.term) : nil,
+            hasLed: group.seenRoles.contains(.leader) ? group.ledTerms[id].contains(request.term) : nil,
             earlierCommitIndex: server.term.earlier.commitIndex, savedTerm: server.saved?.term ?? 0)
-        let place: DepartureLog.Place = .init(server: id, peer: peer, time: world.now) { [names = group.names] in
+        let place: DepartureLog.Place = .init(server: id, peer: peer, time: world.now) {
+            step.scope
+        } details: { [names = group.names] in
             ["State: \(state.words(names: names))", "To \(request.to): \(request.words)"]
         }
         guard log.check(step, against: [PaperRules.numbering], at: place) else {
@@ -295,7 +315,9 @@ final class StepChecker: StepObserver, LifecycleObserver {
             hasSaved: disk.raftState !== open.disk.raftState, hasSavedSnapshot: disk.snapshot !== open.disk.snapshot,
             mayDisregardCandidates: before.role == .leader || !group.hasFixedMembers || server.timers.mayHaveLeader,
             highestCommitIndex: group.highestLeaderCommit, names: group.names, stage: stage)
-        let place: DepartureLog.Place = .init(server: id, peer: open.sender, time: open.time) { [names = group.names] in
+        let place: DepartureLog.Place = .init(server: id, peer: open.sender, time: open.time) { [now = world.now] in
+            step.scope(endingAt: now)
+        } details: { [names = group.names] in
             [
                 "Before: \(before.words(names: names))", "From \(request.from): \(request.words)",
                 "Reply: \(open.reply.map(MessageFields.words) ?? "none yet")",
@@ -303,6 +325,9 @@ final class StepChecker: StepObserver, LifecycleObserver {
             ]
         }
         log.check(step, against: PaperRules.handling, at: place)
+        if step.isCurrent(.installSnapshot), reply != nil, after.snapshotIndex == before.snapshotIndex {
+            server.uninstalled.append((step, place))
+        }
     }
 
     // MARK: - Crashes
@@ -311,13 +336,16 @@ final class StepChecker: StepObserver, LifecycleObserver {
         servers[id] = Server(
             state: state, term: TermObserver(of: id, in: state, group: group), timers: TimerObserver(of: id, in: group))
         guard let before = durable[id].take() else { return }
-        let place: DepartureLog.Place = .init(server: id, time: world.now) { [names = group.names] in
+        let step: Restart = Restart(server: id, before: before, after: state)
+        let place: DepartureLog.Place = .init(server: id, time: world.now) {
+            step.scope
+        } details: { [names = group.names] in
             ["Before: \(before.words(names: names))", "After: \(state.words(names: names))"]
         }
-        log.check(Restart(server: id, before: before, after: state), against: PaperRules.restart, at: place)
+        log.check(step, against: PaperRules.restart, at: place)
     }
 
-    func serverDidStart(_ id: Int, isRestart: Bool) { if isRestart { log.hasRestarts = true } }
+    func serverDidStart(_ id: Int, isRestart: Bool) { if isRestart { group.restarts[id].append(world.now) } }
 
     /// What the interrupted step has saved was never seen.
     func serverWillLosePower(_ id: Int) { servers[id]?.revealed = nil }

@@ -107,7 +107,8 @@ final class TermObserver {
             electors: voters.count >= needed && state.votedFor == id ? voters : nil,
             majorityIndex: peers.map { $0.promptlyAcknowledged }.sorted()[peers.count - needed], state: state)
         let place: DepartureLog.Place = .init(server: id, peer: reply.peer, time: group.world.now) {
-            [names = group.names, follower = group.states[reply.peer]] in
+            reply.request.kind == .requestVote ? .election(in: state.term) : .log(of: state)
+        } details: { [names = group.names, follower = group.states[reply.peer]] in
             let own: [String] = ["State: \(state.words(names: names))", reply.words]
             return reply.isRejection ? own + ["\(reply.request.to) itself: \(follower.words(names: names))"] : own
         }
@@ -126,8 +127,12 @@ final class TermObserver {
                 acknowledged: peers[peer].acknowledged, answeredTerms: replies.map { $0.request.term },
                 rejection: replies.count == 1 && replies[0].isRejection ? (replies[0].request, replies[0].bytes) : nil,
                 hasFixedMembers: group.hasFixedMembers)
-            let place: DepartureLog.Place = .init(server: id, peer: peer, time: group.world.now) {
-                [names = group.names] in
+            let place: DepartureLog.Place = .init(server: id, peer: peer, time: group.world.now) { [weak self] in
+                var scope: StepScope = .log(
+                    of: state, including: [step.new.match.map { max($0, state.commitIndex + 1) }])
+                scope.isInForce = { [weak self] in self?.indexes?[peer] == step.new }
+                return scope
+            } details: { [names = group.names] in
                 let changes: [String] = [
                     ("nextIndex", step.old?.next, step.new.next), ("matchIndex", step.old?.match, step.new.match),
                 ].compactMap { name, old, new in new.map { "\(name) \(old.map { "\($0) -> " } ?? "")\($0)" } }

@@ -71,7 +71,9 @@ struct TimerObserver {
         let step: Silence = Silence(
             peer: peer.map { group.names[$0] }, duration: now - (peer.map { sendings[$0] } ?? lastReset),
             requests: requests, awaitsReply: peer.map(awaited.contains) == true)
-        let place: DepartureLog.Place = .init(server: id, peer: peer, time: group.world.now) { [names = group.names] in
+        let place: DepartureLog.Place = .init(server: id, peer: peer, time: group.world.now) {
+            peer == nil ? .election(in: state.term) : .log(of: state)
+        } details: { [names = group.names] in
             ["State: \(state.words(names: names))"]
         }
         group.log.check(step, against: PaperRules.silence, at: place)

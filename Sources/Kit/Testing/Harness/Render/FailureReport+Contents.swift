@@ -80,7 +80,10 @@ extension FailureReport {
         }
         let clues: [Clue] = explanation.diagnosis?.clues ?? []
         for clue in clues { add(.hint, clue.fact) }
-        hintQuestion = run.beginning == nil ? clues.first?.question : nil
+        // A departure or a hint may not be the cause, so a violation of safety keeps its own question beside them.
+        let kept: [String] = [clues.first?.question, failure.severity == .safety ? failure.question : nil].compactMap(
+            \.self)
+        hintQuestion = run.beginning == nil && !kept.isEmpty ? kept.joined(separator: " ") : nil
         lesson = explanation.conformance?.departures.first?.lesson
         let questions: [String] = clues.map(\.question) + [failure.question].compactMap(\.self)
         // A student who has written nothing yet has no code to check.

@@ -21,7 +21,7 @@ extension FailureReport {
         let time: VirtualTime = VirtualTime(nanoseconds: first.time)
         var lines: [String] = ["", "  \(first.machine) at \(time), the time of the departure:"]
         lines += first.details.flatMap { wrapped($0, indent: 4) }
-        if departures.count > 1 { lines += ["", "  Other departures in this run:"] }
+        if departures.count > 1 { lines += ["", "  Other departures that may have led to it:"] }
         for other in departures.dropFirst() {
             lines += wrapped(other.fact, indent: 4) + other.paragraphs.dropFirst().flatMap { wrapped($0, indent: 6) }
         }

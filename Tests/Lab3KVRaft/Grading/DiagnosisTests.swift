@@ -90,6 +90,50 @@ final class DiagnosisTests: XCTestCase {
         }
     }
 
+    private func facts(with trait: FlatStoreTrait, _ body: @escaping @Sendable (Flat) async throws -> Void) throws
+        -> [String]
+    {
+        FlatStoreTrait.current = trait
+        let scenario = scenario(maxRaftState: nil, body)
+        let result = scenario.run(seed: 1)
+        XCTAssertEqual(result.failure?.kind, .wrongValue)
+        return try XCTUnwrap(Explainer(of: scenario).diagnosis(of: result)).clues.map(\.fact)
+    }
+
+    func testAServerThatIsCatchingUpIsNotCompared() throws {
+        let facts = try facts(with: .catchesUpSlowly) { cluster in
+            let client = cluster.makeClient()
+            for number in 1...30 { try await client.append("k", " \(number)") }
+            cluster.servers.group.crash((try await cluster.servers.waitForLeader(within: .seconds(5)) + 1) % 3)
+            cluster.servers.group.startAll()
+            try await cluster.sleep(for: .milliseconds(700))
+            try await client.expect("never written", at: "k")
+        }
+        XCTAssertEqual(facts, [])
+    }
+
+    func testAnotherClientsResultIsNamed() throws {
+        let facts = try facts(with: .sharesResults) { cluster in
+            let (first, second) = (cluster.makeClient(), cluster.makeClient())
+            try await first.append("a", "mine")
+            async let writes: Void = { for number in 1...50 { try await second.append("b", " \(number)") } }()
+            for _ in 1...50 { try await first.expect("mine", at: "a") }
+            try await writes
+        }
+        XCTAssertEqual(
+            facts.first?.contains(#"C0's get("a") with a value of another key. C1's append("b""#), true, "\(facts)")
+    }
+
+    func testEqualIDsAreNamedAlthoughEntriesAreAppliedLate() throws {
+        let facts = try facts(with: .hasEqualIDs) { cluster in
+            let (first, second) = (cluster.makeClient(), cluster.makeClient())
+            try await first.append("a", "1")
+            try await second.append("b", "2")
+            try await second.expect("2", at: "b")
+        }
+        XCTAssertEqual(facts.first?.hasSuffix("hold the same numbers: 7, 1."), true, "\(facts)")
+    }
+
     func testStateThatAllServersLoseInARestartIsNamed() throws {
         try assertReport(
             with: .forgetsTableInSnapshot,
@@ -125,7 +169,11 @@ final class DiagnosisTests: XCTestCase {
             try await second.expect("ab", at: "k")
         }
         try assertReport(
-            with: .ignoresTerm, says: ["its entry 2 of term", "matched by its index alone", "stops leading"],
+            with: .ignoresTerm,
+            says: [
+                "its entry 2 of term", "replaced by the entry of C1's append", "matched by its index alone",
+                "stops leading",
+            ],
             marks: "lost: another entry 2",
             in: chosen)
     }

@@ -8,6 +8,12 @@ enum FlatStoreTrait {
     case keepsLocalState
     /// Correct: applies each entry some time after it was committed.
     case appliesLate
+    /// Correct: applies at once, except that a restarted server takes its time over the entries that it has missed.
+    case catchesUpSlowly
+    /// Applies late, and a waiting request gets the result of the latest entry.
+    case sharesResults
+    /// Applies late, and all clerks have the same ID.
+    case hasEqualIDs
     case forgetsTableInSnapshot, recordsInHandler, ignoresTable, ignoresTerm, hasDanglingReference, ignoresRepeats
     /// The loop that executes entries ends at the third: on all servers, or only on followers.
     case stopsEverywhere, stopsOnFollowers
@@ -53,6 +59,7 @@ actor FlatStore: KeyValueServer {
     nonisolated let raft: Raft
     private let trait = FlatStoreTrait.current
     private let me: Int
+    private let isRestarted: Bool
     private let limit: Int?
     private let messages: AsyncStream<ApplyMessage>
     private var perTerm: [Int: Int] = [:]
@@ -67,6 +74,7 @@ actor FlatStore: KeyValueServer {
     init(node: Node, peers: [Peer], me: Int, maxRaftState: Int?) {
         self.node = node
         self.me = me
+        isRestarted = !node.disk.raftState.isEmpty
         limit = maxRaftState
         let (messages, inbox) = AsyncStream.makeStream(of: ApplyMessage.self)
         self.messages = messages
@@ -84,7 +92,10 @@ actor FlatStore: KeyValueServer {
         node.serve(FlatRequest.self) { FlatRequest.Reply(value: try? await self.handle($0)) }
         async let running: Void = raft.run()
         for await message in messages {
-            if trait == .appliesLate { try await node.clock.sleep(for: .milliseconds(1 + 2 * me)) }
+            if [.appliesLate, .sharesResults, .hasEqualIDs].contains(trait) {
+                try await node.clock.sleep(for: .milliseconds(1 + 2 * me))
+            }
+            if trait == .catchesUpSlowly, isRestarted { try await node.clock.sleep(for: .milliseconds(40)) }
             if applied == 2, trait == .stopsEverywhere { break }
             if applied == 2, trait == .stopsOnFollowers, await !raft.status().isLeader { break }
             try await apply(message)
@@ -97,6 +108,7 @@ actor FlatStore: KeyValueServer {
         guard entry.isLeader else { return nil }
         while results[entry.index] == nil { try await node.clock.sleep(for: .milliseconds(5)) }
         if trait == .recordsInHandler { tables.seen[request.client] = request.seq }
+        if trait == .sharesResults { return results.max { $0.key < $1.key }?.value.value }
         return results[entry.index].flatMap { $0.term == entry.term || trait == .ignoresTerm ? $0.value : nil }
     }
 
@@ -135,7 +147,8 @@ actor FlatClerk: KeyValueClerk {
     init(node: Node, servers: [Peer]) {
         self.node = node
         self.servers = servers
-        request = FlatRequest(client: node.random.next(), seq: 0, key: "", suffix: "")
+        let id: UInt64 = FlatStoreTrait.current == .hasEqualIDs ? 7 : node.random.next()
+        request = FlatRequest(client: id, seq: 0, key: "", suffix: "")
     }
 
     func get(_ key: String) async throws -> String { try await send(key, "") }

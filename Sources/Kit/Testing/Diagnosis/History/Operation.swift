@@ -75,6 +75,12 @@ final class Operation {
         }
     }()
 
+    /// The values in its first request, without its key and its value.
+    var valuesBesideArguments: [String] {
+        let arguments: [String] = [key, value].compactMap { $0.map { "\"\($0)\"" } }
+        return (attempts.first?.request.scalars ?? []).map(\.text).filter { !arguments.contains($0) }
+    }
+
     /// What could tell its request from another with the same arguments.
     private(set) lazy var tags: [String] =
         (attempts.first?.request.scalars ?? []).map(\.text).filter { !$0.hasPrefix("\"") || longValues.contains($0) }

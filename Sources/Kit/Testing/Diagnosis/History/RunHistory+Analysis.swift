@@ -17,14 +17,15 @@ extension RunHistory {
         let writes: [Change] = ofFollowers.flatMap(\.changes).filter { $0.new != nil && !$0.isInspected }
         writtenByFollowers = Set(writes.map(\.property)).subtracting(local.map(\.property))
         let keys: Set<String> = Set(operations.compactMap { $0.key.map { "[\"\($0)\"]" } })
-        let firstWrites: [Transition] = all.compactMap { server in
-            server.steps.first { step in
-                step.changes.contains { change in
-                    Sample.replicated.contains { change.path.starts(with: $0) }
-                        || change.path.contains(where: keys.contains) && change.new?.string != nil
-                }
-            }
-        }.filter { !$0.isRestoration }
+        func isReplicated(_ change: Change) -> Bool {
+            Sample.replicated.contains { change.path.starts(with: $0) }
+                || change.path.contains(where: keys.contains) && change.new?.string != nil
+        }
+        let firstWrites: [Transition] = all.compactMap { $0.steps.first { $0.changes.contains(where: isReplicated) } }
+            .filter { !$0.isRestoration }
+        lag = Lag(of: all) { step in
+            step.changes.contains { ($0.isInspected || writtenByFollowers.contains($0.property)) && isReplicated($0) }
+        }
         isDelayed = 2 * firstWrites.count(where: \.indexes.isEmpty) > firstWrites.count
         stoppedServices = all.compactMap { StoppedService($0, in: self) }.sorted { $0.step.to.time < $1.step.to.time }
         columns = shards.map { ShardColumns(count: $0.numberOfShards, in: self) }
@@ -54,7 +55,8 @@ extension RunHistory {
 
     /// Whether the server must have applied all that it had committed.
     func isSettled(_ sample: Sample) -> Bool {
-        !sample.isInterrupted && (!isDelayed || sample.time - sample.since >= Sampler.interval * 2)
+        !sample.isInterrupted && lag.hasCaughtUp(sample)
+            && (!isDelayed || sample.time - sample.since >= Sampler.interval * 2)
     }
 
     /// The steps in which a group first applied each entry, and those in which its leader applied none.
@@ -77,7 +79,8 @@ extension RunHistory {
         func rank(_ step: Transition) -> (Int, VirtualTime) {
             (step.to.server.status(at: time).index >= entry.index ? 0 : 1, step.to.time)
         }
-        return steps.filter { $0.indexes.contains(entry.index) }.min { rank($0) < rank($1) }
+        return steps.filter { $0.indexes.contains(entry.index) && !lag.isBehind($0.from) && !lag.isBehind($0.to) }
+            .min { rank($0) < rank($1) }
     }
 
     /// The values in an operation's requests that no other machine sends, such as a clerk's ID.

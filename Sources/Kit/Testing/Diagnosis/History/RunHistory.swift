@@ -240,6 +240,7 @@ package final class RunHistory: TraceListener {
     var columns: ShardColumns?
     /// Whether the service applies entries some time after Raft commits them. No change is then credited to an entry.
     var isDelayed: Bool = false
+    var lag: Lag = Lag()
     var tallies: Set<[String]> = []
     /// This rules out waiting requests and a leader's bookkeeping.
     var writtenByFollowers: Set<[String]> = []

@@ -112,7 +112,7 @@ final class KeyHistory {
     }
 
     private func damage(_ change: Change, in step: Transition, isServed: Bool) -> Clue? {
-        guard !history.isDelayed else { return nil }
+        guard !history.isDelayed, history.lag.hasCaughtUp(step.from) else { return nil }
         let fact: String = "\(step.to.server.name) changed \(change.path.name)"
         let count: Int = writeCount(in: step)
         if !isServed {

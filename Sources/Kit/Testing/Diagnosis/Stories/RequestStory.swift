@@ -20,12 +20,12 @@ struct RequestStory {
 
     /// Something that no correct service does.
     func markViolation(in timeline: inout Timeline) -> Clue? {
-        repetition(&timeline) ?? lateOrDenied(&timeline) ?? uncommittedAnswer(&timeline)
+        repetition(&timeline) ?? lateOrDenied(&timeline) ?? uncommittedAnswer(&timeline) ?? foreignResult(&timeline)
     }
 
     /// Something that a correct service may do too.
     func markOddity(in timeline: inout Timeline) -> Clue? {
-        wrongGroup(&timeline) ?? skippedWrite(&timeline) ?? wrongRead(&timeline)
+        wrongGroup(&timeline) ?? skippedWrite(&timeline) ?? wrongRead(&timeline) ?? sharedIdentity(&timeline)
     }
 
     private var shard: Int? { operation.key.flatMap { history.shards?.shard(holding: $0) } }
@@ -118,9 +118,37 @@ struct RequestStory {
                 "\(replied), but its entry \(entry.index) had not been committed.",
                 "What does a handler reply when it stops waiting for its entry, and does the clerk then try again?")
         }
+        let owner: Operation? = history.operations.last { $0.entries.contains { $0 === other } }
         return Clue(
-            "\(replied), but its entry \(entry.index) of term \(entry.term) had been replaced.",
+            "\(replied), but its entry \(entry.index) of term \(entry.term) had been replaced"
+                + (owner.map { " by the entry of \($0.words)." } ?? "."),
             "Is a waiting request matched by its index alone? Does the clerk try again if its entry is lost?")
+    }
+
+    /// A get that returned the value of another key, for which another client was waiting at the same server.
+    private func foreignResult(_ timeline: inout Timeline) -> Clue? {
+        guard operation.isRead, let result = operation.output.text, !result.isEmpty, let answer = operation.answer,
+            let arrival = answer.arrival, let server = answer.server, let time = answer.reply?.time
+        else { return nil }
+        func hasWritten(_ write: Operation) -> Bool { write.value.map { !$0.isEmpty && result.hasSuffix($0) } == true }
+        let keys: Set<String?> = Set(history.operations.filter(hasWritten).map(\.key))
+        guard keys.count == 1, !keys.contains(operation.key) else { return nil }
+        for other in history.operations.reversed() where other.machine != operation.machine && keys.contains(other.key)
+        {
+            guard
+                let entry = other.entries.last(where: {
+                    $0.server === server && $0.isCommitted(by: time) && !$0.isCommitted(by: arrival)
+                })
+            else { continue }
+            timeline.add(entry, of: other, nil)
+            return Clue(
+                """
+                \(server.name) answered \(operation.words) with a value of another key. \(other.words) was committed \
+                as \(entry.place) while that get was waiting.
+                """,
+                "Can a waiting request get the result of another client's entry? What matches a result to its request?")
+        }
+        return nil
     }
 
     private func returnWithoutReply(at end: VirtualTime, _ timeline: inout Timeline) -> Clue {
@@ -139,16 +167,29 @@ struct RequestStory {
     }
 
     /// An earlier write that a duplicate table could not tell from this one.
+    private var earlierTwin: Operation? {
+        guard !operation.isRead, operation.version == nil, !operation.tags.isEmpty else { return nil }
+        return history.operations.last {
+            $0 !== operation && !$0.isRead && $0.start <= operation.start && $0.tags == operation.tags
+        }
+    }
+
     var twin: Clue? {
-        guard !operation.isRead, operation.version == nil, !operation.tags.isEmpty,
-            let other = history.operations.last(where: {
-                $0 !== operation && !$0.isRead && $0.start <= operation.start && $0.tags == operation.tags
-            })
-        else { return nil }
+        guard let other = earlierTwin else { return nil }
         let tags: String = operation.tags.prefix(4).joined(separator: ", ").withShortIDs
         return Clue(
             "The requests for \(operation.words) and \(other.words) hold the same numbers: \(tags).",
             "Does each clerk have its own ID, also after a restart, and each command a new number?")
+    }
+
+    /// Another client has sent the same request, apart from its arguments. That needs no sample of a server.
+    private func sharedIdentity(_ timeline: inout Timeline) -> Clue? {
+        guard executed.isEmpty, let other = earlierTwin, other.machine != operation.machine,
+            other.valuesBesideArguments == operation.valuesBesideArguments
+        else { return nil }
+        timeline.add(other, .essential)
+        if let entry = operation.entries.last { timeline.add(entry, of: operation, nil) }
+        return twin
     }
 
     private func wrongGroup(_ timeline: inout Timeline) -> Clue? {

@@ -58,10 +58,12 @@ final class AdjustmentTests: ClassTestCase {
     func testTheDeadlineAppliesIfAnExtensionEndsBeforeIt() throws {
         try useRoster(users)
         try useCourse(course)
-        try adjust("jo,Lab2A,extension,2026-02-10,illness")
-        try grade(attempts(["jo": "08-12-00-00"]))
-        assertNeedsAttention("ends before the deadline")
-        XCTAssertEqual(try results(), ["Jo": "30"])
+        try adjust("jo,Lab2A,extension,2027-02-05,illness", "al,Lab2A,extension,2027-02-05,illness")
+        try grade(attempts(["jo": "08-12-00-00", "al": "09-12-00-00"]))
+        assertSaid("note: the extension of Jo")
+        XCTAssertEqual(attention.filter { $0.contains("ends before") }.map { $0.contains("of Al") }, [true])
+        XCTAssertEqual(try current().all[0].open.count, 1)
+        XCTAssertEqual(try results(), ["Jo": "30", "Al": "27"])
     }
 
     func testLatePolicyAppliesPenaltyGraceAndLimit() throws {

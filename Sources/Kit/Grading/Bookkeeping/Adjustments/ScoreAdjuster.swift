@@ -19,7 +19,9 @@ struct ScoreAdjuster {
     /// The line that reports late work to the instructor; nil if it was on time.
     private(set) var lateLine: Notice?
     /// A line for each of the student's times that may not be the one that was meant.
-    private(set) var doubts: [Notice] = []
+    private var doubts: [Notice] = []
+    /// The line about an extension that ends before the deadline.
+    private var shortExtension: Notice?
     /// The inputs of the result other than the score. They are compared to explain why a grade changed.
     let inputs: [String: String]
     static let adjustmentsInput: String = "the adjustments"
@@ -69,7 +71,7 @@ struct ScoreAdjuster {
                 steps.append(.init(text: "Extension of \(LatePolicy.text(minutes: minutes))", reason: row.reason))
             case .extendedTo(let date):
                 if let usual = policy.deadline, date.minutes(after: usual, in: zone) ?? 0 < 0 {
-                    doubts.add(
+                    shortExtension = Notice(
                         .check,
                         "the extension of \(student) until \(date) ends before the deadline \(usual), so the "
                             + "deadline applies. Correct or delete line \(row.line) of the adjustments.",
@@ -123,6 +125,9 @@ struct ScoreAdjuster {
             lateLine?.text += " (the clocks have changed)"
         }
     }
+
+    /// `doubts`, and the line about an extension that is too short. No extension could change punctual work's grade.
+    var notices: [Notice] { doubts + [minutesLate == nil ? shortExtension?.asNote : shortExtension].compactMap(\.self) }
 
     /// Whether the time of the work can change the grade.
     var needsTime: Bool {

@@ -135,7 +135,7 @@ struct SubmissionTimes {
         if let line = result.lateLine, doubts[index] == nil, match.roster.table != nil || rules.policy.deadline != nil {
             lines.append(line)
         }
-        lines += result.needsTime && submission != nil ? result.doubts : result.doubts.map(\.asNote)
+        lines += result.needsTime && submission != nil ? result.notices : result.notices.map(\.asNote)
         return result
     }
 

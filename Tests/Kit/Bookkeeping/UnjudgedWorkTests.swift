@@ -1,5 +1,5 @@
+import Foundation
 import GradePolicy
-import KitSupport
 import XCTest
 
 @testable import Bookkeeping
@@ -60,15 +60,44 @@ final class UnjudgedWorkTests: ClassTestCase {
         XCTAssertEqual(cells, ["al,30", "bo,22"])
     }
 
-    func testAnEarlierKitsLossIsRecognised() throws {
-        var sheet = ScoreSheet("al", exam: Exam(tests: [Exam.Test(name: "T.C/test", points: 1)]), seeds: 1, notes: [])
-        sheet.program = GoSolution(folder: ".", view: nil).environment
-        sheet.enter(["T.C/test": result("misuse", "S0 returned (0, 1, true) from Start().")])
-        XCTAssertNil(sheet.lossToEarlierKit)
-        sheet.enter(["T.C/test": result("misuse", "S0 got a snapshot, but has no method Snapshot.")])
-        XCTAssertNotNil(sheet.lossToEarlierKit)
-        sheet.enter(["T.C/test": TestResult(passes: 1, seeds: 1, nil)])
-        sheet.obstacle = .doesNotBuild("it does not build: the tests cannot find the log", errors: [])
-        XCTAssertNotNil(sheet.lossToEarlierKit)
+    private let stored = URL(fileURLWithPath: #filePath + "/../../../Project/Compatibility/Go2.0").standardized
+
+    /// Quorum 2.0 wrote this record for a correct Raft that keeps its log in a map.
+    func testAStoredSheetOfZeroForUnreadGoIsOpen() throws {
+        try shell("cp -R '\(stored.path)' Grades")
+        try useRoster("Student,ID,Section,Lab2A\nPoints Possible,,,50\nDev Dogwood,104,A,\n")
+        try merge([], to: grades)
+        assertNeedsAttention("(104): an earlier kit took points for code that it could not judge")
+    }
+
+    /// The messages are what the Go bridge of Quorum 2.0 printed for changed copies of the project's designs.
+    func testTheLossesOfVersion2AreToldFromTheSolutionsMistakes() throws {
+        struct Messages: Decodable {
+            let runs: [String: [Ledger.Failure]]
+            let builds: [String: [String]]
+        }
+        func read<Value: Decodable>(_ path: String) throws -> Value {
+            try JSONDecoder().decode(Value.self, from: Data(contentsOf: stored.appending(path: path)))
+        }
+        let (messages, record): (Messages, GradeRecord) = try (read("messages.json"), read("records/dogwood.json"))
+        for culprit in ["kit", "solution"] {
+            var sheets: [ScoreSheet] = try XCTUnwrap(messages.runs[culprit]).map { failure in
+                var sheet = record.sheet
+                sheet.obstacle = nil
+                sheet.enter([sheet.lines[0].test.name: TestResult(passes: 0, seeds: 1, failure)])
+                return sheet
+            }
+            sheets += try XCTUnwrap(messages.builds[culprit]).map { output in
+                var sheet = record.sheet
+                let errors = Recipe.errors(in: output)
+                sheet.obstacle = .doesNotBuild("it does not build: \(errors[0])", errors: errors)
+                return sheet
+            }
+            for (index, var sheet) in sheets.enumerated() {
+                XCTAssertEqual(sheet.lossToEarlierKit != nil, culprit == "kit", "\(culprit) \(index)")
+                sheet.kit = KitVersion(ofKit: folder)
+                XCTAssertNil(sheet.lossToEarlierKit, "\(culprit) \(index)")
+            }
+        }
     }
 }

@@ -86,18 +86,18 @@ extension ScoreSheet {
         {
             return "stopped the tests after a limit of real time"
         }
-        guard program.flatMap(GoSolution.init) != nil else { return nil }
+        // Later kits have a verdict for this, and --regrade could not settle a sheet of theirs that used such words.
+        guard isFromBeforeVersion2 || kit?.version.hasPrefix("2.0.") == true, program.flatMap(GoSolution.init) != nil
+        else { return nil }
         let texts: [String] =
             failures.flatMap { [$0.kind == "misuse" ? "\($0.message) \($0.question ?? "")" : "", $0.afterwards ?? ""] }
             + (status == .buildFailed ? obstacle?.sentences ?? [] : [])
         let signs: [String] = [
             "have not judged this run", "find it, because the leader's Start()", "has no method Snapshot",
             "has no field with its Raft", "the tests cannot find", "but the go on your PATH is",
-            "cannot run on a simulated clock", "which the tests do not simulate",
+            "cannot run on a simulated clock", "which the tests do not simulate", "has several Rafts",
         ]
-        let isUnread: Bool = texts.contains { text in
-            !text.contains("was not judged") && signs.contains(where: text.contains)
-        }
+        let isUnread: Bool = texts.contains { signs.contains(where: $0.contains) }
         return isUnread ? "took points for code that it could not judge" : nil
     }
 }

@@ -30,6 +30,20 @@ final class ClassTests: ClassTestCase {
         XCTAssert(table.text.contains("-      -  incomplete"), table.text)
     }
 
+    func testANoteOnSeveralSubmissionsAppearsOnce() throws {
+        let records = ["al", "bo", "cy"].map { name in
+            var sheet = ScoreSheet(name, exam: Exam(tests: []), seeds: 1, notes: [])
+            sheet.intakeNotes = ["it is Go.", name == "al" ? "it has a backup." : "it has no store."]
+            return GradeRecord(sheet: sheet, basis: basis)
+        }
+        XCTAssertEqual(
+            ClassTable(records).text.split(separator: "\n").filter { $0.contains("note") },
+            [
+                "    note: it has a backup.", "note on 2 submissions: it has no store.",
+                "note on each submission: it is Go.",
+            ])
+    }
+
     func testScoreTableReportsSafetyCap() {
         let tests = [Exam.Test(name: "Lab2ATests.T/a", points: 95), Exam.Test(name: "Lab2ATests.T/b", points: 5)]
         var sheet = ScoreSheet("al", exam: Exam(tests: tests), seeds: 1, notes: [])

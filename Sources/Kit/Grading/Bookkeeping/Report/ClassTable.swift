@@ -26,7 +26,8 @@ package struct ClassTable {
         }
     }
 
-    /// A line for each submission. One whose tests did not run shows dashes instead of a misleading zero.
+    /// A line for each submission. One whose tests did not run shows dashes instead of a misleading zero. A note on
+    /// several submissions appears once, and `csv` says whose it is.
     package var text: String {
         let sheets = rows.joined().filter { !$0.isRemoved }.map(\.sheet)
         let width = max(10, sheets.map(\.name.count).max() ?? 0)
@@ -35,7 +36,10 @@ package struct ClassTable {
             return name.leftAligned(in: width) + columns.joined()
         }
         var lines = [row("", parts + ["all"] + (hasAdjustments ? ["result"] : []))]
-        for records in rows.map({ $0.filter { !$0.isRemoved } }) where !records.isEmpty {
+        let shown: [[GradeRecord]] = rows.map { $0.filter { !$0.isRemoved } }.filter { !$0.isEmpty }
+        let notes: [[String]] = shown.map { $0.flatMap { $0.sheet.intakeNotes ?? [] } }
+        let counts: [String: Int] = Dictionary(notes.flatMap(Set.init).map { ($0, 1) }, uniquingKeysWith: +)
+        for (records, ownNotes) in zip(shown, notes) {
             let own: [ScoreSheet] = records.map(\.sheet)
             let ran: [ScoreSheet] = own.filter { $0.status == .graded }
             let values: [String] = zip(values(own), values(ran)).map {
@@ -48,7 +52,10 @@ package struct ClassTable {
             }
             lines.append(row(own[0].name, values + (hasAdjustments ? [result] : [])) + remarks.joined())
             var seen: Set<String> = []
-            lines += own.flatMap { $0.intakeNotes ?? [] }.filter { seen.insert($0).inserted }.map { "    note: \($0)" }
+            lines += ownNotes.filter { counts[$0] == 1 && seen.insert($0).inserted }.map { "    note: \($0)" }
+        }
+        for (note, count) in counts.sorted(by: { $0.key < $1.key }) where count > 1 {
+            lines.append("note on \(count == shown.count ? "each submission" : "\(count) submissions"): \(note)")
         }
         if !sheets.isEmpty { lines.append("profile " + Self.profiles(of: sheets)) }
         return lines.map { $0.split(separator: "\n").joined(separator: " ") + "\n" }.joined()

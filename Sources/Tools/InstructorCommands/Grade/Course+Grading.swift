@@ -20,8 +20,10 @@ extension Course {
         }
         guard let labs else { return named }
         if let other = named.first(where: { name in !labs.contains { $0.hasPrefix(name) || name.hasPrefix($0) } }) {
+            let remedy: String =
+                namesake(of: other).map { "Write \($0), or add \(other)" } ?? "Add it"
             throw CommandError(
-                "\(other) is not in this course, which has \(labs.joined(separator: ", ")). Add it to "
+                "\(other) is not in this course, which has \(labs.joined(separator: ", ")). \(remedy) to "
                     + "\(Self.fileName).", status: 2)
         }
         guard named.isEmpty else { return named }
@@ -30,6 +32,14 @@ extension Course {
         let all = try CourseLab.all()
         let graded = labs.filter { name in all.contains { name.hasPrefix($0.number) && grades($0) } }
         return graded.isEmpty ? labs : graded
+    }
+
+    /// The course's lab or part with the same number on the other track, such as `MIT3A` for `Lab3A`.
+    private func namesake(of name: String) -> String? {
+        TestCatalogue(kit: Kit.root).names.first { own in
+            LabName(own)?.folder == LabName(name)?.folder
+                && labs?.contains { $0.hasPrefix(own) || own.hasPrefix($0) } == true
+        }
     }
 
     /// The labs to list in `LAB_ONLY`. An empty list omits the 6.5840 track and the elective labs.

@@ -1,3 +1,4 @@
+import Foundation
 import Grading
 
 /// How much of the sandbox a command insists on.
@@ -20,10 +21,13 @@ enum SandboxDemand {
     /// - Throws: `CommandError` if the namespaces are needed, but missing.
     func check(hasNamespaces: @autoclosure () -> Bool) throws {
         guard self != .any, !hasNamespaces() else { return }
+        let remedy: String =
+            geteuid() == 0
+            ? "Even root has none here, so grade in a privileged container or outside a container"
+            : "Grade as root, in a privileged container, or with user namespaces"
         throw CommandError(
             "this machine gives the sandbox no namespaces, so submitted code could reach your files and the network. "
-                + "Grade as root, in a privileged container, or with user namespaces: see "
-                + "\(Kit.path("Sources/Docs/installing.md"))."
+                + "\(remedy): see \(Kit.path("Sources/Docs/installing.md"))."
                 + (self == .full ? "" : " On a disposable machine, pass --allow-partial-sandbox."), status: 2)
     }
 

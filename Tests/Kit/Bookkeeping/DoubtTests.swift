@@ -1,4 +1,5 @@
 import CourseFile
+import Foundation
 import GradePolicy
 import XCTest
 
@@ -32,7 +33,55 @@ final class DoubtTests: ClassTestCase {
         try adjust("12,2A,points,500,typo")
         try confirming(["0123abcd"]) { try grade(work) }
         XCTAssertEqual(try cells(), ["22"])
+        assertSaid("unused: --confirm 0123abcd settles nothing")
+        let right = codes()
+        for _ in 1...2 {
+            try confirming(right + ["0123abcd"]) { try grade() }
+            XCTAssertEqual(output.filter { $0.contains("--confirm") }.map { $0.contains("0123abcd") }, [true])
+        }
         assertProblem("neither a code nor a hidden test") { try confirming(["0123"]) { try grade() } }
+    }
+
+    func testACodeThatOnlyThePlanAsksForIsKept() throws {
+        options.skippedTests = ["testOther belongs to no part."]
+        try grade(work)
+        try preview()
+        options.confirmed = codes()
+        let (planned, real) = (try GradesFolder(grades), try GradesFolder(grades))
+        let plan = try ClassGrades(planned, about: planned.assignments, options: options, download: [])
+        output = try ClassGrades(real, about: real.assignments, options: options).publish(after: plan)
+        assertDidNotSay("settles nothing")
+        options.confirmed = []
+        try preview()
+        XCTAssertEqual(obstacles, [])
+    }
+
+    func testAReferenceThatDoesNotBuildStopsGradingUntilThatIsConfirmed() throws {
+        let doubt = ["no hidden test was checked against the reference: it does not build"]
+        try grade(work)
+        let records = try GradesFolder(grades)
+        XCTAssertThrowsError(try records.checkHiddenTests(doubt, options: options)) {
+            output = ["Needs attention:", "\($0)"]
+        }
+        try confirming {
+            try records.checkHiddenTests(doubt, options: options)
+            output = try ClassGrades(records, about: records.assignments, options: options).publish()
+        }
+        assertDidNotSay("settles nothing")
+        XCTAssertNoThrow(try GradesFolder(grades).checkHiddenTests(doubt, options: options))
+    }
+
+    func testTheClassPageMarksAnOpenGradeAndNamesTheCommandThatConfirms() throws {
+        func page() throws -> String { ClassPage.html(title: "", of: try current()) }
+        try useRoster(canvas())
+        try adjust("12,2A,points,9,contest")
+        try grade(work)
+        XCTAssert(try page().contains(/1 submission with an open grade:.*Doe, Jo \(12\)<\/a> <\/span><br>/))
+        XCTAssertEqual(try page().matches(of: /<span>(\w+),.*>open<\/span>/).map(\.1), ["Doe"])
+        output = try current().pageNotices
+        assertNeedsAttention("or run labs merge \(grades) --to \(grades) --confirm ")
+        try confirming { try merge([], to: grades) }
+        XCTAssertFalse(try page().contains(/open grade|>open</))
     }
 
     func testAnUnexpectedChangeIsConfirmedEachTime() throws {
@@ -176,12 +225,33 @@ final class DoubtTests: ClassTestCase {
         try grade()
         XCTAssertEqual(try cells(), ["23"])
         assertSaid("only the changes since the last import")
-        try merge([], to: grades)
-        XCTAssertEqual(try cells(), [])
-        assertSaid("is empty, because no grade has changed")
         try useRoster(canvas())
         try merge([], to: grades)
         XCTAssertEqual(try cells(), ["30", "23"])
+        XCTAssertFalse(FileManager.default.fileExists(atPath: "\(grades)/history/gradebook-all.csv"))
+    }
+
+    func testNoRowIsLostIfTheInstructorImportsOnlyAtTheEnd() throws {
+        func whole() throws -> [String] {
+            try lines("Grades/history/gradebook-all.csv").dropFirst(2).map { String($0.suffix(2)) }
+        }
+        try useRoster(canvas())
+        try adjust("13,2A,points,500,typo")
+        try grade(work)
+        try merge([], to: grades)
+        XCTAssertEqual(try cells(), ["30"])
+        XCTAssertEqual(output.last?.hasSuffix("has not changed, so import it only if you have not yet"), true)
+        try adjust("13,2A,points,5,appeal")
+        for _ in 1...2 {
+            try merge([], to: grades)
+            XCTAssertEqual(try [cells(), whole()], [["27"], ["30", "27"]])
+            assertSaid("use \(grades)/history/gradebook-all.csv instead")
+        }
+        // A row whose grade has been opened stays in neither file.
+        try adjust("13,2A,points,5,appeal", "13,2A,points,5,appeal")
+        try merge([], to: grades)
+        XCTAssertEqual(try [cells(), whole()], [[], ["30"]])
+        assertSaid("is not ready")
     }
 
     func testACorrectionInAMatchingThatIsNotReadHoldsTheExport() throws {
@@ -192,6 +262,11 @@ final class DoubtTests: ClassTestCase {
         try put("Grades/matching.csv", "assignment,submission,student,proposed,evidence\nLab2A,al,bo,al,\n")
         try grade()
         assertSaid("Move its 1 correction there.", "is not ready")
+        try put("Grades/matching.csv", "Lab2A,al,bo,al,\n")
+        try grade()
+        assertSaid("It may hold corrections, but it cannot be read", "has no header", "is not ready")
+        try confirming { try grade() }
+        XCTAssertEqual(attention, [])
     }
 
     func testAPartOfMITsTrackFindsTheColumnWithMITsName() throws {

@@ -189,7 +189,7 @@ final class MatchingTests: ClassTestCase {
             XCTAssertEqual(try results(), ["Doe": "30", "Roe": "30"])
         }
         try merge([grades], to: "\(folder)/Merged")
-        XCTAssertEqual(try lines("Merged/gradebook.csv"), try lines("Grades/gradebook.csv"))
+        XCTAssertEqual(try lines("Merged/history/gradebook-all.csv"), try lines("Grades/gradebook.csv"))
         try put("Grades/matching.csv", "submission,student\nteam1_12_1_a,nemo\npoeed_14_2_a,77\n")
         assertProblem(":2: \"nemo\" is not on the roster", ":3: \"77\"") { try grade() }
     }

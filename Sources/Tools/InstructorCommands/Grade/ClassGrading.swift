@@ -61,7 +61,8 @@ struct ClassGrading {
         }
         try folder.adopt(options.forClass, for: [assignment])
         try folder.store(shard, of: assignment, isFinished: true)
-        let lines: [String] = try ClassGrades(folder, about: [assignment], options: options.forClass).publish()
+        let grades = try ClassGrades(folder, about: [assignment], options: options.forClass)
+        let lines: [String] = try grades.publish(after: work.grades)
         let reports = folder.reportsPath(of: assignment)
         note("\(graded) graded, \(entries.count - graded) unchanged; see \(folder.path)/scores.csv and \(reports)")
         for line in lines { print(line) }

@@ -14,11 +14,15 @@ extension ClassGrades {
     }
 
     /// Stores the facts and the changes, and writes the reports, the tables and the feedback.
+    /// - Parameter plan: the same command's grades before its tests ran. Some doubts arise only then.
     /// - Returns: a line for each change and each problem that the instructor should check. If the command ran tests,
     ///   the table of scores comes first.
     /// - Throws: `Problem` if the gradebook or the feedback cannot be made. Nothing is written then.
-    package func publish() throws -> [String] {
+    package func publish(after plan: ClassGrades? = nil) throws -> [String] {
         let exports: ClassExports = try ClassExports(self)
+        let planned: Set<String> = plan?.folder.askedCodes ?? []
+        folder.askedCodes.formUnion(planned)
+        folder.storeCodes(of: options, in: chosen)
         try store(exports)
         let lines: [String] = summary(of: exports)
         try folder.save()
@@ -38,9 +42,7 @@ extension ClassGrades {
         }
         if let gradebook = exports.gradebook, !gradebook.columns.isEmpty {
             for (key, column) in gradebook.records { folder.facts[key]?.lastColumn = column }
-            let held: [Assignment] = gradebook.columns.map(\.grades.assignment).filter(isChosen)
-            try setAside("gradebook", ".csv", for: Data(gradebook.csv.utf8), of: held)
-            try folder.writeTable(gradebook.csv, as: "gradebook")
+            try write(gradebook)
         }
         if let feedback = exports.feedback {
             try setAside("feedback", ".zip", for: feedback, of: chosen)
@@ -48,6 +50,16 @@ extension ClassGrades {
         }
         folder.state.stale = staleExports(after: exports)
         try logChanges()
+    }
+
+    private func write(_ gradebook: Gradebook) throws {
+        let export: GradebookExport = gradebook.export
+        let whole: String = "\(folder.path)/\(Gradebook.wholeFile)"
+        if export.isPartial { try GradesFolder.write(Data(export.wholeCSV.utf8), to: whole) } else { unlink(whole) }
+        guard !gradebook.keepsFile(in: folder) else { return }
+        let held: [Assignment] = gradebook.columns.map(\.grades.assignment).filter(isChosen)
+        try setAside("gradebook", ".csv", for: Data(export.csv.utf8), of: held)
+        try folder.writeTable(export.csv, as: "gradebook")
     }
 
     private func writeReports() throws {

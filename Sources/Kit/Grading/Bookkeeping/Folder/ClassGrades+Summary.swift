@@ -40,8 +40,8 @@ extension ClassGrades {
         let changes: [Notice] = changeNotices(.changed)
         let advice: String =
             "The page shows these changes. To write them into the sheets and the gradebook, run \(folder.mergeCommand)"
-        return (changes + (changes.isEmpty ? [] : [Notice(.advice, advice)]) + unseen(generalNotices)).arranged.map(
-            \.capped)
+        let others: [Notice] = unseen(generalNotices).map { $0.confirmed(by: folder.mergeCommand) }
+        return (changes + (changes.isEmpty ? [] : [Notice(.advice, advice)]) + others).arranged.map(\.capped)
     }
 
     /// The output of `publish`. Call it after the files are written, because writing them can add notices.

@@ -22,8 +22,7 @@ package struct ClassGrades {
     private var behind: [String: Set<String>] = [:]
     /// The lines about all assignments. Those that need action have passed through `hold`.
     private(set) var notes: [Notice] = []
-    /// The codes of the doubts that the instructor has accepted.
-    let confirmed: Set<String>
+    let confirmed: Confirmations
     /// Names each student's new rows that can change the late hours which are left for later assignments.
     private var newTimes: [String: String] = [:]
 
@@ -36,7 +35,7 @@ package struct ClassGrades {
         self.folder = folder
         self.options = options
         self.chosen = chosen
-        confirmed = folder.confirmed(with: options)
+        confirmed = folder.confirmations(with: options)
         let assignments = (folder.assignments.filter { !isChosen($0) } + chosen).sorted { $0.key < $1.key }
         let unused = UnusedInputs(folder: folder, options: options, assignments: assignments)
         let files: [String: Files] = try assignments.reduce(into: [:]) { $0[$1.key] = try self.files(of: $1) }
@@ -99,7 +98,7 @@ package struct ClassGrades {
 
     /// Reports lines about an assignment, and holds back what each of them doubts.
     private mutating func hold(_ lines: [Notice], in grades: inout AssignmentGrades) {
-        notes += lines.filter { $0.doubt == nil } + grades.hold(lines.doubts(besides: confirmed))
+        notes += lines.filter { $0.doubt == nil } + grades.hold(confirmed.unsettled(lines))
     }
 
     /// Opens the grades that lack a fact, or whose adjustments are in doubt.
@@ -132,9 +131,9 @@ package struct ClassGrades {
         if isRestored { accepted?.grades = [] }
         var list: GradeList = GradeList(grades)
         list.remember(last, besides: outdated)
-        // Only this command's codes count, because the same change may happen again by mistake.
         let (surprises, lines): ([Surprise], [Notice]) = Surprise.report(
-            self.surprises(in: grades, as: list, since: accepted), in: grades, besides: options.confirmedCodes)
+            self.surprises(in: grades, as: list, since: accepted), in: grades,
+            besides: folder.confirmations(of: options))
         if !lines.isEmpty {
             notes += grades.hold(lines)
             list = GradeList(grades)
@@ -143,7 +142,7 @@ package struct ClassGrades {
         list.premises = premises
         list.isPartial = options.isWholeClass ? nil : true
         list.losses = surprises.isEmpty ? nil : surprises
-        list.doubtsSeeds = seeds.doubts(besides: confirmed).isEmpty ? nil : true
+        list.doubtsSeeds = confirmed.unsettled(seeds).isEmpty ? nil : true
         lists[grades.assignment.key] = list
         changes[grades.assignment.key] = accepted.map {
             list.changes(since: $0, cause: isRestored ? "the assignment is no longer superseded" : nil)
@@ -264,18 +263,7 @@ package struct ClassGrades {
             } else if let path = files.matching, let own = folder.ownFile(MatchingFile.name), isChosen(assignment),
                 Disk.resolved(Array(own.utf8)) != Disk.resolved(Array(path.utf8))
             {
-                let text: String = "\(own), because \(assignment.title) uses \(path)"
-                let both: [Set<String>] = [own, path].map { file in
-                    (try? MatchingFile(file, data: folder.contents(of: file)))?.corrections(of: assignment) ?? []
-                }
-                let unread: [String] = both[0].subtracting(both[1]).sorted()
-                files.notices.append(
-                    unread.isEmpty
-                        ? Notice(.unused, text)
-                        : Notice(
-                            .unused, "\(text). Move its \(counted(unread.count, "correction")) there.",
-                            holding: .export,
-                            confirmable: "\(unread)"))
+                files.notices.append(try UnusedInputs.matching(own, besides: path, of: assignment, in: folder))
             }
         }
         guard options.isWholeClass || !isChosen(assignment) else { return files }

@@ -40,7 +40,7 @@ extension GradesFolder {
         }
         for assignment in chosen { facts[assignment.key] = try adopting(options, for: assignment, of: chosen.count) }
         state.roster = options.roster?.table ?? state.roster
-        try storeConfirmations(of: options, in: chosen)
+        try storeConfirmedTests(of: options, in: chosen)
     }
 
     private func adopting(_ options: ClassOptions, for assignment: Assignment, of count: Int) throws -> Facts {

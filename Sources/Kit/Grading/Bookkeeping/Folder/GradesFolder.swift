@@ -52,6 +52,8 @@ package final class GradesFolder {
     var target: Target?
     /// Notices for the instructor, printed at the end of the run.
     var notices: [Notice] = []
+    /// The codes of the doubts that this command has met, also of those that are confirmed.
+    var askedCodes: Set<String> = []
     /// How many submissions were graded again, for each reason.
     var regraded: [String: Int] = [:]
     /// The names of the submissions whose stored records call a hidden test public, by the assignment's key.

@@ -35,6 +35,27 @@ struct UnusedInputs {
         }
     }
 
+    /// The line about the folder's own matching file, if an assignment reads another one.
+    /// - Throws: `Problem` if that other file has a mistake.
+    static func matching(_ own: String, besides used: String, of assignment: Assignment, in folder: GradesFolder)
+        throws -> Notice
+    {
+        let text: String = "\(own), because \(assignment.title) uses \(used)"
+        let applied: Set<String> = try MatchingFile(used, data: folder.contents(of: used)).corrections(of: assignment)
+        let data: Data? = folder.contents(of: own)
+        do {
+            let unread: Set<String> = try MatchingFile(own, data: data).corrections(of: assignment).subtracting(applied)
+            guard !unread.isEmpty else { return Notice(.unused, text) }
+            return Notice(
+                .unused, "\(text). Move its \(counted(unread.count, "correction")) there.", holding: .export,
+                confirmable: "\(unread.sorted())")
+        } catch let problem as Problem {
+            return Notice(
+                .unused, "\(text). It may hold corrections, but it cannot be read: \(problem)", holding: .export,
+                confirmable: "unreadable matching \(crc32(data ?? Data()))")
+        }
+    }
+
     /// A line for each entry below `[hidden points]` that may be meant for this assignment, but fits none of the tests,
     /// or several.
     /// - Parameter isPending: whether its tests have yet to run, so that its stored ones say nothing.

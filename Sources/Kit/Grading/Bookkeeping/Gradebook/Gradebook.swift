@@ -1,3 +1,4 @@
+import Foundation
 import GradePolicy
 import Grading
 
@@ -23,6 +24,9 @@ struct Gradebook {
         let isProtected: Bool
     }
 
+    /// Has every grade while `gradebook.csv` has only the changed ones.
+    static let wholeFile: String = "history/gradebook-all.csv"
+
     let columns: [Column]
     private(set) var gaps: [Gap] = []
     /// Warnings for the instructor, except those about individual cells.
@@ -41,7 +45,16 @@ struct Gradebook {
             || columns.contains { !$0.grades.obstacles.isEmpty && chosen.contains($0.grades.assignment) }
     }
 
-    var csv: String { export.csv }
+    /// Whether no grade has changed, and all rows of the folder's file are still right. That file then stays, because
+    /// the instructor may not have imported it yet.
+    func keepsFile(in folder: GradesFolder) -> Bool {
+        guard export.isEmpty, export.isPartial, let data = folder.ownFile("gradebook.csv").flatMap(folder.contents)
+        else { return false }
+        let old: Set<[String]> = Set(CSV.rows(in: data))
+        let empty: [[String]] = CSV.rows(in: Data(export.csv.utf8))
+        return old.isStrictSuperset(of: empty) && old.isSubset(of: CSV.rows(in: Data(export.wholeCSV.utf8)))
+    }
+
     var summary: String {
         export.summary + (roster.system == .moodle ? columns.map { " of \($0.grades.name)" }.joined() : "")
             + (export.openCount == 0 ? "" : ", without \(counted(export.openCount, "open grade"))")
@@ -104,7 +117,7 @@ struct Gradebook {
                     let text: String = "\(next.name) goes into \(own.column.shown), which holds \(holder.grades.name)."
                     lines.add(.column, text, holding: .export, confirmable: text)
                 }
-                let doubts: [Notice] = lines.doubts(besides: grades.confirmed)
+                let doubts: [Notice] = grades.confirmed.unsettled(lines)
                 report += doubts.isEmpty ? lines.filter { $0.doubt == nil } : doubts
                 if isChosen { obstacles += doubts }
                 guard doubts.isEmpty else { continue }
@@ -114,7 +127,8 @@ struct Gradebook {
         }
         self.columns = columns.sorted { $0.grades.assignment.key < $1.grades.assignment.key }
         renaming = Renaming(to: roster, from: view.rosters)
-        export = GradebookExport(roster, isFresh: view.isFresh, confirmed: grades.options.confirmedCodes)
+        export = GradebookExport(
+            roster, isFresh: view.isFresh, confirmed: grades.folder.confirmations(of: grades.options))
     }
 
     /// The warnings of a dry run about a column.

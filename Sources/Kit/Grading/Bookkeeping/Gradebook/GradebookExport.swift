@@ -26,7 +26,7 @@ struct GradebookExport {
     /// Whether no earlier command has passed the roster, so that it shows the cells as they are now.
     private let isFresh: Bool
     /// The codes that this command confirms.
-    private let confirmed: Set<String>
+    private let confirmed: Confirmations
     private(set) var columns: [Filled] = []
     /// Whether there is a new excuse that the course system cannot import.
     private(set) var lacksExcuse: Bool = false
@@ -38,14 +38,16 @@ struct GradebookExport {
     var isPartial: Bool { !Set(columns.flatMap(\.cells.keys)).isSubset(of: rows) }
 
     /// The students in the file. Without a fresh roster, a row that has not changed could only undo an unseen edit.
-    private var rows: [Int] {
+    private var rows: [Int] { rows(withUnchanged: isFresh) }
+
+    private func rows(withUnchanged: Bool) -> [Int] {
         roster.students.indices.filter { index in
             roster.system == .plain
-                || columns.contains { $0.cells[index] != nil && (isFresh || $0.cells[index] != $0.kept[index]) }
+                || columns.contains { $0.cells[index] != nil && (withUnchanged || $0.cells[index] != $0.kept[index]) }
         }
     }
 
-    init(_ roster: Roster, isFresh: Bool, confirmed: Set<String>) {
+    init(_ roster: Roster, isFresh: Bool, confirmed: Confirmations) {
         self.roster = roster
         self.isFresh = isFresh
         self.confirmed = confirmed
@@ -156,8 +158,8 @@ struct GradebookExport {
                 ? "the last roster may be an old export. It lacks \(list). Pass a new export."
                 : "\(list). If somebody has raised a cell on purpose, give that score in \(Adjustments.fileName)."
             let hold: Doubt.Hold = kind == .oldRoster ? .export : .grades(of: own.map(\.index), in: roster)
-            let doubts: [Notice] = [Notice(kind, text, holding: hold, confirmable: "\(column) \(items)")]
-                .doubts(besides: confirmed)
+            let doubts: [Notice] =
+                confirmed.unsettled([Notice(kind, text, holding: hold, confirmable: "\(column) \(items)")])
             guard doubts.isEmpty else {
                 filled.open.formUnion(own.map(\.index))
                 filled.isHeld = filled.isHeld || hold == .export
@@ -196,7 +198,12 @@ struct GradebookExport {
 
     /// The file to import. A course system gets only the students with a grade, and only the columns that identify
     /// them, so that importing it changes nothing else. The instructor's own table stays whole.
-    var csv: String {
+    var csv: String { csv(of: rows) }
+
+    /// The same with every grade, for an instructor who has skipped an import.
+    var wholeCSV: String { csv(of: rows(withUnchanged: true)) }
+
+    private func csv(of students: [Int]) -> String {
         let targets = columns.compactMap(\.column.index)
         let kept = roster.header.indices.filter { targets.contains($0) || identifies($0) }
         let added = columns.filter { $0.column.index == nil }
@@ -216,7 +223,7 @@ struct GradebookExport {
                     $0.column.record.isWorthless == true ? "0" : decimalText($0.column.worth ?? Double($0.maximum))
                 })
         }
-        for index in self.rows {
+        for index in students {
             let student: Roster.Student = roster.students[index]
             rows.append(row(student.cells) { $0.cells[index] ?? $0.column.text(keeping: $0.kept[index], of: student) })
         }

@@ -37,6 +37,9 @@ struct ImportAdvice {
         let start: String = gradebook.map { $0.columns.isEmpty ? "" : "\($0.summary); " } ?? ""
         let notReady: String =
             "\(start)\(file) is not ready; settle the lines below \"Needs attention\", and repeat this command"
+        let whole: String =
+            "(if you have skipped an earlier file, use \(folder.path)/\(Gradebook.wholeFile) instead)"
+        let next: String = missing.first.map { ", and then run \(command(for: $0))" } ?? ""
         if gradebook?.holdsBack(grades.chosen) == true {
             lastLine = notReady
             warnings = view.report
@@ -47,13 +50,19 @@ struct ImportAdvice {
             let remedy: String = remedy(forGapsIn: gradebook, of: grades, log: &log)
             lastLine = "\(start)\(file) lacks \(counted(gradebook.gaps.count, "changed grade")); \(remedy)"
             pending = Set(pending + gradebook.gaps.map(\.column.grades.assignment.key)).sorted()
+        } else if let gradebook, gradebook.keepsFile(in: folder) {
+            let isWhole: Bool = folder.contents(of: file)?.elementsEqual(gradebook.export.wholeCSV.utf8) == true
+            let rest: String = (isWhole ? "" : " \(whole)") + next
+            lastLine = "\(start)\(file) has not changed, so import it only if you have not yet\(rest)"
+            gradebook.export.recordImport(in: &log)
+            pending = missing.map(\.assignment.key)
         } else if let export = gradebook?.export, export.openCount > 0,
             export.isEmpty || export.columns.allSatisfy(\.cells.isEmpty) && !export.lacksExcuse
         {
             lastLine = notReady
         } else if let gradebook, gradebook.export.isEmpty {
             let cause: String =
-                gradebook.export.isPartial ? ", because no grade has changed since the last import \(Self.allRows)" : ""
+                gradebook.export.isPartial ? ", because no grade has changed since the last import \(whole)" : ""
             let next: String = missing.first.map { "; run \(command(for: $0))" } ?? ""
             lastLine = "\(start)\(file) is empty\(cause)\(next)"
             gradebook.export.recordImport(in: &log)
@@ -63,17 +72,14 @@ struct ImportAdvice {
             let export: String =
                 gradebook.roster.system == .plain ? "you exported \(gradebook.roster.path)" : "your last export"
             let undoing: String = " (it undoes edits since \(export), unless you pass a new --roster)"
-            let partial: String = ", which has only the changes since the last import \(Self.allRows)"
+            let partial: String = ", which has only the changes since the last import \(whole)"
             let risk: String = gradebook.export.isPartial ? partial : view.isFresh ? "" : undoing
             let excuses: String = gradebook.export.lacksExcuse ? ", and enter each new excuse by hand" : ""
-            let next: String = missing.first.map { ", and then run \(command(for: $0))" } ?? ""
             lastLine = "\(start)import \(file)\(risk)\(excuses)\(next)"
             gradebook.export.recordImport(in: &log)
             pending = missing.map(\.assignment.key)
         }
     }
-
-    private static let allRows: String = "(if you have skipped one, pass a new --roster)"
 
     private func command(for grades: AssignmentGrades) -> String {
         "\(merge) --assignment \(grades.assignment.key.shellQuoted)"

@@ -31,7 +31,7 @@ struct Surprise: Codable {
     }
 
     /// - Returns: the surprises that are not confirmed, and a line for each of their directions and causes.
-    static func report(_ all: [Surprise], in grades: AssignmentGrades, besides confirmed: Set<String>)
+    static func report(_ all: [Surprise], in grades: AssignmentGrades, besides confirmed: Confirmations)
         -> (open: [Surprise], lines: [Notice])
     {
         let roster: Roster = grades.match.roster
@@ -54,7 +54,7 @@ struct Surprise: Codable {
                 "\(grades.name) of \(items.prefix(shownCount).joined(separator: "; of "))\(rest), because "
                     + own[0].cause, holding: .grades(Set(own.map(\.grade.student))),
                 confirmable: "\(grades.assignment.key) \(items)")
-            guard ![line].doubts(besides: confirmed).isEmpty else { continue }
+            guard !confirmed.unsettled([line]).isEmpty else { continue }
             open += own
             lines.append(line)
         }

@@ -7,8 +7,8 @@ struct AssignmentSection {
     /// Its position on the page. Anchors are made of numbers, never of students' text.
     let number: Int
 
-    /// How many findings, tests and flagged tests are shown before the rest is folded away.
-    private static let shown: (findings: Int, tests: Int, flags: Int) = (6, 25, 3)
+    /// How many findings, tests, flagged tests and open grades are shown before the rest is folded away.
+    private static let shown: (findings: Int, tests: Int, flags: Int, names: Int) = (6, 25, 3, 10)
 
     var title: String { summary.title.capped }
     private var sheets: [ScoreSheet] { summary.sheets }
@@ -17,7 +17,7 @@ struct AssignmentSection {
         let profiles = Set(sheets.map(\.profileLabel)).sorted().joined(separator: " and ").capped
         let seeds = Set(sheets.map(\.seeds)).sorted().map { counted($0, "seed") }.joined(separator: " or ")
         let count: Int = sheets.count { !$0.isSetAside }
-        let items: [Markup] = (warnings + flags).map { "<li>\($0)</li>" }
+        let items: [Markup] = (openGrades + warnings + flags).map { "<li>\($0)</li>" }
         return """
             <section id="a\(number)"><div class="head"><h2>\(title)</h2>
             <p>\(summary.gradedCount) of \(counted(count, "submission")) graded, with \(seeds) for each test \
@@ -31,6 +31,19 @@ struct AssignmentSection {
     private var figures: Markup { "<div class=\"columns\">\(distribution)\(findings)</div>\(tests)" }
 
     // MARK: - Flags
+
+    private var openGrades: [Markup] {
+        let open: [Int] = sheets.indices.filter { sheets[$0].isOpen && !sheets[$0].isSetAside }
+        guard !open.isEmpty else { return [] }
+        let rest: Int = open.count - Self.shown.names
+        return [
+            """
+            <b>\(counted(open.count, "submission")) with an open grade:</b> <span class="names">\
+            \(links(to: Array(open.prefix(Self.shown.names))))</span>\(rest > 0 ? "and \(rest) more" : "")<br>\
+            An open grade is not exported. The output of labs report says how to settle it.
+            """
+        ]
+    }
 
     private var warnings: [Markup] {
         summary.warnings.map {
@@ -196,6 +209,7 @@ struct AssignmentSection {
                 .map { $0.title + ($0.harm.map { " (led to \($0))" } ?? "") }.filter { seen.insert($0).inserted }
             let total = sheet.totals.total
             let adjusted: Markup = sheet.adjustedResult.map { " <span class=\"tag\">adjusted: \($0)</span>" } ?? ""
+            let open: Markup = sheet.isOpen && !sheet.isSetAside ? " <span class=\"tag alarm\">open</span>" : ""
             let status: String = sheet.exclusion.map { "not counted: \($0)" } ?? sheet.status.rawValue
             let result: Markup =
                 sheet.counts
@@ -205,7 +219,7 @@ struct AssignmentSection {
                 """ : "<span class=\"number\">–</span><span></span><span>\(status)</span>"
             return """
                 <details class="student" data-name="\(name(of: sheet)) \(sheet.name)">\
-                <summary><span>\(name(of: sheet))\(adjusted)</span>\(result)</summary>\
+                <summary><span>\(name(of: sheet))\(adjusted)\(open)</span>\(result)</summary>\
                 <pre id="a\(number)-s\(index)">\(TextSheet.render(sheet))</pre></details>
 
                 """

@@ -29,6 +29,8 @@ struct Doubt: Hashable {
     /// What `--confirm` accepts; nil if only the remedy in the line settles the doubt. It names the facts in question,
     /// but no path or line number, so that a confirmation lasts exactly as long as those facts.
     var subject: String?
+    /// The command that takes the code; nil if that is the command which prints the line.
+    var command: String?
 
     /// The value for `--confirm`.
     var code: String? {
@@ -46,6 +48,7 @@ struct Doubt: Hashable {
             case .export: "The export waits"
             case .grades(let students): students.count == 1 ? "The grade stays open" : "The grades stay open"
             }
-        return effect + (code.map { " until you correct this, or pass --confirm \($0)" } ?? " until then.")
+        let way: String = command.map { "run \($0)" } ?? "pass"
+        return effect + (code.map { " until you correct this, or \(way) --confirm \($0)" } ?? " until then.")
     }
 }

@@ -73,6 +73,13 @@ package struct Notice: Hashable, Comparable {
         return notice
     }
 
+    /// The same notice, for a command that takes no `--confirm`.
+    func confirmed(by command: String) -> Notice {
+        var notice: Notice = self
+        notice.doubt?.command = command
+        return notice
+    }
+
     package static func < (first: Notice, second: Notice) -> Bool { first.line < second.line }
 }
 
@@ -87,11 +94,6 @@ extension [Notice] {
     var distinct: [Notice] {
         var seen: Set<String> = []
         return filter { seen.insert($0.line).inserted }
-    }
-
-    /// The lines that need action, without those whose codes the instructor has confirmed.
-    func doubts(besides confirmed: Set<String>) -> [Notice] {
-        filter { $0.doubt.map { $0.code.map(confirmed.contains) != true } == true }
     }
 
     /// The lines, with those that need action at the end, below a heading.

@@ -28,7 +28,15 @@ tools = $work/tools
 END
 # This Raft is correct only if it can read its toolchain, and none of the files of grading.
 cat >"$work/solution/pry.py" <<END
-import os, stat
+import os, stat, sys
+# A run is a copy of the kit's launcher, and must have given up the launcher's right to start processes.
+if __name__ != "__main__":
+    assert "ctypes" in sys.modules, "error: it is no copy"
+    try:
+        os.fork() or os._exit(0)
+        raise SystemExit("error: it has started a process")
+    except OSError:
+        pass
 open("$work/tools/library").read()
 for path in ["$work/tools/secret/exam.seeds", "$work/results", "/proc/$$/cmdline"]:
     for mode in "ra":

@@ -65,7 +65,7 @@ int quorum_send_descriptor(int socket, int number, int descriptor) {
         memcpy(CMSG_DATA(header), &descriptor, sizeof descriptor);
     }
     ssize_t count;
-    while ((count = sendmsg(socket, &message, 0)) < 0 && errno == EINTR) continue;
+    while ((count = sendmsg(socket, &message, MSG_NOSIGNAL)) < 0 && errno == EINTR) continue;
     return count == sizeof number ? 0 : -1;
 }
 

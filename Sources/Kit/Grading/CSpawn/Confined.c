@@ -32,7 +32,7 @@ static int confine_run(const struct quorum_confinement *confinement) {
     // The graders watch resident memory. This limit stops one huge allocation between two measurements.
     const struct rlimit data = {(rlim_t)3 << 30, (rlim_t)3 << 30}, files = {64, 64};
     return setrlimit(RLIMIT_DATA, &data) || setrlimit(RLIMIT_NOFILE, &files) || give_up_privileges(confinement->user) ||
-           quorum_restrict_run();
+           (!confinement->is_launcher && quorum_restrict_run());
 }
 
 static int confine_build(const struct quorum_confinement *confinement) {

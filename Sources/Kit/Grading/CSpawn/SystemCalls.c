@@ -12,7 +12,9 @@
 #include <linux/seccomp.h>
 #include <linux/sockios.h>
 #include <sched.h>
+#include <signal.h>
 #include <stddef.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -59,8 +61,8 @@ static int install(struct sock_filter *filter, unsigned short count) {
 
 /// Leaves out all that could carry data to another process or to a later one: files that are written, locks, sockets,
 /// shared memory, keys and signals. Threads are allowed, but no further process, so one number is all its memory.
-int quorum_restrict_run(void) {
-    const unsigned self = (unsigned)syscall(SYS_getpid);
+/// - Returns: the number of bytes.
+static unsigned write_run_filter(unsigned self, void *result) {
     struct sock_filter filter[] = {
         LOAD_NUMBER,
         ALLOW(read), ALLOW(write), ALLOW(futex), ALLOW(readv), ALLOW(writev), ALLOW(pread64), ALLOW(lseek),
@@ -91,7 +93,21 @@ int quorum_restrict_run(void) {
         // Libraries take this error as a sign of an old kernel, and fall back to the calls above.
         FAIL(ENOSYS),
     };
-    return install(filter, sizeof filter / sizeof *filter);
+    _Static_assert(sizeof filter <= QUORUM_LONGEST_FILTER, "the filter has outgrown its buffer");
+    memcpy(result, filter, sizeof filter);
+    return sizeof filter;
+}
+
+int quorum_restrict_run(void) {
+    struct sock_filter filter[QUORUM_LONGEST_FILTER / sizeof(struct sock_filter)];
+    return install(filter, write_run_filter((unsigned)syscall(SYS_getpid), filter) / sizeof *filter);
+}
+
+int quorum_prepare_copying(struct quorum_copying *copying, void *filter, int *sockets) {
+    // No instruction has these four bytes.
+    *copying = (struct quorum_copying){.call = SYS_clone, .flags = CLONE_PARENT | SIGCHLD, .blank = 0x7bcdef9a};
+    copying->filter_size = write_run_filter(copying->blank, filter);
+    return socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, sockets);
 }
 
 /// A build without namespaces may start any tool, so this filter only closes what Landlock leaves open.
@@ -130,6 +146,13 @@ int quorum_forbid_signals(void) {
         PASS,
     };
     return install(filter, sizeof filter / sizeof *filter);
+}
+
+#else
+
+int quorum_prepare_copying(struct quorum_copying *copying, void *filter, int *sockets) {
+    (void)copying, (void)filter, (void)sockets;
+    return -1;
 }
 
 #endif

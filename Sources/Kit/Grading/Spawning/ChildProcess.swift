@@ -25,24 +25,61 @@ package final class ChildProcess {
         _ command: [String], environment: [String: String], in directory: String = "/", descriptors: [Int32],
         confinement: Confinement? = nil
     ) throws {
+        pid =
+            try confinement.flatMap { Self.startWithoutShell(command, environment, descriptors, $0) }
+            ?? Self.spawn(
+                command, environment: environment, in: directory, descriptors: descriptors, confinement: confinement)
+    }
+
+    /// Grading starts a program thousands of times, so the usual commands have a quicker way than `sh -c "exec …"`.
+    /// - Returns: nil for any other command, or after a failure, which the shell then explains.
+    private static func startWithoutShell(
+        _ command: [String], _ environment: [String: String], _ descriptors: [Int32], _ confinement: Confinement
+    ) -> pid_t? {
+        guard !confinement.isBuild, let words = plainWords(of: command) else { return nil }
+        if words.count == 3, words.starts(with: ["python3", "-S"]), !words[2].contains("/"), words[2].first != "-" {
+            return PythonLauncher.start(
+                words[2], descriptors: descriptors, environment: environment, confinement: confinement)
+        }
+        guard words[0].contains("/") else { return nil }
+        return try? spawn(words, environment: environment, descriptors: descriptors, confinement: confinement)
+    }
+
+    /// The words that `sh -c "exec …"` would run; nil if the shell has more to do than to split them.
+    static func plainWords(of command: [String]) -> [String]? {
+        guard command.count == 3, command.starts(with: ["/bin/sh", "-c"]),
+            command[2].allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || " _./-".contains($0)) })
+        else { return nil }
+        let words: [String] = command[2].split(separator: " ").map(String.init)
+        return words.count > 1 && words[0] == "exec" ? Array(words.dropFirst()) : nil
+    }
+
+    /// - Parameter isLauncher: leaves out the filter of system calls; see `PythonLauncher`.
+    static func spawn(
+        _ command: [String], environment: [String: String], in directory: String = "/", descriptors: [Int32],
+        confinement: Confinement?, isLauncher: Bool = false
+    ) throws -> pid_t {
         // Copy them to higher numbers first, so that installing one in the child cannot overwrite another.
         let sources = descriptors.map { fcntl($0, F_DUPFD_CLOEXEC, Int32(descriptors.count)) }
         defer { for source in sources { close(source) } }
         var pid: pid_t = 0
-        let problem: Int32 = Self.withStrings(command) { arguments in
-            Self.withStrings(environment.map { "\($0.key)=\($0.value)" }) { variables in
+        let problem: Int32 = withStrings(command) { arguments in
+            withStrings(environment.map { "\($0.key)=\($0.value)" }) { variables in
                 guard let confinement else {
                     return quorum_spawn(&pid, sources, Int32(sources.count), directory, arguments, variables)
                 }
-                return Self.with(confinement) { quorum_spawn_confined(&pid, sources, $0, arguments, variables) }
+                return with(confinement, isLauncher: isLauncher) {
+                    quorum_spawn_confined(&pid, sources, $0, arguments, variables)
+                }
             }
         }
         guard problem == 0 else { throw Problem(errno: problem, "\(command[0]) can't be started") }
-        self.pid = pid
+        return pid
     }
 
-    private static func with(_ confinement: Confinement, _ body: (UnsafePointer<quorum_confinement>) -> Int32) -> Int32
-    {
+    private static func with(
+        _ confinement: Confinement, isLauncher: Bool, _ body: (UnsafePointer<quorum_confinement>) -> Int32
+    ) -> Int32 {
         confinement.root.withCString { root in
             confinement.folder.withCString { folder in
                 withStrings(confinement.readable) { paths in
@@ -50,7 +87,7 @@ package final class ChildProcess {
                         let converted = quorum_confinement(
                             root: root, directory: folder, user: confinement.user,
                             landlock_version: confinement.landlockVersion, readable: readable.baseAddress!,
-                            is_build: confinement.isBuild)
+                            is_build: confinement.isBuild, is_launcher: isLauncher)
                         return withUnsafePointer(to: converted, body)
                     }
                 }
@@ -79,8 +116,7 @@ package final class ChildProcess {
 
     /// The process and its descendants, except those that have started a session of their own.
     package var session: [pid_t] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
-        return names.compactMap { pid_t($0) }.filter { getsid($0) == pid }
+        ProcessFiles.numbers(in: "/proc").filter { getsid($0) == pid }
     }
 
     /// Kills the processes that remain in its session.

@@ -34,25 +34,23 @@ package struct WorkClock {
 extension WorkClock.Sample {
     package init(of processes: [pid_t]) {
         self.init()
+        var ticks: Int = 0
         for process in processes {
+            let fields: [Substring] = ProcessFiles.statistics(in: "/proc/\(process)")
             // Fields 14 to 17 in proc(5): its own time, and that of the children that it has waited for.
-            let ticks: Int = Self.status(in: "/proc/\(process)").dropFirst(11).prefix(4).reduce(0) {
-                $0 + (Int($1) ?? 0)
-            }
-            processorTime += .seconds(ticks) / sysconf(Int32(_SC_CLK_TCK))
-            let threads: [String] =
-                (try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/task")) ?? []
-            isBusy =
-                isBusy
-                || threads.contains { ["R", "D"].contains(Self.status(in: "/proc/\(process)/task/\($0)").first) }
+            ticks += fields.dropFirst(11).prefix(4).reduce(0) { $0 + (Int($1) ?? 0) }
+            isBusy = isBusy || Self.isBusy(fields)
         }
+        processorTime = .seconds(ticks) / sysconf(Int32(_SC_CLK_TCK))
+        // Those states were of the main threads. Usually one of them is busy, which saves reading all others.
+        isBusy =
+            isBusy
+            || processes.contains { process in
+                ProcessFiles.numbers(in: "/proc/\(process)/task").contains {
+                    Self.isBusy(ProcessFiles.statistics(in: "/proc/\(process)/task/\($0)"))
+                }
+            }
     }
 
-    /// The fields of a stat file from the third on. The second is a name, which may contain anything.
-    private static func status(in folder: String) -> [Substring] {
-        guard let data = try? FileHandle(forReadingAtPath: folder + "/stat")?.readToEnd(),
-            let end = data.lastIndex(of: UInt8(ascii: ")"))
-        else { return [] }
-        return String(decoding: data[(end + 1)...], as: UTF8.self).split(separator: " ")
-    }
+    private static func isBusy(_ fields: [Substring]) -> Bool { fields.first == "R" || fields.first == "D" }
 }

@@ -43,7 +43,8 @@ package struct Confinement: Sendable {
     }
 
     /// All variables that the program gets. Without the seed, the order of Python's sets would differ in each process.
+    /// Go would start threads for all of the machine's cores, in each of over a hundred processes.
     package var programEnvironment: [String: String] {
-        ["PATH": path, "TZ": "UTC", "LANG": "C.UTF-8", "PYTHONHASHSEED": "0"]
+        ["PATH": path, "TZ": "UTC", "LANG": "C.UTF-8", "PYTHONHASHSEED": "0", "GOMAXPROCS": "1"]
     }
 }

@@ -25,6 +25,8 @@ struct quorum_confinement {
     /// The last is NULL.
     char *_Nullable const *_Nonnull readable;
     bool is_build;
+    /// Set for the kit's own code that makes copies of itself. Each copy must install the filter of a run.
+    bool is_launcher;
 };
 
 /// Starts a submitted program in this session, without privileges, and with few system calls. A build gets a session of
@@ -36,6 +38,22 @@ struct quorum_confinement {
 int quorum_spawn_confined(pid_t *_Nonnull pid, const int *_Nonnull descriptors,
                           const struct quorum_confinement *_Nonnull confinement, char *_Nullable const *_Nonnull words,
                           char *_Nullable const *_Nonnull variables);
+
+/// What a launcher needs to make a confined copy of itself.
+struct quorum_copying {
+    /// The system call and its first argument, which make the copy a child of the launcher's parent.
+    long call, flags;
+    /// The filter has `blank` in the place of the copy's process ID.
+    unsigned filter_size, blank;
+};
+
+#define QUORUM_LONGEST_FILTER 2048
+
+/// - Parameters:
+///   - filter: gets the seccomp filter of a submitted program, of up to `QUORUM_LONGEST_FILTER` bytes.
+///   - sockets: gets a connected pair, which keeps messages apart.
+/// - Returns: 0 if this system has all that.
+int quorum_prepare_copying(struct quorum_copying *_Nonnull copying, void *_Nonnull filter, int *_Nonnull sockets);
 
 /// The version of Landlock's interface; 0 if the kernel lacks Landlock, or a container forbids it.
 int quorum_landlock_version(void);

@@ -57,6 +57,7 @@ extension SubmissionBuilder {
         try builder.prepare(
             with: compiler, say: { note($0) }, watch: { progress.sayBuilding("the graders", output: $0) },
             isGivenUp: { Interruption.isAsked })
+        progress.say("testing the sandbox")
         try options.sandbox.check(builder.sandbox)
         try builder.runSelfTest()
         progress.end()

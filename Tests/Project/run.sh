@@ -26,6 +26,12 @@ if ((${#chosen[@]} == 0)); then refuse "no check guards ${words[*]}. Run make te
 if ((${#subjects[@]})); then echo "Testing ${subjects[*]}." | fmt; fi
 export SUBJECTS=${subjects[*]} COMPANIONS=${companions[*]} SNAPSHOT=$temporary/snapshot
 if [ "${words[*]}" = check ]; then export CHANGED=$temporary/changed; fi
+# On its own, `make test` leaves its slowest parts to CI, which names a second tier.
+export IS_SHORTENED=
+if [[ ${words[*]} == test && ${FULL_SIZE:-} != 1 ]]; then
+    export IS_SHORTENED=1 CHANGED=$temporary/changed
+    changed_files >"$CHANGED"
+fi
 
 export GRADE_HOME=${GRADE_HOME:-$temporary/grade}
 copies=$temporary/programs
@@ -116,6 +122,10 @@ count() { cat "$temporary"/{checks,cases} | grep -c "^$1"; }
 if [ -n "${chosen[tests]:-}" ]; then slowest <"$temporary/cases"; fi
 count_skips <"$temporary/skips"
 if [ -n "${chosen[units]:-}${advised[*]}" ]; then say_what_was_left_out; fi
+if [ -n "$IS_SHORTENED" ]; then
+    echo "Left to CI: the slowest unit tests, the graders' second runs, and linting the files that you have not changed."
+    echo "To run those here: Tests/Project/run.sh lint tests"
+fi
 sed -n 's/^failed [0-9.]* //p' "$temporary/cases" | head -n 20 | while read -r name; do
     # The test program accepts only the full name.
     { grep -hs "\.${name/./\/}\$" "$logs"/{units,tests}/tests || echo "$name"; } | sed -n '1s/^/Failed test: /p'

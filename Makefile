@@ -56,13 +56,14 @@ NO_SOLUTION = error: there is no solution '%s': write $(if $(wildcard Sources/*/
     where DIR is a folder in this package that is laid out like Labs. Leave it out to grade Labs
 
 # Builds only the lab, but all of its parts, as the hand-out's LAB_ONLY does, so that the two share a build.
-ONLY_LAB = $(if $(LAB),LAB_ONLY=$(shell echo $(LAB) | sed 's/[A-Z]$$//') )
-GRADE_VARIABLES = $(if $(SEEDS),LAB_SEEDS='$(SEEDS)' )$(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)' )$(ONLY_LAB)
+ONLY_LAB = LAB_ONLY=$(shell echo $(LAB) | sed 's/[A-Z]$$//')
+BUILT_LABS = $(if $(LAB),$(ONLY_LAB),QUORUM_LATER_LABS=1)
+GRADE_VARIABLES = $(if $(SEEDS),LAB_SEEDS='$(SEEDS)' )$(if $(SOLUTION),LAB_SOLUTION='$(SOLUTION)' )$(BUILT_LABS)
 
 .PHONY: grade
 grade: check-lab
 	$(if $(SOLUTION),$(if $(strip $(SOLVED_LABS)),,@printf "$(NO_SOLUTION).\n" '$(SOLUTION)' >&2; exit 2))
-	$(GRADE_VARIABLES)$(RUN_GRADERS)
+	$(GRADE_VARIABLES) $(RUN_GRADERS)
 
 DOCS_SCRATCH = .build
 

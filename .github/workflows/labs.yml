@@ -26,6 +26,8 @@ jobs:
         shell: bash
     env:
       LAB_ONLY: ${{ vars.LAB_ONLY }}
+      # Without LAB_ONLY, this covers Labs 1 to 8, as `make grade` does.
+      QUORUM_LATER_LABS: "1"
     steps:
       - uses: actions/checkout@v5
       # A step, because a job of its own would cost every student another minute. A release has no such list.

@@ -10,11 +10,11 @@ REFERENCE = LAB_ONLY= LAB_SOLUTION=reference
 # The recipes below expect the native build system's layout. Naming the tracks leaves out the kit's own tests.
 TRACKS = Lab,MIT
 bench instructions poor: TRACKS = Lab
-BUILD = LAB_ONLY=$(TRACKS) LAB_SOLUTION=reference swift build --build-system native
 BUILD_GRADERS = LAB_ONLY=$(TRACKS) LAB_SOLUTION=reference Tests/Project/Runner/build.sh spare
 BUILD_LABS = $(REFERENCE) Tests/Project/Runner/build.sh spare --product labs
-# Release builds of tests need this to see what @testable imports.
-RELEASE = -c release -Xswiftc -enable-testing
+# Release builds of tests need -enable-testing to see what @testable imports.
+BUILD_OPTIMISED = LAB_ONLY=$(TRACKS) LAB_SOLUTION=reference swift build --build-system native --build-tests \
+    -c release -Xswiftc -enable-testing --scratch-path .build/reference/optimised
 # make docs compiles nothing if the reference's build is up to date.
 DOCS_VARIABLES = LAB_ONLY=$(TRACKS) LAB_SOLUTION=reference
 DOCS_SCRATCH = .build/reference
@@ -24,7 +24,7 @@ help::
 	@echo "For maintainers:"
 	@echo "make check [ONLY=Wire | ONLY=Lab4]"
 	@echo "                        Test the core and what you changed, or one module or lab"
-	@echo "make test               Lint, and test all modules and labs"
+	@echo "make test               Test all modules and labs, and lint what you changed"
 	@echo "make test-builds        Run the checks that need further builds, some as samples"
 	@echo "make test-all           Run both, with the full sets and all known bugs"
 	@echo "make lint               Run the linters of all languages"
@@ -118,20 +118,20 @@ instructions:
 
 .PHONY: soak
 soak:
-	$(BUILD) $(RELEASE) --build-tests --scratch-path .build/soak
+	$(BUILD_GRADERS)
 	$(BUILD_LABS)
 	.build/reference/debug/labs soak $(LAB) --seeds $(or $(SEEDS),2000) \
-	    --graders .build/soak/release/QuorumPackageTests.xctest
+	    --graders .build/reference/debug/QuorumPackageTests.xctest
 
 .PHONY: determinism
 determinism:
 	$(BUILD_GRADERS)
 	$(BUILD_LABS)
-	$(BUILD) $(RELEASE) --build-tests --scratch-path .build/soak
+	$(BUILD_OPTIMISED)
 	@echo "debug:" && .build/reference/debug/labs determinism $(LAB:%=--lab %) --pairs $(or $(PAIRS),200) \
 	    --graders .build/reference/debug/QuorumPackageTests.xctest
 	@echo "release:" && .build/reference/debug/labs determinism $(LAB:%=--lab %) --pairs $(or $(PAIRS),200) \
-	    --graders .build/soak/release/QuorumPackageTests.xctest
+	    --graders .build/reference/optimised/release/QuorumPackageTests.xctest
 
 .PHONY: toolchains
 toolchains: check-lab
@@ -150,7 +150,6 @@ zoo:
 # The labs' correct alternatives, which must pass with many seeds.
 RIGHT ?= $(wildcard $(FOLDERS:%=Tests/%/Alternatives))
 
-# With fewer than a hundred seeds, the fast build takes longer to compile than it saves.
 .PHONY: right
 right: check-lab
 	$(BUILD_LABS)
@@ -159,8 +158,7 @@ ifeq ($(strip $(RIGHT)),)
 else ifdef MINUTES
 	.build/reference/debug/labs zoo $(RIGHT) --minutes '$(MINUTES)' $(SEED:%=--seed '%')
 else
-	LAB_SEEDS='$(or $(SEEDS),500)' .build/reference/debug/labs zoo $(RIGHT) $(SEED:%=--seed '%') \
-	    $$([ '$(or $(SEEDS),500)' -ge 100 ] 2>/dev/null && echo --release) $(if $(AFRESH),--afresh)
+	LAB_SEEDS='$(or $(SEEDS),500)' .build/reference/debug/labs zoo $(RIGHT) $(SEED:%=--seed '%') $(if $(AFRESH),--afresh)
 endif
 
 # The commit whose reference the variants fit, and the names that have changed since.

@@ -1,3 +1,4 @@
+import BuildLayout
 import CourseFile
 import Foundation
 import GradePolicy
@@ -8,8 +9,22 @@ import XCTest
 final class ManifestTests: ProcessTestCase {
     private struct Manifest: Decodable {
         struct Target: Decodable {
+            struct Setting: Decodable {
+                struct Condition: Decodable { let config: String? }
+                struct Kind: Decodable { let unsafeFlags: [String: [String]]? }
+
+                let condition: Condition?
+                let kind: Kind
+            }
+
             let name: String
             let dependencies: [[String: [String?]]]
+            let settings: [Setting]
+
+            /// The first flags that apply only to this configuration.
+            func flags(in configuration: String) -> [String]? {
+                settings.first { $0.condition?.config == configuration }?.kind.unsafeFlags?["_0"]
+            }
         }
 
         let targets: [Target]
@@ -56,24 +71,38 @@ final class ManifestTests: ProcessTestCase {
     func testManifestAndCatalogueAgreeOnDefaultTestTargets() throws {
         let hidden = [
             "MIT6824Exam", "MIT24Exam", "MITExtras", "MIT2AExam", "MIT1Exam", "Lab2AExam", "Lab2026Exam", "Lab9AExam",
-            "Lab90Exam",
+            "Lab90Exam", "Lab6AExam",
         ]
         for name in hidden { try write("import LabHarness\n", to: "kit/Tests/Hidden/\(name)/Tests.swift") }
         let graders = TestCatalogue(kit: "\(folder)/kit").parts.map { $0 + "Tests" }
         let expected = (hidden + graders).filter { !LabName.isOnRequest($0) } + ["HiddenTests"]
-        let built = try manifest().names.filter { $0.hasSuffix("Tests") || hidden.contains($0) }
-        XCTAssertEqual(built, Set(expected))
+        func built(_ variables: [String: String]) throws -> Set<String> {
+            try manifest(variables.map { "\($0)=\($1)" }).names.filter { $0.hasSuffix("Tests") || hidden.contains($0) }
+        }
+        XCTAssertEqual(try built(LaterLabs.request), Set(expected))
+        XCTAssertEqual(try built([:]), Set(expected.filter { !LaterLabs.contain($0) }))
     }
 
     func testAReleaseBuildsAllOfItsLabs() throws {
         try write("", to: "kit/.release")
-        XCTAssert(try manifest().names.isSuperset(of: ["MIT2ATests", "Lab9ATests"]))
+        XCTAssert(try manifest().names.isSuperset(of: ["MIT2ATests", "Lab6ATests", "Lab9ATests"]))
     }
 
     func testElectiveLabIsNotBuiltByDefault() throws {
         try write(#"{ "uses": [], "isElective": true }"#, to: "kit/Sources/Lab5PaxosKV/lab.json")
         try write(#"{ "uses": [] }"#, to: "kit/Sources/Lab9Transactions/lab.json")
-        XCTAssertEqual(try manifest().names.intersection(["Lab5ATests", "Lab9ATests"]), ["Lab9ATests"])
+        let names = try manifest(["QUORUM_LATER_LABS=1"]).names
+        XCTAssertEqual(names.intersection(["Lab5ATests", "Lab9ATests"]), ["Lab9ATests"])
+    }
+
+    /// The check `optimised` plants mistakes to show why.
+    func testAReleaseBuildDoesNotOptimiseTheSolutionOrTheTests() throws {
+        func unoptimised(_ setting: String) throws -> Set<String> {
+            let flags = try manifest([setting]).targets.map { ($0.name, $0.flags(in: "release")) }
+            return Set(flags.filter { $0.1 == ["-Onone", "-DDEBUG"] }.map(\.0))
+        }
+        XCTAssertEqual(try unoptimised("LAB_ONLY=Lab2A"), ["AsyncMain", "Lab2Raft", "Lab2ATests"])
+        XCTAssertEqual(try unoptimised("LAB_SERVE=Lab3KVRaft"), [])
     }
 
     func testHiddenTestBuildsOnlyImportedLabs() throws {

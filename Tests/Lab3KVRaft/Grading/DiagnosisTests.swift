@@ -207,7 +207,7 @@ final class DiagnosisTests: XCTestCase {
             cluster.servers.group.crashAll()
             try await cluster.makeClient().append("k", "a")
         }
-        let diagnosis: ServiceDiagnosis = try XCTUnwrap(Explainer(of: scenario).diagnosis(of: scenario.run(seed: 1)))
+        let diagnosis = try XCTUnwrap(Explainer(of: scenario).diagnosis(of: scenario.run(seed: 1)))
         let text: String = diagnosis.lines(width: 10_000, height: 10_000).joined(separator: "\n")
         let counts: [Int] = text.matches(of: /(\d+) (?:times|sent in the last)/).compactMap { Int($0.1) }
         XCTAssertEqual(counts.first, counts.dropFirst().reduce(0, +), text)

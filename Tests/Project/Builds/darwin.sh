@@ -31,7 +31,7 @@ mapfile -t headers < <(find Sources -name include | grep -vE "/($linux_only)/")
 for architecture in arm64 x86_64; do
     holds "the C code compiles for $architecture" find "${headers[@]%/include}" -name '*.c' -exec \
         "$tools/clang" -target "$architecture-apple-macos26" -nostdlibinc -isystem "$include" -Wall -Werror -fsyntax-only \
-        -DQUORUM_{PORTABLE,ELECTIVES=0,SOLUTION=0} "${headers[@]/#/-I}" {} +
+        -DQUORUM_{PORTABLE,ELECTIVES=0,LATER_LABS=0,SOLUTION=0} "${headers[@]/#/-I}" {} +
 done
 
 swift=("$tools/swift-frontend" -frontend -sdk "$work/sdk" -module-cache-path "$work/cache" -I "$work")

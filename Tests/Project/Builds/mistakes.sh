@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# mistakes.sh [--fast]: a crash names its line and its cause. With --fast, it does so in the fast build.
+# mistakes.sh [--release]: a crash names its line and its cause. With --release, it does so in a release build.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Runner/expect.sh
@@ -113,20 +113,20 @@ check_crashes() {
 }
 
 build_spare LAB_SOLUTION="$LAB_SOLUTION"
-if [ "${1:-}" != --fast ]; then
+if [ "${1:-}" != --release ]; then
     check_crashes
     exit
 fi
 
-run ordinary.jsonl
-program=.build/reference/fast/release/QuorumPackageTests.xctest
-build_fast() {
+run debug.jsonl
+program=.build/reference/optimised/release/QuorumPackageTests.xctest
+build_release() {
     expect 0 "Build complete" swift build --build-system native --build-tests -c release -Xswiftc -enable-testing \
-        --scratch-path .build/reference/fast
+        --scratch-path .build/reference/optimised
 }
-build_fast
-run fast.jsonl
-holds "both builds make the same runs" diff <(digests "$work/ordinary.jsonl") <(digests "$work/fast.jsonl")
+build_release
+run release.jsonl
+holds "both builds make the same runs" diff <(digests "$work/debug.jsonl") <(digests "$work/release.jsonl")
 check_crashes
 
 # has_own_statics DECLARATION VARIABLE: no other server and no later run sees this variable. Any second variable would
@@ -140,7 +140,7 @@ final class Counter: @unchecked Sendable {
     static func next() -> Int { $2 += 1; return $2 }
 }
 END
-    build_fast
+    build_release
     LAB_SEED='' LAB_SEEDS=1 expect 0 "1 of 1" "$program" Lab2ATests.ElectionTests/testInitialElection
 }
 sed -i '/static var total/d' "$code/Raft.swift"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Make and the manifest name a lab or a solution that does not exist.
+# Make and the manifest name a lab or a solution that does not exist, and `make grade` asks for the later labs.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . Tests/Project/Runner/expect.sh
@@ -9,3 +9,4 @@ for _ in 1 2; do
     expect 1 "LAB_SOLUTION=nope names no solution" env LAB_SOLUTION=nope swift build --scratch-path "$work/build"
 done
 expect 1 "LAB_ONLY=Lab99 names no lab" env LAB_ONLY=Lab99 swift build --scratch-path "$work/build"
+expect 0 "QUORUM_LATER_LABS=1 " make --dry-run grade

@@ -12,16 +12,10 @@ work=.build/calibration
 rm -rf "$work"
 mkdir -p "$work"
 
-# build NAME SCRATCH CONFIGURATION [OPTION...]: keeps the test program as $work/NAME.xctest.
-build() {
-    LAB_ONLY=Lab2,Lab3 LAB_SOLUTION=Tests/Project/Calibration swift build --build-system native --build-tests \
-        --scratch-path "$2" -c "${@:3}" >"$work/build.log" 2>&1 || { grep error: "$work/build.log" && exit 1; }
-    cp "$2/$3/QuorumPackageTests.xctest" "$work/$1.xctest"
-}
 # The zoo's scratch path has the kit built already.
-build graders "$zoo_scratch" debug
-# From ten seeds on, the fast build saves more time than its compilation takes.
-if ((seeds >= 10)); then build fast "$zoo_scratch/fast" release -Xswiftc -enable-testing; fi
+LAB_ONLY=Lab2,Lab3 LAB_SOLUTION=Tests/Project/Calibration swift build --build-system native --build-tests \
+    --scratch-path "$zoo_scratch" >"$work/build.log" 2>&1 || { grep error: "$work/build.log" && exit 1; }
+cp "$zoo_scratch/debug/QuorumPackageTests.xctest" "$work/graders.xctest"
 
 # One variant for each of the rules below, and two of Lab 3.
 sample='go-raft|candidate-ignores-leader|never-clears-vote|commits-old-terms|A|go-snapshots|no-duplicate-detection'
@@ -38,7 +32,6 @@ grade() {
     # Only in the standard profile can the seeds after a failure change the score.
     if [ "$4" = standard ]; then failures=; fi
     if [ "$4" = mit ]; then seeds=1; fi
-    if [ -e "$work/fast.xctest" ]; then graders=$work/fast.xctest; fi
     CALIBRATION=${3#-} LAB_PROFILE=$4 LAB_SEEDS=$seeds LAB_JOBS=1 LAB_FAILURES=$failures LAB_RESULTS=$work/$1.$4.jsonl \
         SWIFT_BACKTRACE=enable=no "$graders" "$("$graders" --list-tests | grep "^$2" | paste -s -d ,)" 2>&1 |
         sed -nE '/^(Failures, |Warnings, |Score)/,$p' >"$work/$1.$4"

@@ -1,2 +1,2 @@
-// The checker is a separate module, so that the fast build can optimise it without optimising the file readers.
+// The checker is a separate module, because it needs none of the modules that the file readers import.
 @_exported import LinearizabilityCore

@@ -1,16 +1,6 @@
 import RunRecord
 import SimulatedWorld
 
-/// An observation that narrows down the cause, and what to check because of it.
-package struct Clue: Codable, Sendable {
-    package let fact, question: String
-
-    init(_ fact: String, _ question: String) {
-        self.fact = fact
-        self.question = question
-    }
-}
-
 /// A part of a report. A report that is too long drops its least important items.
 struct Section: Codable {
     enum Importance: Int, Codable { case optional, useful, important, essential }

@@ -33,7 +33,7 @@ struct LogReader {
     }
 
     private static func entry(at index: Int, in log: Any, status: Status) -> Any? {
-        if let table = log as? any Table { return table.row(index) }
+        if let table = log as? any KeyedRows { return table.row(index) }
         let mirror: Mirror = Mirror(reflecting: log)
         // A shorter list is something else, such as a queue of entries to send.
         guard mirror.displayStyle == .collection, mirror.children.count >= status.lastIndex - status.snapshotIndex

@@ -1,36 +1,45 @@
 import CPlatform
-import Diagnosis
 import Foundation
 import KitSupport
 
 extension Explainer {
+    /// Nil if no lab of this build has clients.
+    static let reportType: (any ServiceReport.Type)? = (World.self as? any Diagnosable.Type)?.reportType
+
     /// Replays a run of a replicated service, and looks inside its servers. A copy of the process does that, because
     /// reflection can crash.
     /// - Returns: nil if the copy failed, or made a different run.
-    func diagnosis(of result: RunResult) -> ServiceDiagnosis? {
+    func diagnosis(of result: RunResult) -> (any ServiceReport)? {
+        guard let type = Self.reportType else { return nil }
+        return diagnosis(of: result, as: type)
+    }
+
+    private func diagnosis<Diagnosis: ServiceReport>(of result: RunResult, as _: Diagnosis.Type) -> Diagnosis? {
         let output: Data? = ForkedCopy.output { descriptor in
             // The work is bounded, but a long run on a busy machine needs more than a copy's usual time.
             alarm(60 + UInt32(4 * result.wallMilliseconds / 1000))
             quorum_limit_memory(4 << 30)
-            guard let (history, cluster) = observe(result, narrowing: nil) else { return }
+            guard let (history, cluster) = observe(result, narrowing: nil as Diagnosis.History?) else { return }
             let tellsStory: Bool = type(of: cluster).answersThroughLog
-            var diagnosis: ServiceDiagnosis = ServiceDiagnosis(of: history, in: cluster, tellsStory: tellsStory)
+            var diagnosis = Diagnosis(of: history, in: cluster, tellsStory: tellsStory)
             if history.hasGaps, diagnosis.isWholeStory || diagnosis.excerpt != nil,
                 let (second, _) = observe(result, narrowing: history)
             {
                 history.addSamples(of: second)
-                diagnosis = ServiceDiagnosis(of: history, in: cluster, tellsStory: tellsStory)
+                diagnosis = Diagnosis(of: history, in: cluster, tellsStory: tellsStory)
             }
             try? FileHandle(fileDescriptor: descriptor).write(contentsOf: JSONEncoder().encode(diagnosis))
         }
-        return output.flatMap { try? JSONDecoder().decode(ServiceDiagnosis.self, from: $0) }
+        return output.flatMap { try? JSONDecoder().decode(Diagnosis.self, from: $0) }
     }
 
-    private func observe(_ result: RunResult, narrowing earlier: RunHistory?) -> (RunHistory, any Cluster)? {
+    private func observe<History: ServiceHistory>(
+        _ result: RunResult, narrowing earlier: History?
+    ) -> (History, any Cluster)? {
         let seed: UInt64 = result.evidence.seed
-        var history: RunHistory?
+        var history: History?
         let (cluster, digest) = series.scenario(seed).run(seed: seed, choices: series.context.choices(seed: seed)) {
-            history = RunHistory(
+            history = History(
                 observing: $0, endingIn: result.failure, after: result.virtualSeconds, narrowing: earlier)
         }
         guard let history else { return nil }
@@ -50,8 +59,8 @@ extension Explainer {
     /// For the project's own check of correct solutions: stops the tests unless the diagnosis of a passing run is
     /// silent. That would be a fault of the kit, so the run gets no verdict.
     static func checkHints(about result: RunResult, of scenario: any Runnable) {
-        guard checksHints else { return }
-        let diagnosis: ServiceDiagnosis? = Explainer(of: scenario).diagnosis(of: result)
+        guard checksHints, reportType != nil else { return }
+        let diagnosis: (any ServiceReport)? = Explainer(of: scenario).diagnosis(of: result)
         guard diagnosis?.clues.isEmpty != true else { return }
         let run: String = "\(scenario.judge.name), seed \(LabEnvironment.name(ofSeed: result.seed))"
         LabEnvironment.demand {

@@ -1,5 +1,4 @@
 import CPlatform
-import Diagnosis
 import Foundation
 import KitSupport
 import RunRecord
@@ -10,7 +9,7 @@ struct Explanation {
     var variables: ServerVariables?
     /// Where the solution's code was, if it crashed, spins or is stuck.
     var backtrace: Backtrace?
-    var diagnosis: ServiceDiagnosis?
+    var diagnosis: (any ServiceReport)?
     var conformance: Conformance?
     /// Why the report shows less than usual.
     var note: String?

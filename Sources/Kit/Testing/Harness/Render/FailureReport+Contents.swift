@@ -1,6 +1,5 @@
 import BuildLayout
 import CourseFile
-import Diagnosis
 import KitSupport
 import RunRecord
 

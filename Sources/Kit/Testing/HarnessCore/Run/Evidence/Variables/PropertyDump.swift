@@ -1,4 +1,3 @@
-import Diagnosis
 import Foundation
 
 /// A server's stored properties as text of a bounded length. The text has no addresses, so equal runs give equal text.

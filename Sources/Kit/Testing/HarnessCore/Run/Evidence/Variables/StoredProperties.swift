@@ -1,5 +1,3 @@
-import Diagnosis
-
 /// The stored properties of a solution's object, including nested ones. The labs' protocols do not expose a server's
 /// store or its `matchIndex`, so reports and `labs play` find them by reflection.
 package struct StoredProperties {

@@ -45,7 +45,7 @@ package final class Traversal {
         case .opaque: return .opaque
         case .optional: return .optional(Mirror(reflecting: value).children.first?.value)
         case .list: return .list(Mirror(reflecting: value).children)
-        case .table: return (value as? any Table).map { .table(count: $0.count, rows: $0.rows) } ?? .opaque
+        case .table: return (value as? any KeyedRows).map { .table(count: $0.count, rows: $0.rows) } ?? .opaque
         case .enumeration:
             return Mirror(reflecting: value).children.first.map { .enumeration($0 ?? "", payload: $1) } ?? .scalar
         case .own, .foreign, .object:
@@ -87,27 +87,29 @@ package final class Traversal {
         }
     }
 
-    static func module(of value: Any) -> String { String(String(reflecting: type(of: value)).prefix { $0 != "." }) }
+    package static func module(of value: Any) -> String {
+        String(String(reflecting: type(of: value)).prefix { $0 != "." })
+    }
 }
 
 /// Reads a dictionary or a set without a mirror for each row.
-protocol Table {
+package protocol KeyedRows {
     var count: Int { get }
     func rows() -> [(key: Any, value: Any?)]
     func row(_ key: Int) -> Any?
 }
 
-extension Dictionary: Table {
-    func rows() -> [(key: Any, value: Any?)] { map { ($0.key, .some($0.value)) } }
-    func row(_ key: Int) -> Any? {
+extension Dictionary: KeyedRows {
+    package func rows() -> [(key: Any, value: Any?)] { map { ($0.key, .some($0.value)) } }
+    package func row(_ key: Int) -> Any? {
         let index: Key? = (Key.self as? any BinaryInteger.Type)?.init(clamping: key) as? Key
         return index.flatMap { self[$0] }.map { $0 }
     }
 }
 
-extension Set: Table {
-    func rows() -> [(key: Any, value: Any?)] { map { ($0, nil) } }
-    func row(_ key: Int) -> Any? { nil }
+extension Set: KeyedRows {
+    package func rows() -> [(key: Any, value: Any?)] { map { ($0, nil) } }
+    package func row(_ key: Int) -> Any? { nil }
 }
 
 extension Int {

@@ -1,4 +1,4 @@
-import Foundation
+import BuildLayout
 
 /// Shows how many of a submission's tests are graded, and how long the others will take.
 struct GradingProgress: Sendable {
@@ -13,15 +13,11 @@ struct GradingProgress: Sendable {
         say(graded: 0)
     }
 
-    func say(graded: Int) { note.sayAndLog(Self.text(graded: graded, of: total, after: .now - start)) }
-
-    static func text(graded: Int, of total: Int, after elapsed: Duration) -> String {
-        let text: String = "\(graded) of \(total) tests are graded"
+    func say(graded: Int) {
         // Tests differ too much for an estimate from one or two.
-        guard graded >= 3, graded < total else { return text }
-        let seconds: Double = elapsed / .seconds(1) / Double(graded) * Double(total - graded)
-        let left: String =
-            seconds < 90 ? "\(Int((seconds / 5).rounded(.up)) * 5) s" : "\(Int((seconds / 60).rounded())) min"
-        return "\(text), about \(left) left"
+        let timeLeft: TimeLeft? =
+            graded < 3 || graded >= total
+            ? nil : TimeLeft(done: Double(graded), remaining: Double(total - graded), after: .now - start)
+        note.sayAndLog("\(graded) of \(total) tests are graded" + (timeLeft.map { ", \($0)" } ?? ""))
     }
 }

@@ -92,7 +92,7 @@ final class ClerkAdapter: EffectHandler, @unchecked Sendable {
         case "done": break
         case "save":
             guard !effect.has("id") else { throw effect.fault("saves in the background, which a clerk cannot do") }
-            let state: JSON = try effect.get("state", as: "a value") { $0 }
+            let state: JSON = try effect.value(of: "state")
             clerk.platform.store(Storage(raftState: Block { state.wire }, snapshot: Block(bytes: [])))
         case "return":
             guard let operation = operations.first, operation.hasBegun else {

@@ -6,7 +6,7 @@ import XCTest
 
 final class JSONTests: XCTestCase {
     private func parse(_ bytes: [UInt8]) throws -> JSON {
-        try bytes.withUnsafeBufferPointer { try ProgramDialect.value(of: $0) }
+        JSON(wire: try bytes.withUnsafeBufferPointer { try JSON.wire(ofLine: $0) })
     }
 
     private func foundation(_ text: String) throws -> NSObject? {
@@ -26,6 +26,83 @@ final class JSONTests: XCTestCase {
             let delivered = JSON(wire: value.wire).description
             XCTAssertEqual(delivered, value.description)
             XCTAssertEqual(try XCTUnwrap(foundation(delivered)), try foundation(sample), sample)
+        }
+    }
+
+    /// Checks that the conversions in one pass agree with the tree.
+    /// - Returns: whether the line was converted in one pass.
+    @discardableResult
+    private func compare(_ line: [UInt8]) -> Bool {
+        guard let wire = line.withUnsafeBufferPointer(JSON.quickWire) else { return false }
+        let tree = try? line.withUnsafeBufferPointer { try ProgramDialect.value(of: $0) }
+        let text = String(decoding: line, as: UTF8.self)
+        XCTAssertEqual(wire, tree?.wire, text)
+        XCTAssertEqual(JSON(wire: wire).description, tree?.description, text)
+        XCTAssertEqual(JSON(wire: wire).unfolded.description, tree?.description, text)
+        return true
+    }
+
+    func testOnePassGivesWhatTheTreeGives() {
+        let long = String(repeating: "ab+/", count: 16)
+        let lines = [
+            samples[0], samples[1], #" { "a" : "\"\\\/\u00e9\ud83d<é" , "b" : [ 007 , -0 , +1 , 1e2 , 0.5 ] } "#,
+            #"{"data":"AQ==","Data":"A\/8=","command":["AQ=="],"Command":{"a":"AQ==","b":{"a":1},"c":"AQID"}}"#,
+            #"{"\#(long)":"\#(long)","b":"\#(long.dropFirst(4))","c":"\#(long)AR==","d":999999999999999}"#,
+            String(repeating: "[", count: 32) + "0.5" + String(repeating: "]", count: 32),
+            "[false,false,false,0.5,0.5,-1.2345678901234567e-300]",
+        ]
+        let replacements = Array(#"{}[]",:\ =-+.019abeu<"#.utf8) + [0, 9, 0x0b, 0x1f, 0x7f, 0xc3]
+        for line in lines.map({ Array($0.utf8) }) {
+            XCTAssert(compare(line), String(decoding: line, as: UTF8.self))
+            for index in line.indices {
+                let (before, after) = (Array(line[..<index]), Array(line[(index + 1)...]))
+                compare(before)
+                compare(before + after)
+                for byte in replacements {
+                    compare(before + [byte] + after)
+                    compare(before + [byte, line[index]] + after)
+                }
+            }
+        }
+    }
+
+    func testEachKindOfValueHasItsBytesInSwift() throws {
+        struct Sample: Encodable {
+            let flags: [Bool?] = [true, false, nil]
+            let numbers = [0, 127, 128, -1, -257, 1 << 53]
+            let fraction = 0.5
+            let texts = [63, 64, 200].map { String(repeating: "-", count: $0) }
+            let data: [UInt8] = [1, 2]
+        }
+        let texts = Sample().texts.map { #""\#($0)""# }.joined(separator: ",")
+        let line =
+            #"{"flags":[true,false,null],"numbers":[0,127,128,-1,-257,9007199254740992],"fraction":0.5,"#
+            + #""texts":[\#(texts)],"data":"AQI="}"#
+        let wire = try WireEncoder().encode(Sample())
+        XCTAssertEqual(try parse(Array(line.utf8)).wire, wire)
+        XCTAssertEqual(JSON(wire: wire).description, line)
+    }
+
+    func testAFieldIsFoundRemovedAndAddedInPlace() throws {
+        let value = try parse(Array(#"{"a":[{"type":1},0.5,-300],"type":"vote","b":{"c":"d"}}"#.utf8))
+        XCTAssertEqual(value["type"]?.text, "vote")
+        XCTAssertEqual(value["b"]?["c"]?.text, "d")
+        XCTAssertEqual(value["a"]?.list?.last?.integer, -300)
+        XCTAssertNil(value["c"] ?? value["a"]?["type"])
+        XCTAssertEqual(value["b"]?.wire(without: "type"), value["b"]?.wire)
+        XCTAssertEqual(
+            JSON(("type", .text("call")), followedByFieldsOf: value.wire(without: "type")).description,
+            #"{"type":"call","a":[{"type":1},0.5,-300],"b":{"c":"d"}}"#)
+    }
+
+    func testBase64IsFoundationsWithOneSpelling() {
+        for count in [0, 1, 2, 3, 4, 5, 256] {
+            let bytes = (0..<count).map { UInt8(255 - $0) }
+            XCTAssertEqual(Base64.text(of: bytes), Data(bytes).base64EncodedString())
+            XCTAssertEqual(Base64.bytes(in: Data(bytes).base64EncodedString()), bytes)
+        }
+        for text in ["A", "AQ", "AQ=", "AR==", "AQJ=", "A===", "====", "AQ=A", "AQ==AQID", "AQ-_", "AQI\n", "AQé"] {
+            XCTAssertNil(Base64.bytes(in: text), text)
         }
     }
 

@@ -1,3 +1,4 @@
+import Foundation
 import JSONSyntax
 
 /// The values, limits and errors of a program's lines.
@@ -13,11 +14,13 @@ enum ProgramDialect: Dialect {
     /// JavaScript writes one for a string that was cut within an emoji.
     static var replacesLoneSurrogates: Bool { true }
     /// A string of this length is taken for bytes if it is valid base64, whatever its field is called.
-    private static let shortestUnnamedBytes: Int = 64
+    static let shortestUnnamedBytes: Int = 64
 
-    static func value(of line: UnsafeBufferPointer<UInt8>) throws(Mistake) -> JSON {
+    /// Builds a tree. `JSON.wire(ofLine:)` is several times quicker, and leaves only mistakes and rare forms to this.
+    /// - Parameter name: that of its field, if `line` is only a part of a line.
+    static func value(of line: UnsafeBufferPointer<UInt8>, named name: String = "") throws(Mistake) -> JSON {
         var parser = JSONParser(ByteScanner<Self>(Array(line), range: line.indices, line: 1, operationLimit: .max))
-        let value: JSON = try parser.value(depth: 0)
+        let value: JSON = try parser.value(depth: 0, named: name)
         guard parser.isAtEnd() else { throw parser.scanner.unexpected("the end of the line") }
         if let key = repeatedKey(in: value) { throw Mistake(clause: "repeats the key \(quotation(of: key))") }
         return value
@@ -66,9 +69,17 @@ enum ProgramDialect: Dialect {
     }
 
     static func string(_ text: String, named name: String) -> JSON {
-        let holdsBytes: Bool = name == "command" || name == "data" || name == "Command" || name == "Data"
-        guard holdsBytes || text.utf8.count >= shortestUnnamedBytes else { return .text(text) }
-        return JSON.bytes(inBase64: text).map(JSON.bytes) ?? .text(text)
+        var name: String = name
+        guard name.withUTF8(holdsBytes) || text.utf8.count >= shortestUnnamedBytes else { return .text(text) }
+        return Base64.bytes(in: text).map(JSON.bytes) ?? .text(text)
+    }
+
+    /// Whether a field of this name is taken for bytes if it is valid base64.
+    static func holdsBytes(_ name: UnsafeBufferPointer<UInt8>) -> Bool {
+        @inline(__always) func spells(_ word: StaticString) -> Bool {
+            name.count == word.utf8CodeUnitCount && memcmp(name.baseAddress!, word.utf8Start, name.count) == 0
+        }
+        return spells("command") || spells("data") || spells("Command") || spells("Data")
     }
 
     private static func isInteger(_ text: String) -> Bool {

@@ -21,7 +21,7 @@ extension ProgramTraits {
         self.init()
         guard done.has("about") else { return }
         for (name, value) in try done.get("about", as: "an object", { $0.fields }) where !value.isNull {
-            switch (name, value) {
+            switch (name, value.unfolded) {
             case ("lacks", .list(let names)):
                 for name in names { lacks.insert(try Self.member(named: name.text ?? name.description, in: done)) }
             case ("words", .object(let fields)):

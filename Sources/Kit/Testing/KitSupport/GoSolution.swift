@@ -10,8 +10,21 @@ package struct GoSolution: Sendable {
     /// the same packages in any folder.
     package static let buildEnvironment: [String: String] = [
         "GOFLAGS": "-trimpath -mod=mod -buildvcs=false", "GO111MODULE": "on", "GOWORK": "off", "GOPROXY": "off",
-        "GOSUMDB": "off", "GOTOOLCHAIN": "local", "CGO_ENABLED": "0", "GOOS": "", "GOARCH": "", "GOEXPERIMENT": "",
+        "GOSUMDB": "off", "GOTOOLCHAIN": "local", "CGO_ENABLED": "0",
+        // An empty value would not override what `go env -w` has stored.
+        "GOOS": system, "GOARCH": architecture, "GOEXPERIMENT": ",",
     ]
+
+    #if os(macOS)
+        private static let system: String = "darwin"
+    #else
+        private static let system: String = "linux"
+    #endif
+    #if arch(arm64)
+        private static let architecture: String = "arm64"
+    #else
+        private static let architecture: String = "amd64"
+    #endif
 
     package let folder: String
     /// The file with `QuorumView`, if any.

@@ -99,8 +99,9 @@ package struct SuggestedCommand {
     private var builtLabs: String? {
         if setup.testedProgram != nil { return nil }
         guard let only = setup.variables["LAB_ONLY"] else {
-            // The 6.5840 track and elective labs are built only on request.
-            return LabName.lab(of: TestName(subject).coursePart).flatMap { LabName.isOnRequest($0) ? $0 : nil }
+            // The 6.5840 track, elective labs and later labs are built only on request.
+            let lab: String? = LabName.lab(of: TestName(subject).coursePart)
+            return lab.flatMap { LabName.isOnRequest($0) || LaterLabs.contain($0) ? $0 : nil }
         }
         return only.split(separator: ",").contains { subject.hasPrefix($0) } ? only : LabName.lab(of: subject) ?? only
     }

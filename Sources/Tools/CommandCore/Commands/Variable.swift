@@ -23,7 +23,7 @@ struct Variable {
         ),
         Variable(
             "LAB_ONLY=Lab2",
-            "Builds only this lab or part, and what it needs. Separate several with commas. Without it, Labs 1 to 8 "
+            "Builds only this lab or part, and what it needs. Separate several with commas. Without it, Labs 1 to 4 "
                 + "are built, or all labs of a release or of the reference."),
         Variable(
             "LAB_SOLUTION=DIR",

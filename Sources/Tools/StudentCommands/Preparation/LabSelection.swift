@@ -1,3 +1,4 @@
+import BuildLayout
 import CourseFile
 import Foundation
 import GradePolicy
@@ -7,13 +8,13 @@ enum LabSelection {
     /// The user's own `LAB_ONLY`.
     static let only: String = ProcessInfo.processInfo.environment["LAB_ONLY"] ?? ""
 
-    /// The `LAB_ONLY` setting for a lab or test that the default build omits; empty if the user's setting covers it.
+    /// The variables that build a lab or test which the default build omits.
     static func request(for name: String?) -> [String: String] {
         let parts = name.map(parts(of:)) ?? (only.isEmpty ? Course.current.labs ?? [] : [])
         let isBuilt = parts.contains { part in only.split(separator: ",").contains { part.hasPrefix($0) } }
         let requested = parts.filter(LabName.isOnRequest)
         let isMeant = requested == parts || !requested.allSatisfy(Course.current.leavesUnrequested)
-        guard !requested.isEmpty, isMeant, !isBuilt else { return [:] }
+        guard !requested.isEmpty, isMeant, !isBuilt else { return LaterLabs.request(for: parts) }
         let meant = name == nil ? parts : requested
         return ["LAB_ONLY": Set(meant.compactMap(LabName.lab)).sorted().joined(separator: ",")]
     }

@@ -250,10 +250,11 @@ package final class SubmissionBuilder {
     /// The variables for the manifest.
     /// - Parameter solution: the directory whose code is built; nil to build the graders without a submission.
     private func environment(of solution: String?) -> [String: String] {
-        let only = asked.joined(separator: ",")
-        guard let isolated else { return ["LAB_ONLY": only, "LAB_SOLUTION": solution ?? ""] }
-        guard let solution else { return ["LAB_ONLY": only, "LAB_SOLUTION": "isolated"] }
-        return ["LAB_ONLY": only, "LAB_SOLUTION": solution, "LAB_GUEST": isolated]
+        var variables: [String: String] = LaterLabs.request
+        variables["LAB_ONLY"] = asked.joined(separator: ",")
+        variables["LAB_SOLUTION"] = solution ?? (isolated == nil ? "" : "isolated")
+        if solution != nil { variables["LAB_GUEST"] = isolated }
+        return variables
     }
 
     // MARK: - Submissions

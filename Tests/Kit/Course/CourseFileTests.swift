@@ -103,7 +103,7 @@ final class CourseFileTests: XCTestCase {
         }
         XCTAssertEqual(
             try read("format = 2\nprofile = mit 4").upgradeNote,
-            "course.ini has format 2. Until commit 2e2deecd, it chose older tests (mit 4). It now gets this kit's "
+            "course.ini has format 2. Kits before 2.0 gave it older tests (mit 4). It now gets this kit's "
                 + "tests. To update the file, write 'format = 3' and 'profile = mit'.")
         XCTAssertEqual(try read("seeds = 2").upgradeNote?.contains("from 75 % to 85 %"), true)
     }

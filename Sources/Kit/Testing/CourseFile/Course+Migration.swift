@@ -25,8 +25,7 @@ extension Course {
         let steps: [String] = ["write " + settings.map { "'\($0)'" }.joined(separator: " and ")] + otherSteps
         var sentences: [String] = [hasFormat ? "\(file) has format \(format ?? 1)." : "\(file) names no format."]
         if old.isRetired {
-            sentences.append(
-                "Until commit 2e2deecd, it chose older tests (\(old.label)). It now gets this kit's tests.")
+            sentences.append("Kits before 2.0 gave it older tests (\(old.label)). It now gets this kit's tests.")
         }
         sentences.append("To update the file, \(steps.joined(separator: ", and ")).")
         if impliesSafetyCap, old.profile == .standard {

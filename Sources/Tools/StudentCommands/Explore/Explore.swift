@@ -48,13 +48,13 @@ func explore(_ arguments: inout Arguments) throws -> Int32 {
         try report.print(violation, shrinkingFor: min(max(share, 1), 10))
     }
     print((wasInterrupted ? "Stopped early: " : "") + progress.summary(kinds: violations.count))
-    return violations.isEmpty ? 0 : 1
+    return violations.isEmpty && progress.unjudged == 0 ? 0 : 1
 }
 
 extension Explorer.Progress {
     fileprivate func summary(kinds: Int) -> String {
         let found = kinds == 0 ? "no violation" : "\(counted(kinds, "kind")) of violation"
-        return "\(counted(runs, "run")), \(found)"
+        return "\(counted(runs, "run")), \(found)" + (unjudged == 0 ? "" : ", \(unjudged) not judged")
     }
 }
 

@@ -1,5 +1,6 @@
 import Experiments
 import Foundation
+import GradePolicy
 
 /// What `labs explore` keeps for its next call: a corpus for each test, and a run file for each kind of violation.
 struct ExploreFolder {
@@ -50,9 +51,9 @@ struct ExploreFolder {
         var violations: [Explorer.Violation] = []
         for (_, run) in KeptFailures(in: path).runs where tests.contains(run.test) {
             let outcome = try run.repeated(in: bundle)
-            guard let failure = outcome.failure, !violations.contains(where: { $0.failure.rule == failure.rule }) else {
-                continue
-            }
+            guard let failure = outcome.failure, failure.rule != Citation.notJudgedKind,
+                !violations.contains(where: { $0.failure.rule == failure.rule })
+            else { continue }
             violations.append(
                 .init(
                     test: run.test, experiment: run.experiment, failure: failure, steps: outcome.steps,

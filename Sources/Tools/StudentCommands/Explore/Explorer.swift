@@ -18,6 +18,7 @@ package final class Explorer: Sendable {
     package struct Progress: Sendable {
         package fileprivate(set) var corpora: [String: Corpus]
         package fileprivate(set) var runs: Int = 0
+        package fileprivate(set) var unjudged: Int = 0
         /// The shortest run for each kind of failure, in the order in which the kinds were found.
         package fileprivate(set) var violations: [Violation] = []
         fileprivate var times: [String: Double] = [:]
@@ -78,7 +79,9 @@ package final class Explorer: Sendable {
         return progress.withLock { progress in
             guard !progress.isOver else { return false }
             progress.runs += 1
-            if let failure = outcome.failure, failure.isSlip != true {
+            if outcome.failure?.rule == Citation.notJudgedKind {
+                progress.unjudged += 1
+            } else if let failure = outcome.failure, failure.isSlip != true {
                 progress.add(Violation(test: test, experiment: experiment, failure: failure, steps: outcome.steps))
             }
             // A process that died reports no time.

@@ -23,6 +23,7 @@ extension FailureReport {
         var explanation: Explanation = explanation
         // A student who has written nothing yet needs to know where to begin.
         if run.beginning != nil { explanation.conformance = nil }
+        explanation.isStepUnfinished = [.crashed, .blocked].contains(finding.failure.kind)
         let isStory: Bool = explanation.isStory
         self.isWarning = isWarning
         if run.runFile != nil { replay = SuggestedCommand.replay(test, run.verdict).line }
@@ -201,7 +202,7 @@ extension FailureReport {
             evidence += events.joined()
         }
         guard let variables = explanation.variables else { return }
-        evidence += ["", "  Your variables at \(variables.time):"]
+        evidence += ["", "  Your variables \(explanation.moment(of: variables)):"]
         evidence += variables.lines.flatMap { Report.wrapped($0, indent: 4) }
     }
 

@@ -58,7 +58,7 @@ extension FailureReport {
             where kept.isEmpty || kept.joined().count + rows.count <= share { kept.append(rows) }
             let remedy: String = hasLabs ? "labs replay --variables" : "LAB_EVENTS=1"
             let omission: String = kept.count < all.lines.count ? " (\(remedy) shows the others)" : ""
-            variables = ["", "  Your variables at \(all.time)\(omission):"] + kept.joined()
+            variables = ["", "  Your variables \(explanation.moment(of: all))\(omission):"] + kept.joined()
         }
         evidence += events(in: room - variables.count) + variables
     }

@@ -50,7 +50,7 @@ final class TerminalForm: OutputForm {
         } else if let passed = current.scenarios.last, mark == .passed {
             write(TestRow(passed))
         } else if let reason = current.omission, mark != .failed {
-            write(TestRow(test: test, mark: .skipped, cells: ["left out", "because \(reason)"]))
+            write(TestRow(test: test, mark: .skipped, cells: ["left out, because \(reason)"]))
         } else {
             write(TestRow(test: test, mark: mark, cells: mark == .skipped ? ["skipped"] : []))
         }

@@ -51,10 +51,6 @@ struct Explainer {
             title: transaction.name + (notes.isEmpty ? "" : " (\(notes))"),
             operations: operations.joined(separator: "; "), arrow: arrow)
     }
-
-    func moment(of variables: ServerVariables) -> String {
-        isStepUnfinished ? "before the step that failed" : "at \(variables.time)"
-    }
 }
 
 extension [Int] {

@@ -7,6 +7,8 @@ import RunRecord
 struct Explanation {
     var causes: Causes?
     var variables: ServerVariables?
+    /// Whether the run ended within a step, of which a program has reported nothing.
+    var isStepUnfinished: Bool = false
     /// Where the solution's code was, if it crashed, spins or is stuck.
     var backtrace: Backtrace?
     var diagnosis: (any ServiceReport)?
@@ -20,6 +22,10 @@ struct Explanation {
     var isBrief: Bool { causes != nil && LabEnvironment.current.events == nil }
     /// Whether the diagnosis replaces the events and variables. `LAB_EVENTS` asks for those.
     var isStory: Bool { diagnosis?.isWholeStory == true && LabEnvironment.current.events == nil }
+
+    func moment(of variables: ServerVariables) -> String {
+        isStepUnfinished ? "before the step that failed" : "at \(variables.time)"
+    }
 }
 
 /// Makes all replays that explain a failure or a warning. None of them affects a verdict.

@@ -27,7 +27,7 @@ extension Course {
         let deadlines = latePolicies.filter { $0.key != TestName.puzzlePart }.sorted { $0.key < $1.key }
             .flatMap { ["", "[\($0)]"] + lines(of: $1) }
         let customForms: [String] = forms.flatMap { form -> [String] in
-            guard case .custom(let own) = form else { return [] }
+            guard let own = form.custom else { return [] }
             let tools: String? = own.tools.isEmpty || reader == .student ? nil : own.tools.joined(separator: ", ")
             return ["", "[form \(own.name)]"] + line("files", own.files.joined(separator: ", "))
                 + line("build", own.build) + line("run", own.run) + line("tools", tools)

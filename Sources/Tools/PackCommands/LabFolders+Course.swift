@@ -20,6 +20,5 @@ extension LabFolders {
     package init(grading parts: [String], of labs: [CourseLab], taking forms: [Form]) {
         self.init(grading: parts, of: labs)
         programs = ProgramFolders(taken: forms, skeleton: Kit.path("Labs"))
-        programs?.needsStore = !parts.isEmpty && parts.allSatisfy { LabName.lab(of: $0) == "Lab3" }
     }
 }

@@ -4,11 +4,13 @@ import GradePolicy
 import Grading
 import Puzzling
 
+private let usualArchive: String = "submission.zip"
+
 /// `labs pack`: writes a student's archive, with exactly the files that `labs grade` reads, and then
 /// checks them as it will.
 /// - Returns: the exit status, which is 0 only after a clean check.
 func pack(_ arguments: inout Arguments) throws -> Int32 {
-    let out = try arguments.option("--to") ?? "submission.zip"
+    let out = try arguments.option("--to") ?? usualArchive
     let solution = try arguments.option("--solution") ?? Kit.path("Labs")
     let named = try Course.parts(named: arguments.rest())
     let asked = named.filter { $0 != TestName.puzzlePart }
@@ -30,7 +32,10 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
         let labs: [String] = asked.isEmpty ? unnamedLabs(of: all, in: solution) : asked
         folders = LabFolders(grading: labs, of: all, taking: Course.current.forms(for: labs))
         folders.programs?.edited = Skeleton.editedInKit
-        submission = namesPuzzles && asked.isEmpty ? Submission() : try Submission(at: solution, labs: folders)
+        folders.programs?.hasCourse = Course.current.format != nil
+        folders.ignored = [out, "\(solution)/\(usualArchive)"]
+        submission =
+            namesPuzzles && asked.isEmpty ? Submission() : try Submission(Upload.packing(solution), labs: folders)
     } catch let refusal as Refusal {
         for sentence in refusal.sentences { note("warning: \(sentence.capped)") }
         let older: String = FileManager.default.fileExists(atPath: out) ? " The file of that name is an older one." : ""
@@ -47,13 +52,9 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
         let remedy: String = tested == "reference" ? "" : ", or pack with --solution \(Kit.path(tested))"
         note("warning: swift test grades LAB_SOLUTION=\(tested), but this packs \(solution). Unset it\(remedy).")
     }
-    let labs = submission.labs.sorted().joined(separator: ", ")
     let code: Submission = submission
-    let files: String =
-        submission.form == .swift
-        ? "\(counted(submission.files.count, "Swift file")) of \(labs)"
-        : "\(counted(submission.files.count, "file")) in \(submission.form.title)"
-    var contents = labs.isEmpty ? [] : [files]
+    let form: any GradedForm = code.form.graded
+    var contents: [String] = code.labs.isEmpty ? [] : [form.summary(of: code)]
     if let puzzles, !solved.isEmpty {
         submission.add(moves: puzzles.data, named: PuzzleProgress.fileName)
         contents.append(
@@ -67,10 +68,9 @@ func pack(_ arguments: inout Arguments) throws -> Int32 {
     }
     // The archive comes first, so that a slow or interrupted check cannot cost a deadline.
     let objection: Objection? =
-        code.form == .swift
-        ? try PackCheck(solution: solution).objection(to: code)
-        : try ProgramCheck(solution: solution, folders: folders, labs: asked.isEmpty ? Course.current.labs : asked)
-            .objection(toArchive: out)
+        form.isProgram
+        ? try ProgramCheck(solution: solution, folders: folders, asked: asked).objection(toArchive: out)
+        : try PackCheck(solution: solution).objection(to: code)
     let verdict: String = objection?.text ?? "Submit this file."
     for text in try puzzles?.objections(in: .current) ?? [] { note("warning: \(text.capped)") }
     print("\(out) holds \(contents.joined(separator: ", and ")). \(verdict)")

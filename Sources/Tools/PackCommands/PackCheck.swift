@@ -18,7 +18,7 @@ struct PackCheck {
             return Objection(
                 "Grading would refuse it, and give 0 points. Fix the \(findings.count == 1 ? "line" : "lines") "
                     + "above, and pack again.")
-        } catch let failure as SubmissionBuilder.BuildFailure {
+        } catch let failure as BuildFailure {
             for error in failure.errors { note(shown(error)) }
             let others: String =
                 submission.labs.count > 1 ? " To leave out unfinished labs, name the one that is due." : ""

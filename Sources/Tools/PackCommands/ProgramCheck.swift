@@ -6,10 +6,25 @@ import Grading
 /// Unpacks, builds and starts a program for `labs pack`, and prints what went wrong.
 struct ProgramCheck {
     /// The folder that was packed.
-    let solution: String
-    let folders: LabFolders
-    /// The labs that are due; nil for all.
-    let labs: [String]?
+    private let solution: String
+    private let folders: LabFolders
+    private let parts: DueParts
+
+    /// - Parameter asked: the labs and parts that are due; empty for all of the course.
+    init(solution: String, folders: LabFolders, asked: [String]) {
+        self.solution = solution
+        self.folders = folders
+        let course: Course = .current
+        let catalogue = TestCatalogue(kit: Kit.root)
+        let due: [String] =
+            asked.isEmpty
+            ? course.parts(of: catalogue.parts)
+            : catalogue.parts.filter { part in asked.contains(where: part.hasPrefix) && course.includes(part: part) }
+        let tests: [TestCatalogue.Test] = catalogue.tests().filter {
+            due.contains($0.part) && !course.testsOff.contains($0.key)
+        }
+        parts = DueParts(tests: tests.map { ($0.part, $0.method) }, in: catalogue)
+    }
 
     /// - Returns: nil if the program builds and answers its first event.
     /// - Throws: `Interruption.Notice`.
@@ -28,15 +43,13 @@ struct ProgramCheck {
         }
     }
 
-    private var isStoreDue: Bool { labs?.contains { $0.hasPrefix("Lab3") } ?? true }
-
     private func fault(of submission: Submission) throws -> ProgramTrial.Fault? {
-        let trial = try ProgramTrial(of: submission, by: Recipe(for: submission, isStoreGraded: isStoreDue))
-        let goBuilder: String? = submission.form == .mitGo ? try GoBuild.builder(kit: Kit.root) : nil
+        guard let trial = try ProgramTrial(of: submission, for: parts) else { return nil }
         let progress = ProgressNote()
         defer { progress.end() }
         progress.say("building and starting your program")
-        return try trial.fault(without: solution, goBuilder: goBuilder) { Interruption.isAsked }
+        return try trial.fault(
+            without: solution, goBuilder: { try GoBuild.builder(kit: Kit.root) }, isGivenUp: { Interruption.isAsked })
     }
 
     private func report(_ fault: ProgramTrial.Fault, in form: Form) -> Objection {
@@ -47,13 +60,18 @@ struct ProgramCheck {
                     objection.lines,
                     objection.isRefusal ? "Grading would refuse it, and give 0 points." : "Grading could not judge it."
                 )
+            case .isPartlyUnjudged(let lines):
+                (
+                    lines,
+                    "Grading could not judge its snapshots. If they are not due yet, name the lab or part that is."
+                )
             case .doesNotBuild(let errors): (errors, "It does not build, so grading would give 0 points.")
             case .doesNotStart(let clause, let errors):
                 (errors + ["error: the program \(clause)"], "It does not start, so grading would give 0 points.")
             }
         for line in lines { note(line) }
         let output: String = lines.joined(separator: "\n")
-        let blamesStore: Bool = form == .python && isStoreDue && output.contains("store.py")
+        let blamesStore: Bool = parts.store != .unused && output.contains("store.py")
         let sentences: [String?] = [
             verdict, Self.difference(shownBy: output, in: form), "Fix what is named above, and pack again.",
             blamesStore ? "To leave out an unfinished store, name the lab that is due." : nil,

@@ -18,14 +18,24 @@ final class FormTests: XCTestCase {
         let course = try read("labs = Lab2, Lab3A\nforms = Python, MIT-Go and rust  # no Swift\n" + rust)
         var own = Form.Custom(name: "rust")
         (own.files, own.build, own.run) = (["Cargo.toml", "*.rs"], "a ; b # c", "./raft --level=1")
-        XCTAssertEqual(course.forms, [.python, .mitGo, .custom(own)])
+        XCTAssertEqual(course.forms, [.python, .mitGo(), .custom(own)])
         let text = course.text(for: .student).replacing("format = 3\n", with: "")
         XCTAssertEqual(try read(text).forms, course.forms)
+    }
+
+    func testAYearOfMITSurvivesARelease() throws {
+        let course = try read("forms = swift, mit-go-2022")
+        XCTAssertEqual(course.forms, [.swift, .mitGo(year: 2022)])
+        XCTAssertEqual(try read(course.text(for: .student).replacing("format = 3\n", with: "")).forms, course.forms)
+        XCTAssertEqual(course.forms.variablesOfMITEdition, ["QUORUM_MIT_EDITION": "2022"])
+        XCTAssertEqual(try read("forms = swift, mit-go").forms.variablesOfMITEdition, [:])
     }
 
     func testMistakesNameTheirLine() {
         let mistakes = [
             "forms = swift, java": "2: 'java' is not a form",
+            "forms = swift, mit-go-2020": "2: 'mit-go-2020' is not a form. Write mit-go, or add a year from 2021",
+            "forms = swift, mit-go, mit-go-2021": "2: a course follows one of MIT's testers",
             "forms = python": "2: a program can solve only Lab2, Lab3 and MIT3",
             "labs = Lab2, Lab4\nforms = python": "3: a program can solve only",
             rust: "2: the setting 'forms' lacks 'rust'",

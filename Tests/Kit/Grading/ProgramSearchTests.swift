@@ -15,11 +15,16 @@ final class ProgramSearchTests: FolderTestCase {
         try put("Labs/Python/quorum.py", "# The library\n")
     }
 
+    private func folders(taking forms: [Form] = Form.builtIn) -> LabFolders {
+        var folders = labs
+        folders.programs = ProgramFolders(taken: forms, skeleton: "\(folder)/Labs")
+        return folders
+    }
+
     private func take(_ path: String = "s", as forms: [Form] = Form.builtIn, edited: Set<String> = []) throws
         -> Submission
     {
-        var folders = labs
-        folders.programs = ProgramFolders(taken: forms, skeleton: "\(folder)/Labs")
+        var folders = self.folders(taking: forms)
         folders.programs?.edited = edited
         return try Submission(at: "\(folder)/\(path)", labs: folders)
     }
@@ -30,20 +35,62 @@ final class ProgramSearchTests: FolderTestCase {
         }
     }
 
-    func testMITsGoNeedsTheStoreOfLab3() throws {
-        var folders = labs
-        folders.programs = ProgramFolders(taken: [.mitGo], skeleton: "\(folder)/Labs")
-        func refusal() -> String {
-            do { return "\(try Submission(at: "\(folder)/s", labs: folders).form)" } catch { return "\(error)" }
-        }
+    func testMITsGoIsTakenWithTheYearOfItsCourse() throws {
         try put("s/src/raft/raft.go", "package raft\n")
-        XCTAssertEqual(refusal(), "mitGo")
-        folders.programs?.needsStore = true
-        XCTAssert(refusal().contains("there is no package kvraft"))
-        try put("s/src/kvraft1/server.go", "package kvraft\n")
-        XCTAssert(refusal().contains("kvraft1 has versioned puts"))
-        try shell("mv s/src/kvraft1 s/src/kvraft")
-        XCTAssertEqual(refusal(), "mitGo")
+        let (usual, dated) = (try take(), try take(as: [.go, .mitGo(year: 2021)]))
+        XCTAssertEqual(dated.form, .mitGo(year: 2021))
+        XCTAssertEqual(dated.files, usual.files)
+        XCTAssertNotEqual(Submission.Intake.success(dated).contents, Submission.Intake.success(usual).contents)
+        try put("s/src/raft/raft.go", "package main\n")
+        XCTAssertEqual(try take(as: [.go, .mitGo(year: 2021)]).form, .go)
+    }
+
+    func testReplacedModulesAreCarriedAndAreNoSolutions() throws {
+        let replacements = [
+            "a => ../lib/a // a comment", "// b => ../b", "c => \"../../../c\"", "d => example.com/d v1",
+        ]
+        try put("s/labs/src/go.mod", "module labs\nreplace (\n\(replacements.joined(separator: "\r\n"))\n)\n")
+        for file in ["src/raft/raft.go", "lib/a/go.mod", "lib/a/raft.go", "b/go.mod", "b/b.go"] {
+            try put("s/labs/\(file)", "package raft\n")
+        }
+        try put("c/go.mod")
+        let submission = try take()
+        XCTAssertEqual(
+            submission.programFiles.keys.sorted(), ["lib/a/go.mod", "lib/a/raft.go", "src/go.mod", "src/raft/raft.go"])
+        XCTAssertEqual(submission.notes.map { $0.contains("\"../../../c\", which is not in") }, [true])
+        try put("packed.zip", submission.zipArchive)
+        XCTAssertEqual(try take("packed.zip").files, submission.files)
+    }
+
+    func testOnlyPackingFollowsAReplacementOutOfTheFolder() throws {
+        try put("s/src/go.mod", "module labs\nreplace a => ../a\n")
+        for file in ["src/raft/raft.go", "a/go.mod", "a/a.go", "other/b.go"] { try put("s/\(file)", "package raft\n") }
+        XCTAssertEqual(try take("s/src").programFiles.keys.sorted(), ["go.mod", "raft/raft.go"])
+        XCTAssertEqual(try Submission(Upload.packing("\(folder)/s/src"), labs: folders()).files, try take().files)
+        XCTAssertEqual(try take().files.count, 4)
+    }
+
+    func testVendoredModulesHaveTheirOwnLimitsAndAreNoSolutions() throws {
+        try put("s/raft.go", "package main\n")
+        try put("s/vendor/modules.txt")
+        try put("s/vendor/example.com/raft/raft.go", "package raft\n" + String(repeating: "\n", count: 300_000))
+        try shell("tar czf s.tgz s")
+        for path in ["s", "s.tgz"] {
+            XCTAssertEqual(try take(path).form, .go)
+            XCTAssertEqual(try take(path).programFiles.count, 3)
+            XCTAssertEqual(try take(path).notes, [])
+        }
+        try shell("mv s/vendor s/mine")
+        XCTAssert(refusal().contains("the limit is 262144"))
+    }
+
+    func testAnIgnoredArchiveIsNotMentioned() throws {
+        for file in ["go.mod", "raft/raft.go"] { try put("s/src/\(file)", "package raft\n") }
+        try put("s/submission.zip", take().zipArchive)
+        XCTAssertEqual(try take().notes.count, 1)
+        var folders = self.folders()
+        folders.ignored = ["\(folder)/s/./submission.zip"]
+        XCTAssertEqual(try Submission(at: "\(folder)/s", labs: folders).notes, [])
     }
 
     func testStartersThatWereNotBegunDoNotCount() throws {
@@ -76,7 +123,7 @@ final class ProgramSearchTests: FolderTestCase {
             try put("s/src/\(file)", "package raft\n")
         }
         let submission = try take()
-        XCTAssertEqual(submission.form, .mitGo)
+        XCTAssertEqual(submission.form, .mitGo())
         XCTAssertEqual(
             submission.programFiles.keys.sorted(), ["go.mod", "labgob/labgob.go", "raft-old/raft.go", "raft/raft.go"])
         try put("packed.zip", submission.zipArchive)

@@ -10,8 +10,8 @@ final class ProgramTrialTests: FolderTestCase {
 
     private func outcome(of form: Form, _ files: [String: String]) throws -> String {
         let submission = Submission(of: form, files: files.mapValues { Data($0.utf8) })
-        let trial = try ProgramTrial(of: submission, by: Recipe(of: form, hasStore: false))
-        return try trial.fault(without: folder, goBuilder: nil) { false }.map { "\($0)" } ?? "ready"
+        guard let trial = try ProgramTrial(of: submission, for: DueParts()) else { return "no program" }
+        return try trial.fault(without: folder, goBuilder: { "" }, isGivenUp: { false }).map { "\($0)" } ?? "ready"
     }
 
     private func outcome(ofScript script: String, build: String? = nil) throws -> String {
@@ -34,7 +34,19 @@ final class ProgramTrialTests: FolderTestCase {
     func testProgramThatWaitsForTheEndOfItsInputFails() throws {
         let confinement = Confinement(root: "", folder: folder, user: 0, path: "/usr/bin:/bin")
         let step = FirstStep(command: "tail -n 1", confinement: confinement, isConfined: true, seconds: 1)
-        assert(try step.fault { false }?.clause ?? "", has: "wrote no done within 1 s")
+        assert("\(try step.outcome { false })", has: "wrote no done within 1 s")
+    }
+
+    func testOnlyAFailureThatIsNotJudgedCountsAtAProbe() throws {
+        let confinement = Confinement(root: "", folder: folder, user: 0, path: "/usr/bin:/bin")
+        func outcome(abortingAs kind: String) throws -> String {
+            let abort = #"{"effect":"abort","kind":"\#(kind)","text":"got '$probe'.","advice":"Fix it."}"#
+            try put("main.sh", "\(answer); read -r probe; echo '\(abort)'")
+            let step = FirstStep(command: "sh main.sh", confinement: confinement, isConfined: true, probes: ["this"])
+            return "\(try step.outcome { false })"
+        }
+        XCTAssertEqual(try outcome(abortingAs: "notJudged"), #"notJudged(lines: ["a server got this.", "Fix it."])"#)
+        XCTAssertEqual(try outcome(abortingAs: "crashed"), "ready")
     }
 
     func testProgramHasOnlyWhatItHasInGrading() throws {

@@ -43,9 +43,9 @@ final class SubmissionBuilderTests: XCTestCase {
     }
 
     func testMissingObjectFilesStopGrading() throws {
-        try SubmissionBuilder.checkThatAllWereFound([("Lab2Raft", ["Raft.swift.o"])], in: "debug")
+        try SubmissionScreening.checkThatAllWereFound([("Lab2Raft", ["Raft.swift.o"])], in: "debug")
         XCTAssertThrowsError(
-            try SubmissionBuilder.checkThatAllWereFound([("Lab2Raft", ["a.o"]), ("Lab3KVRaft", [])], in: "debug")
+            try SubmissionScreening.checkThatAllWereFound([("Lab2Raft", ["a.o"]), ("Lab3KVRaft", [])], in: "debug")
         ) { error in
             XCTAssertEqual(
                 (error as? Problem)?.description.contains("no object files of Lab3KVRaft"), true)
@@ -56,8 +56,8 @@ final class SubmissionBuilderTests: XCTestCase {
         let step = "error: emit-module command failed"
         let located = "/a/Raft copy.swift:3:7: error: redeclaration"
         XCTAssertEqual(
-            SubmissionBuilder.errors("\(step)\n\(located)\n  | `- error: redeclaration\n\(located)"), [located])
-        XCTAssertEqual(SubmissionBuilder.errors(step), [step])
+            Compiler.errors(in: "\(step)\n\(located)\n  | `- error: redeclaration\n\(located)"), [located])
+        XCTAssertEqual(Compiler.errors(in: step), [step])
     }
 
     func testListingTestsThrowsIfGradersFail() {

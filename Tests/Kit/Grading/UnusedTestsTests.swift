@@ -5,7 +5,7 @@ import XCTest
 /// Which hidden tests can be edited without grading a class again.
 final class UnusedTestsTests: FolderTestCase {
     private func unused(by asked: String...) throws -> [String] {
-        try SubmissionBuilder(kit: folder, home: folder, labs: ["Lab2Raft"], asked: asked).unusedTests
+        try KitBuilder(kit: folder, home: folder, labs: ["Lab2Raft"], asked: asked).unusedTests
             .map { String($0.trimmingPrefix("\(folder)/package/Tests/").dropLast(".swift".count)) }.sorted()
     }
 

@@ -74,15 +74,20 @@ struct FormSettings {
                 line: line, text: "[form \(form.name)] needs the setting '\(form.files.isEmpty ? "files" : "run")'.")
         }
         guard let (names, line) = listed else { return nil }
-        let known: [Form] = Form.builtIn + custom.map { .custom($0.form) }
+        let known: [Form] = custom.map { .custom($0.form) } + Form.builtIn + Form.yearsOfMIT.map { .mitGo(year: $0) }
         var forms: [Form] = []
         for name in names {
             guard let form = known.first(where: { $0.name == name }) else {
+                let advice: String =
+                    name.hasPrefix("mit-go")
+                    ? "Write mit-go, or add a year from \(Form.yearsOfMIT.lowerBound) to "
+                        + "\(Form.yearsOfMIT.upperBound), as in mit-go-2021."
+                    : "Write swift, python, go or mit-go, or describe it below a line [form \(name.prefix(60))]."
+                throw Mistake(line: line, text: "'\(name.prefix(60))' is not a form. \(advice)")
+            }
+            if let other = forms.first(where: { $0 != form && $0.folder == form.folder }) {
                 throw Mistake(
-                    line: line,
-                    text:
-                        "'\(name.prefix(60))' is not a form. Write swift, python, go or mit-go, or describe it below a "
-                        + "line [form \(name.prefix(60))].")
+                    line: line, text: "a course follows one of MIT's testers. Keep either \(other.name) or \(name).")
             }
             if !forms.contains(form) { forms.append(form) }
         }

@@ -64,13 +64,18 @@ package struct TestCatalogue {
         return Dictionary(pairs) { first, _ in first }
     }
 
+    /// The tests of Raft that several labs run, each under the scenario's own name.
+    package var sharedScenarios: [Test] {
+        Self.contents("\(kit)/Tests").flatMap { lab in
+            Self.tests(below: "\(kit)/Tests/\(lab)/MIT", target: "", isHidden: false)
+        }
+    }
+
     /// Reads all tests, including those in `Tests/Hidden`.
     package func tests() -> [Test] {
         var visible = parts.flatMap(releasedTests)
         // A test without a doc comment takes its description from the shared scenario of the same name.
-        let scenarios = Self.contents("\(kit)/Tests").flatMap { lab in
-            Self.tests(below: "\(kit)/Tests/\(lab)/MIT", target: "", isHidden: false)
-        }
+        let scenarios: [Test] = sharedScenarios
         for index in visible.indices where visible[index].summary.isEmpty {
             visible[index].summary = scenarios.first { $0.method == visible[index].method }?.summary ?? ""
         }

@@ -63,15 +63,7 @@ struct AllowList {
     /// What goes with Raft's lab if a course takes a form.
     private static func files(for form: Form) -> [String] {
         let pages: [String] = ["programs", "protocol", "protocol-stores"].map { "Sources/Docs/\($0).md" }
-        let own: [String] =
-            switch form {
-            case .python: ["*.py", "ruff.toml", "*.md"].map { "Labs/Python/\($0)" }
-            case .go: ["*.go", "go.mod", "*.md"].map { "Labs/Go/\($0)" }
-            case .mitGo:
-                ["**.go", "go.mod", "README.md"].map { "Sources/GoBridge/\($0)" } + ["Sources/Docs/go.md"]
-            case .swift, .custom: []
-            }
-        return form == .swift ? [] : pages + own
+        return form.guide.map { pages + $0.files } ?? []
     }
 
     private static let libraries: [String] =

@@ -49,18 +49,8 @@ struct ProgramsSection {
     }
 
     private func row(for form: Form, testing part: String) -> String? {
-        let (page, command): (String, String)
-        switch form {
-        case .swift: return nil
-        case .python: (page, command) = ("Labs/Python/README.md", "labs test \(part) --program 'python3 raft.py'")
-        case .go: (page, command) = ("Labs/Go/README.md", "go build -o raft . && labs test \(part) --program ./raft")
-        case .mitGo: (page, command) = ("Sources/Docs/go.md", "labs test \(part) --go .")
-        case .custom(let own):
-            let test: String = "labs test \(part) --program \((own.run ?? "").shellQuoted)"
-            (page, command) = (
-                "Sources/Docs/protocol.md", [own.build, test].compactMap(\.self).joined(separator: " && ")
-            )
-        }
-        return "| \(form.title) | [\(page)](\(page)) | `` \(command.replacing("|", with: "\\|")) `` |"
+        guard let guide = form.guide else { return nil }
+        let command: String = guide.command(testing: part).replacing("|", with: "\\|")
+        return "| \(form.title) | [\(guide.page)](\(guide.page)) | `` \(command) `` |"
     }
 }

@@ -27,14 +27,14 @@ struct ExerciseMaker {
     private static let mostRPCsOfStall: Int = 1200
 
     private let options: CheckoffOptions
-    private let builder: SubmissionBuilder
+    private let builder: KitBuilder
     private let screen: Screen?
     private let choice: MistakeChoice
     private let tests: [String]
 
     init(_ options: CheckoffOptions, labs: [CourseLab]) throws {
         self.options = options
-        let (builder, notes): (SubmissionBuilder, [String]) = try SubmissionBuilder.opened(for: options, labs: labs)
+        let (builder, notes): (KitBuilder, [String]) = try KitBuilder.opened(for: options, labs: labs)
         for sentence in notes { note("note: \(sentence)") }
         self.builder = builder
         screen = try builder.screen(for: options)
@@ -65,7 +65,7 @@ struct ExerciseMaker {
             try builder.runSelfTest()
             return Result(lack: obstacle.sentence)
         }
-        let original: SandboxedGraders = graders(in: try builder.setAside())
+        let original: SandboxedGraders = graders(in: try SubmissionBuilder(in: builder).setAside())
         let mistakes: [Mistake]? = try choice.mistakes(in: submission, dice: dice)
         let seed: UInt64 = dice.number(for: "runs") >> 16
         guard let passes = try passes(of: original, seed: seed) else {
@@ -103,14 +103,14 @@ struct ExerciseMaker {
     /// - Throws: `Obstacle` if grading would not run the code either.
     private func graders(of submission: Submission) throws -> SandboxedGraders {
         do {
-            let program: RunProgram = try builder.build(
+            let program: RunProgram = try SubmissionBuilder(in: builder).build(
                 submission, seconds: 300, progress: { _ in }, isGivenUp: { Interruption.isAsked })
             try Interruption.check()
             if let screen, let finding = try builder.screening.findings(in: submission, by: screen).first {
                 throw Obstacle(sentence: "it is refused: \(finding.sentence)")
             }
             return graders(in: program)
-        } catch let failure as SubmissionBuilder.BuildFailure {
+        } catch let failure as BuildFailure {
             try Interruption.check()
             throw Obstacle(sentence: failure.sentence)
         } catch let refusal as Refusal {

@@ -6,7 +6,7 @@ import Grading
 struct MistakeChoice {
     let labs: [CourseLab]
     let mutator: String
-    let builder: SubmissionBuilder
+    let builder: KitBuilder
 
     /// A change to these makes a server misreport something to the test, which says little about the protocol.
     private static let reporting: [String] = ["start(", "inspect", "description", "debug", "summary", "status"]

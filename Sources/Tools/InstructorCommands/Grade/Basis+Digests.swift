@@ -6,7 +6,7 @@ import Grading
 extension GradeRecord.Basis {
     /// Computes the digests that a whole class shares, and leaves `submission` empty.
     /// - Parameter parts: the parts whose tests run.
-    init(_ options: GradeOptions, parts: Set<String>, builder: SubmissionBuilder, compiler: String) throws {
+    init(_ options: GradeOptions, parts: Set<String>, builder: KitBuilder, compiler: String) throws {
         // This copy has neither the course file nor the solutions.
         let kit: String = builder.package
         let unused: Set<String> = builder.unusedTests

@@ -34,7 +34,7 @@ func cheats(_ arguments: inout Arguments) throws {
         options.forms = forms
         return options
     }
-    let (builder, notes) = try SubmissionBuilder.opened(for: options(grading: Kit.path("Labs")), labs: labs)
+    let (builder, notes) = try KitBuilder.opened(for: options(grading: Kit.path("Labs")), labs: labs)
     for text in notes { note("note: \(text)") }
     let before = MachineState()
     var failures: [String] = []

@@ -18,7 +18,7 @@ func grade(_ arguments: inout Arguments) throws -> Int32 {
         }
         let plan = try GradePlan(request)
         for line in plan.notes { note(line) }
-        try ProgramBuilder.checkToolchains(of: plan.forms)
+        for form in plan.forms { try form.graded.checkToolchain() }
         return try request.isDryRun ? plan.show() : run(plan)
     }
 }
@@ -86,7 +86,7 @@ func withCommandErrors<Result>(_ body: () throws -> Result) throws -> Result {
 private func prepare(_ options: GradeOptions) throws -> any SheetMaker {
     Interruption.watch()
     if options.isOfPuzzles { return try PuzzleGrading(options) }
-    let (builder, notes) = try SubmissionBuilder.opened(for: options, labs: CourseLab.all())
+    let (builder, notes) = try KitBuilder.opened(for: options, labs: CourseLab.all())
     let screen: Screen? = try builder.screen(for: options)
     let grading = SubmissionGrading(builder: builder, options: options, screen: screen, notes: notes)
     guard !grading.exam.tests.isEmpty else {

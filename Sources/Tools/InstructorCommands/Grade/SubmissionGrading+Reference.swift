@@ -15,7 +15,7 @@ extension SubmissionGrading {
             referenceCheck = try check(hidden, after: earlier)
         } catch let refusal as Refusal {
             breakage = refusal.sentence
-        } catch let failure as SubmissionBuilder.BuildFailure {
+        } catch let failure as BuildFailure {
             breakage = failure.sentence
         }
         try Interruption.check()
@@ -31,6 +31,18 @@ extension SubmissionGrading {
         for fault in HiddenTestFault.all(in: [blankSheet("", of: .success(Submission()))]) {
             note("warning: \(fault.headline): \(fault.detail)")
         }
+    }
+
+    /// Such a test may be about Raft, and be missing only because it shares a folder with a test of another lab.
+    func checkHiddenTestsOfNoPart() throws {
+        guard options.forms.contains(where: \.graded.isProgram) else { return }
+        let missing: Exam.Test? = exam.tests.first {
+            $0.points > 0 && LabName.lab(of: $0.part) == nil && !builder.testsOfPrograms.contains($0.name)
+        }
+        guard let missing else { return }
+        throw CommandError(
+            "the hidden test \(missing.name) belongs to no part, and is not built for programs, which would lose its "
+                + "points. Begin the name of its class with its part, such as Lab2A or Lab4B.", status: 2)
     }
 
     /// False for a sentence that begins with a test which is turned off, or which belongs to another part.
@@ -53,10 +65,10 @@ extension SubmissionGrading {
 
         note("running \(counted(check.tests.count, "hidden test")) on the reference")
         let isGivenUp: @Sendable () -> Bool = { Interruption.isAsked }
-        let program: RunProgram = try builder.build(
+        let program: RunProgram = try SubmissionBuilder(in: builder).build(
             reference, seconds: options.buildSeconds, progress: { _ in }, isGivenUp: isGivenUp)
         let examiner: Examiner = Examiner(
-            hidden, seeds: options.seeds, rules: rules(for: program), isGivenUp: isGivenUp)
+            hidden, seeds: options.seeds, rules: rules(for: program, of: reference.form.graded), isGivenUp: isGivenUp)
         let verdicts: [String: TestResult] = try examiner.hold().verdicts
         // A test that was cut off is tried again by the next command.
         check.tests.removeAll { verdicts[$0] == nil }

@@ -7,28 +7,24 @@ import Synchronization
 
 /// Grades submissions, one after the other, in one builder.
 final class SubmissionGrading: SheetMaker {
-    let builder: SubmissionBuilder
+    let builder: KitBuilder
     let options: GradeOptions
-    let programs: ProgramBuilder
-    /// The static check; nil if it is turned off.
-    let screen: Screen?
+    private let builders: Builders
     /// Notes about the grading machine, which appear on every sheet.
     let notes: [String]
     /// The result of the hidden tests on the reference, which is stored in every sheet of a class.
     var referenceCheck: ReferenceCheck?
 
-    init(builder: SubmissionBuilder, options: GradeOptions, screen: Screen?, notes: [String]) {
+    /// - Parameter screen: the static check; nil if it is turned off.
+    init(builder: KitBuilder, options: GradeOptions, screen: Screen?, notes: [String]) {
         self.builder = builder
         self.options = options
-        programs = ProgramBuilder(beside: builder, secrets: options.secrets)
-        self.screen = screen
+        builders = Builders(kit: builder, screen: screen, secrets: options.secrets)
         self.notes = notes
     }
 
-    /// What the static check found.
-    private struct Refused: Error {
-        let findings: [ForbiddenUse]
-    }
+    private lazy var dueParts: DueParts = DueParts(
+        tests: exam.tests.map { ($0.part, String(TestName($0.name).method)) }, in: TestCatalogue(kit: Kit.root))
 
     var exam: Exam {
         let exam = builder.exam(of: options.profile, in: .current).limited(to: options.labs)
@@ -53,17 +49,22 @@ final class SubmissionGrading: SheetMaker {
 
     /// A submission's sheet before anything has run.
     func blankSheet(_ name: String, of intake: Submission.Intake) -> ScoreSheet {
-        let form: Form = (try? intake.get().form) ?? .swift
+        let form: any GradedForm = intake.form
+        let exam: Exam = exam
+        let counting: Exam = form.exam(from: exam)
         let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
         var sheet = ScoreSheet(
-            name, exam: exam(for: form), seeds: options.seeds.count, notes: isolation + notes, scoring: options.scoring,
+            name, exam: counting, seeds: options.seeds.count, notes: isolation + notes, scoring: options.scoring,
             hiddenTests: options.hiddenTests, profile: options.profile, safetyCap: options.safetyCap)
-        sheet.intakeNotes = intake.notes
+        let leftOut: [Exam.Test] = exam.tests.filter { !counting.tests.contains($0) }
+        sheet.leftOut = leftOut.isEmpty ? nil : leftOut
+        let intakeNotes: [String] = form.notes(on: exam) + (intake.notes ?? [])
+        sheet.intakeNotes = intakeNotes.isEmpty ? nil : intakeNotes
+        sheet.program = (try? intake.get()).flatMap { form.variablesAtHome(of: $0, for: dueParts) }
         sheet.kit = .current
         sheet.referenceCheck = referenceCheck
         sheet.scales = scales.isEmpty ? nil : scales
         sheet.showsReplay = options.showsReplay ? true : nil
-        if form != .swift, let program = try? intake.get() { describe(program: program, on: &sheet) }
         return sheet
     }
 
@@ -76,9 +77,9 @@ final class SubmissionGrading: SheetMaker {
     func grade(_ intake: Submission.Intake, as name: String, to file: SheetFile?, keeping known: [String: TestResult])
         throws -> ScoreSheet
     {
-        let form: Form = (try? intake.get().form) ?? .swift
-        let known: [String: TestResult] = known.merging(unsolvable(in: form)) { $1 }
-        let exam = Exam(tests: exam(for: form).tests.filter { known[$0.name] == nil })
+        let form: any GradedForm = intake.form
+        let known: [String: TestResult] = known.merging(form.unsolvable(in: self.exam, with: builders)) { $1 }
+        let exam = Exam(tests: form.exam(from: self.exam).tests.filter { known[$0.name] == nil })
         let deadline: ContinuousClock.Instant? = options.request.deadline
         let isGivenUp: @Sendable () -> Bool = { Interruption.isAsked || deadline.map { $0 < .now } == true }
         var start = blankSheet(name, of: intake)
@@ -88,8 +89,11 @@ final class SubmissionGrading: SheetMaker {
         do {
             defer { progress.end() }
             try file?.write(start)
-            let submission = try intake.get()
-            let program: RunProgram = try build(submission, progress, isGivenUp: isGivenUp)
+            let request = BuildRequest(parts: dueParts, seconds: options.buildSeconds, isGivenUp: isGivenUp) { step in
+                try Interruption.check()
+                progress.sayAndLog(step)
+            }
+            let program: RunProgram = try form.build(intake.get(), for: request, with: builders)
             let result = try examine(exam, by: rules(for: program, of: form), isGivenUp: isGivenUp) {
                 verdicts in
                 progress.say("\(verdicts.count) of \(exam.tests.count) tests are graded")
@@ -110,19 +114,14 @@ final class SubmissionGrading: SheetMaker {
                 $0.obstacle = .refused(refusal.sentences)
                 $0.isComplete = true
             }
-        } catch let refused as Refused {
-            sheet.withLock {
-                $0.obstacle = .refused(refused.findings.map(\.sentence))
-                $0.isComplete = true
-            }
-        } catch let doubt as ProgramBuilder.NotJudged {
+        } catch let doubt as NotJudged {
             sheet.withLock {
                 $0.obstacle = .notJudged(doubt.lines)
                 $0.isComplete = true
             }
-        } catch is SubmissionBuilder.BuildFailure where isGivenUp() {
+        } catch is BuildFailure where isGivenUp() {
             // The sheet stays incomplete.
-        } catch let failure as SubmissionBuilder.BuildFailure {
+        } catch let failure as BuildFailure {
             sheet.withLock {
                 $0.obstacle = .doesNotBuild(failure.sentence, errors: failure.errors)
                 $0.isComplete = true
@@ -135,7 +134,7 @@ final class SubmissionGrading: SheetMaker {
         try Interruption.check()
         // The machine may have broken since grading began, and that must not become this submission's score.
         if result.status == .buildFailed || result.lines.contains(where: { $0.verdict?.failure?.kind == "noResult" }) {
-            do { try form == .swift ? builder.runSelfTest() : programs.runSelfTest(of: form) } catch {
+            do { try form.selfTest(with: builders) } catch {
                 file?.remove()
                 throw error
             }
@@ -145,31 +144,12 @@ final class SubmissionGrading: SheetMaker {
         return result
     }
 
-    /// - Throws: `BuildFailure`, `Refused` after Swift's static check, or what `ProgramBuilder` throws.
-    private func build(_ submission: Submission, _ progress: ProgressNote, isGivenUp: () -> Bool) throws -> RunProgram {
-        guard submission.form == .swift else {
-            progress.say("building the submission")
-            return try programs.build(
-                submission, by: recipe(for: submission), seconds: options.buildSeconds, isGivenUp: isGivenUp)
-        }
-        let program = try builder.build(
-            submission, seconds: options.buildSeconds,
-            progress: { _ in progress.sayBuilding("the submission", output: "") }, isGivenUp: isGivenUp)
-        try Interruption.check()
-        if let screen {
-            progress.say("running the static check")
-            let findings = try builder.screening.findings(in: submission, by: screen)
-            guard findings.isEmpty else { throw Refused(findings: findings) }
-        }
-        return program
-    }
-
-    func rules(for program: RunProgram, of form: Form = .swift) -> Examiner.Rules {
+    func rules(for program: RunProgram, of form: any GradedForm) -> Examiner.Rules {
         var rules = Examiner.Rules(program: program, sandbox: builder.sandbox)
         rules.jobs = options.request.jobs
         // Isolated runs are slower, and the graders detect a blocked server themselves.
-        if options.isolatedLab != nil || form != .swift { rules.patience = .seconds(600) }
-        rules.limit = options.limit(for: exam, of: form)
+        if options.isolatedLab != nil || form.isProgram { rules.patience = .seconds(600) }
+        rules.limit = options.limit(for: exam, of: form.form)
         rules.scoring = options.scoring
         rules.profile = options.profile
         return rules

@@ -22,7 +22,7 @@ package struct SubmissionCheck {
     /// - Parameters:
     ///   - say: reports a wait.
     ///   - watch: receives the end of the build's output now and then.
-    /// - Throws: `SubmissionBuilder.BuildFailure` or `Refusal` if grading would not run the submission either;
+    /// - Throws: `BuildFailure` or `Refusal` if grading would not run the submission either;
     ///   `Problem` if the check cannot run.
     package func findings(
         in submission: Submission, say: (String) -> Void, watch: @escaping (String) -> Void, isGivenUp: () -> Bool
@@ -44,13 +44,13 @@ package struct SubmissionCheck {
         }
         if isGivenUp() { throw Problem("interrupted.") }
         guard built.ending == .status(0) else {
-            let errors: [String] = SubmissionBuilder.errors(built.output)
+            let errors: [String] = Compiler.errors(in: built.output)
             // An error in a lab's `Solution` module means that the submission lacks a type that the graders need.
             guard errors.contains(where: { $0.contains("/\(Self.home)/Submission/") || $0.contains("/Solution/") })
             else {
                 throw Problem("the build failed: \(errors.first ?? String(built.output.suffix(300)))")
             }
-            throw SubmissionBuilder.BuildFailure(
+            throw BuildFailure(
                 sentence: "it does not build.",
                 errors: submission.suspectedCopies
                     + errors.map { $0.components(separatedBy: "/\(Self.home)/Submission/").last ?? $0 })

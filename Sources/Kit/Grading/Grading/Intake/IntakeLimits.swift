@@ -1,6 +1,6 @@
 /// How large a submission may be.
 package struct IntakeLimits: Sendable {
-    // These four apply to the labs' Swift files only.
+    // These four apply to the labs' source files only.
     var bytesOfFile: Int = 256 << 10
     var bytes: Int = 2 << 20
     var files: Int = 400
@@ -15,4 +15,11 @@ package struct IntakeLimits: Sendable {
     var seconds: Int = 60
 
     package init() {}
+
+    /// The limits for the modules in `vendor`, which can be much larger than a student's own code.
+    var ofVendor: IntakeLimits {
+        var limits: IntakeLimits = self
+        (limits.bytesOfFile, limits.bytes, limits.files) = (8 * bytesOfFile, 12 * bytes, 10 * files)
+        return limits
+    }
 }

@@ -13,6 +13,8 @@ package struct LabFolders: Sendable {
 
     /// Nil if only Swift is looked for.
     package var programs: ProgramFolders?
+    /// The paths of files on the disk that are no part of the submission, although they lie in its folder.
+    package var ignored: [String] = []
 
     /// Searches for a single data file instead of labs.
     package init(dataFile: String) {

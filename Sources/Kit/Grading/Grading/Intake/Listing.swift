@@ -1,3 +1,4 @@
+import CourseFile
 import Foundation
 
 /// A file or folder on the disk that belongs to a submission.
@@ -35,6 +36,7 @@ final class Listing {
     let limits: IntakeLimits
     /// Whether a name is that of a source file of some program.
     let isOfProgram: (String) -> Bool
+    private let ignored: Set<[UInt8]>
     private(set) var files: [File] = []
     private(set) var hasUnreadableArchive: Bool = false
     private var lastCheck: ContinuousClock.Instant = .now
@@ -43,9 +45,12 @@ final class Listing {
     private var bytesOfNames: Int = 0
 
     /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
-    init(_ uploads: [Upload], limits: IntakeLimits, isOfProgram: @escaping (String) -> Bool) throws {
+    init(_ uploads: [Upload], without ignored: [String], limits: IntakeLimits, isOfProgram: @escaping (String) -> Bool)
+        throws
+    {
         self.isOfProgram = isOfProgram
         self.limits = limits
+        self.ignored = Set(ignored.map { Disk.resolved(Array($0.utf8)) })
         for upload in uploads {
             // Follow a symbolic link here, because the instructor chose this path. Links inside the submission are
             // never followed.
@@ -54,6 +59,12 @@ final class Listing {
             }
             try add(onDisk: Disk.resolved(upload.path), status, as: Self.components(of: upload.name))
         }
+    }
+
+    /// A small file's text; nil if it cannot be read. Reading the submission will then say why.
+    func text(of file: File) -> String? {
+        guard file.kind == .regular, file.size <= limits.bytesOfFile else { return nil }
+        return try? UserText.text(of: file.contents(), repairing: true)
     }
 
     // MARK: - Paths
@@ -128,7 +139,7 @@ final class Listing {
         for name in names {
             let components = Self.components(of: Disk.name(name))
             let child = diskPath + [UInt8(ascii: "/")] + name
-            if components.isEmpty || components.contains(where: Self.isIgnored) { continue }
+            if components.isEmpty || components.contains(where: Self.isIgnored) || ignored.contains(child) { continue }
             guard let status = Disk.status(of: child) else { throw Refusal(shown, OpenFile.unreadable) }
             try add(onDisk: child, status, as: path + components)
         }

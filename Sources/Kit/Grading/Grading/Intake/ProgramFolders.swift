@@ -9,23 +9,30 @@ package struct ProgramFolders: Sendable {
 
     /// The forms that the assignment takes.
     let taken: [Form]
+    /// All forms of programs that are recognised.
+    let known: [Form]
     /// The kit's `Labs`.
     let skeleton: String
     /// The files there that are no longer as they were handed out, because the kit is the student's own.
     package var edited: Set<String> = []
 
-    /// Whether only Lab 3 is graded, so that a Raft without a store can earn nothing.
-    package var needsStore: Bool = false
+    /// False if a student has named no course file, so that only the default is taken.
+    package var hasCourse: Bool = true
 
     package init(taken: [Form], skeleton: String) {
         self.taken = taken
+        known = Self.known(besides: taken)
         self.skeleton = skeleton
     }
 
     /// An instructor's form comes first, because its files may have the names of a starter's.
-    var known: [Form] {
-        let own: [Form] = taken.filter { !Form.builtIn.contains($0) }
-        return own + Form.builtIn.filter { form in form != .swift && !own.contains { $0.files[0] == form.files[0] } }
+    private static func known(besides taken: [Form]) -> [Form] {
+        let own: [Form] = taken.filter { $0.custom != nil }
+        let others: [Form] = Form.builtIn.filter { form in
+            form.program != nil && !own.contains { $0.files[0] == form.files[0] }
+        }
+        // The course may take a form with a year.
+        return own + others.map { form in taken.first { $0.custom == nil && $0.folder == form.folder } ?? form }
     }
 
     static func file(_ name: String, belongsTo form: Form) -> Bool {
@@ -47,9 +54,4 @@ package struct ProgramFolders: Sendable {
             $0[$1] = FileManager.default.contents(atPath: "\(folder)/\($1)")
         }
     }
-}
-
-extension Form {
-    /// The folder that holds a program's files in a `Submission`, and in the archive of `labs pack`.
-    var folder: String { starter ?? name }
 }

@@ -35,13 +35,7 @@ struct ProgramSearch {
             return (attempt.work == .untouched ? 1 : 3, attempt.work)
         }
         guard let best = all.min(by: { rank($0) > rank($1) }) else { throw nothingFound }
-        guard programs.taken.contains(best.form) else {
-            throw Refusal(
-                nil,
-                "the submission is in \(best.shown), but this assignment takes only \(takenForms): "
-                    + "submit your work in that form."
-            )
-        }
+        guard programs.taken.contains(best.form) else { throw refusal(ofFormOf: best) }
         var submission: Submission = try best.intake.get()
         for other in all where (other.form, other.path) != (best.form, best.path) && other.work != .untouched {
             // A copy in a subfolder or in an archive is taken to be a backup.
@@ -63,6 +57,15 @@ struct ProgramSearch {
     }
 
     private var takenForms: String { programs.taken.map(\.title).joined(separator: ", or ") }
+
+    private func refusal(ofFormOf attempt: Attempt) -> Refusal {
+        let reason: String =
+            programs.hasCourse
+            ? "this assignment takes only \(takenForms): submit your work in that form."
+            : "without a course file, Quorum takes only \(takenForms): set \(Course.variable) to the path of your "
+                + "course's \(Course.fileName), whose setting 'forms' must include \(attempt.form.name)."
+        return Refusal(nil, "the submission is in \(attempt.shown), but \(reason)")
+    }
 
     private var nothingFound: Refusal {
         let names: [String] = programs.taken.compactMap(\.files.first)
@@ -105,33 +108,38 @@ struct ProgramSearch {
 
     /// The outermost come first.
     private func attempts() throws -> [Attempt] {
-        let known: [Form] = programs.known
+        let all: [(form: Form, place: ProgramPlace)] = try places()
         var found: [Attempt] = []
-        let marks: [Listing.File] = listing.files.filter { file in known.contains { $0.files[0] == file.name } }
+        for (form, place) in all where !all.contains(where: { $0.place.uses(place) }) {
+            let isPackedEarlier: Bool = found.contains {
+                $0.work != .untouched && ProgramFiles.isArchived(place.folder, below: $0.path)
+            }
+            if !isPackedEarlier { found.append(try attempt(form, at: place)) }
+        }
+        return found
+    }
+
+    private func places() throws -> [(form: Form, place: ProgramPlace)] {
+        let names = Set(programs.known.map { $0.files[0] })
+        let marks: [Listing.File] = listing.files.filter {
+            names.contains($0.name) && !Self.isOfKit($0) && !ProgramPlace.isVendored($0.path)
+        }
         func order(_ file: Listing.File) -> (Int, Int, String) {
             (Self.archives(in: file.path), file.path.count, file.shown)
         }
-        for file in marks.sorted(by: { order($0) < order($1) }) where !Self.isOfKit(file) && found.count < 10 {
+        var found: [(form: Form, place: ProgramPlace)] = []
+        for file in marks.sorted(by: { order($0) < order($1) }) where found.count < 10 {
             try listing.checkTime()
-            guard var form = known.first(where: { $0.files[0] == file.name }) else { continue }
-            if form == .go, !isMainPackage(file) { form = .mitGo }
-            let path: [String] = form == .mitGo ? module(around: file) : file.path.dropLast()
-            let isPackedEarlier: Bool = found.contains {
-                $0.work != .untouched && Self.isArchived(path, below: $0.path)
-            }
-            if !isPackedEarlier, !found.contains(where: { ($0.form, $0.path) == (form, path) }) {
-                found.append(try attempt(form, in: path))
+            for form in programs.known where form.files[0] == file.name {
+                guard let place = form.program?.place(markedBy: file, in: listing) else { continue }
+                if !found.contains(where: { $0 == (form, place) }) { found.append((form, place)) }
+                break
             }
         }
         return found
     }
 
     private static func archives(in path: [String]) -> Int { path.count { Archive.stem(of: $0) != nil } }
-
-    /// `labs pack` leaves its archive in the program's own folder.
-    private static func isArchived(_ path: [String], below folder: [String]) -> Bool {
-        path.starts(with: folder) && path.dropFirst(folder.count).contains { Archive.stem(of: $0) != nil }
-    }
 
     private static func isOfKit(_ file: Listing.File) -> Bool {
         zip(file.path, file.path.dropFirst().dropLast()).contains { parent, name in
@@ -140,94 +148,35 @@ struct ProgramSearch {
         }
     }
 
-    private func isMainPackage(_ file: Listing.File) -> Bool {
-        guard file.kind == .regular, file.size <= listing.limits.bytesOfFile, let contents = try? file.contents(),
-            let text = try? UserText.text(of: contents, repairing: true)
-        else { return true }
-        return text.contains(/^\s*package\s+main\b/.anchorsMatchLineEndings())
-    }
-
-    /// The folder with `go.mod`, or else the one above the package, as in MIT's labs before 2021.
-    private func module(around file: Listing.File) -> [String] {
-        let roots: [[String]] = listing.files.filter { $0.name == "go.mod" }.map { $0.path.dropLast() }
-        return roots.filter(file.path.starts).max { $0.count < $1.count } ?? file.path.dropLast(2)
-    }
-
-    private func attempt(_ form: Form, in path: [String]) throws -> Attempt {
+    private func attempt(_ form: Form, at place: ProgramPlace) throws -> Attempt {
         let starter: [String: Data] = programs.starter(of: form)
         do {
-            let files: [String: Data] = try files(of: form, in: path)
+            let files: [String: Data] = try ProgramFiles(form: form, place: place, listing: listing).read()
             // A skeleton of the store may not fit the student's other files, so only the library is added.
             let added: [String: Data] = starter.filter { files[$0.key] == nil && !$0.key.hasPrefix("store.") }
             let all: [String: Data] = files.merging(added) { $1 }
-            if let name = all.keys.sorted().first(where: { name in
-                all.keys.contains { $0.utf8.starts(with: (name + "/").utf8) }
-            }) {
+            if let name = Self.fileAndFolder(among: Array(all.keys)) {
                 throw Refusal(name, "is the name of both a file and a folder: rename the folder.")
             }
-            if form == .mitGo, programs.needsStore { try Self.checkStore(in: all) }
-            var submission: Submission = Submission(of: form, files: all)
+            var submission = Submission(of: form, files: all)
+            for text in place.notes { submission.note(text) }
             for name in added.keys.sorted() {
                 submission.note("the submission lacks \(name), so the starter's is used instead.")
             }
             let placed = Dictionary(uniqueKeysWithValues: files.map { ("\(form.folder)/\($0)", $1) })
             let work: Work = work(in: placed, markedIn: [files[form.files[0]]].compactMap(\.self))
-            return Attempt(form: form, path: path, intake: .success(submission), work: work)
+            return Attempt(form: form, path: place.folder, intake: .success(submission), work: work)
         } catch let refusal as Refusal {
-            return Attempt(form: form, path: path, intake: .failure(refusal), work: .begun)
+            return Attempt(form: form, path: place.folder, intake: .failure(refusal), work: .begun)
         }
     }
 
-    /// Refuses what the Go builder would find no store in, so that a dry run says so too.
-    private static func checkStore(in files: [String: Data]) throws {
-        func has(_ package: String) -> Bool {
-            files.keys.contains { $0.split(separator: "/").dropLast().last == package[...] }
-        }
-        guard has("kvraft1") || !has("kvraft") else { return }
-        let reason: String =
-            has("kvraft1")
-            ? "kvraft1 has versioned puts. Lab 3 needs the Get, Put and Append of MIT's labs up to 2024"
-            : "there is no package kvraft beside the Raft"
-        throw Refusal(nil, "the submission has no store for Lab 3: \(reason). MIT's current Lab 3 is named MIT3 here.")
-    }
-
-    private func files(of form: Form, in path: [String]) throws -> [String: Data] {
-        let limits: IntakeLimits = listing.limits
-        let own: [Listing.File] = listing.files.filter { file in
-            file.path.dropLast().starts(with: path) && ProgramFolders.file(file.name, belongsTo: form)
-                && !file.path.dropFirst(path.count).contains(where: ProgramFolders.generated.contains)
-                && !Self.isArchived(file.path.dropLast(), below: path)
-        }
-        guard own.count <= limits.files,
-            own.map(\.size).reduce(0, { min($0, 1 << 40) + min($1, 1 << 40) }) <= limits.bytes
-        else {
-            throw Refusal(
-                nil,
-                "the program has over \(limits.files) source files or \(limits.bytes >> 20) MB: "
-                    + "submit only your own code."
-            )
-        }
-        var files: [String: Data] = [:]
-        for file in own {
-            let name: String = file.path.dropFirst(path.count).joined(separator: "/")
-            guard file.kind == .regular else {
-                throw Refusal(file.shown, "is a link or a special file: submit the source itself.")
-            }
-            guard file.size <= limits.bytesOfFile else {
-                throw Refusal(file.shown, "has \(file.size) bytes, and the limit is \(limits.bytesOfFile): split it.")
-            }
-            guard name.utf8.count <= 200, !name.unicodeScalars.contains(where: { $0.value < 32 }) else {
-                throw Refusal(file.shown, "has a name that the build cannot use: rename it.")
-            }
-            let contents: Data = try file.contents()
-            let text: Data
-            do { text = Data(try UserText.text(of: contents, repairing: true).utf8) } catch {
-                throw Refusal(file.shown, error.description)
-            }
-            guard files.updateValue(text, forKey: name) ?? text == text else {
-                throw Refusal(file.shown, "is there twice, with different contents: keep only one.")
-            }
-        }
-        return files
+    /// A path that is also a folder of another path, if there is one.
+    private static func fileAndFolder(among paths: [String]) -> String? {
+        let folders: Set<[UInt8]> = Set(
+            paths.map { Array($0.utf8) }.flatMap { path in
+                path.indices.filter { path[$0] == UInt8(ascii: "/") }.map { Array(path[..<$0]) }
+            })
+        return paths.sorted().first { folders.contains(Array($0.utf8)) }
     }
 }

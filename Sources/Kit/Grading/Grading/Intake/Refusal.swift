@@ -17,6 +17,12 @@ package struct Refusal: Error, Equatable {
         sentences = Array(refusals.flatMap(\.sentences).prefix(20))
     }
 
+    /// - Returns: nil if there are no sentences.
+    init?(sentences: [String]) {
+        guard !sentences.isEmpty else { return nil }
+        self.sentences = sentences
+    }
+
     /// The first problem.
     package var sentence: String { sentences[0] }
 }

@@ -23,10 +23,13 @@ extension Submission.Intake {
         switch self {
         case .success(let taken):
             taken.files.sorted { $0.key < $1.key }.flatMap { [Data($0.key.utf8), $0.value] }
-                + (taken.form == .swift ? [] : [Data(Recipe(of: taken.form, hasStore: true).commands.utf8)])
+                + taken.form.graded.digested
         case .failure(let refusal): refusal.sentences.map { Data($0.utf8) }
         }
     }
+
+    /// A submission that was refused gets the sheet of one in Swift.
+    package var form: any GradedForm { ((try? get().form) ?? .swift).graded }
 
     /// Notes on the decisions made while reading the submission; nil if there were none.
     package var notes: [String]? { (try? get().notes).flatMap { $0.isEmpty ? nil : $0 } }

@@ -20,7 +20,9 @@ package struct Submission: Sendable {
     /// Reads the files and folders that one student uploaded.
     /// - Throws: `Refusal`, or `Problem` if a program that is needed is missing.
     package init(_ uploads: [Upload], labs: LabFolders, limits: IntakeLimits = IntakeLimits()) throws {
-        let listing = try Listing(uploads, limits: limits) { labs.programs?.isSource($0) == true }
+        let listing = try Listing(uploads, without: labs.ignored, limits: limits) {
+            labs.programs?.isSource($0) == true
+        }
         if let name = labs.dataFile {
             self.init()
             add(moves: try listing.contents(ofOnly: name), named: name)

@@ -1,32 +1,45 @@
 import Foundation
 
-/// Sends a program the first event of a test, and reads its answer.
+/// Sends a program the first event of a test, and then any probes, and reads its answers.
 struct FirstStep {
+    enum Outcome {
+        case ready
+        /// What the program did instead of answering its first event, and its standard error.
+        case fault(clause: String, errors: String)
+        /// What the program says at a probe about why it cannot be judged.
+        case notJudged(lines: [String])
+    }
+
     private static let event: String =
         #"{"event":"start","handle":0,"time":0,"seed":1,"version":1,"id":0,"servers":3,"state":null,"#
-        + #""wantsVariables":false,"snapshot":null,"entries":[]}"# + "\n"
+        + #""wantsVariables":false,"snapshot":null,"entries":[]}"#
     private static let longestOutput: Int = 16 << 20
 
     let command: String
     let confinement: Confinement
     /// False for a command that needs more than grading allows, such as the script of a version manager.
     let isConfined: Bool
+    /// Further events. No test sends them like this, so no failure counts at them but one that is not judged.
+    var probes: [String] = []
     /// As long as the graders wait.
     var seconds: Int = 10
 
-    /// - Returns: nil if the program has answered; otherwise what it did instead, and its standard error.
     /// - Throws: `Problem` if no shell can be started.
-    func fault(isGivenUp: () -> Bool) throws -> (clause: String, errors: String)? {
+    func outcome(isGivenUp: () -> Bool) throws -> Outcome {
         let (input, output, errors) = try (Descriptor.pipe(), Descriptor.pipe(), Descriptor.pipe())
         // The input stays open, because its end would make the program flush what it holds back in a test.
         defer { withExtendedLifetime((input, output, errors)) {} }
-        _ = write(input.write.number, Self.event, Self.event.utf8.count)
+        func send(_ event: String) { _ = write(input.write.number, event + "\n", event.utf8.count + 1) }
+        send(Self.event)
         for end in [output.read, errors.read] { end.makeNonBlocking() }
         let child: ChildProcess = try start(with: [input.read, output.write, errors.write].map(\.number))
         defer { child.kill() }
         var (answer, errorOutput): ([UInt8], [UInt8]) = ([], [])
         var clock = WorkClock()
-        func fault(_ clause: String) -> (String, String) { (clause, String(decoding: errorOutput, as: UTF8.self)) }
+        var answered: Int = 0
+        func fault(_ clause: String) -> Outcome {
+            answered > 0 ? .ready : .fault(clause: clause, errors: String(decoding: errorOutput, as: UTF8.self))
+        }
         while clock.charged < .seconds(seconds), answer.count < Self.longestOutput, !isGivenUp() {
             let hasEnded: Bool = child.hasEnded()
             answer += output.read.available(atMost: 1 << 20)
@@ -36,7 +49,12 @@ struct FirstStep {
             for line in lines.dropLast() where line.contains(where: { $0 > 0x20 }) {
                 let effect: Effect? = try? JSONDecoder().decode(Effect.self, from: Data(line))
                 switch effect?.effect {
-                case "done": return nil
+                case "done":
+                    guard answered < probes.count else { return .ready }
+                    send(probes[answered])
+                    answered += 1
+                case "abort" where answered > 0 && effect?.kind == "notJudged":
+                    return .notJudged(lines: effect?.explanation ?? [])
                 case "abort": return fault("failed: \(effect?.text ?? "it gave no reason")")
                 case nil:
                     let text = String(decoding: line.prefix(200), as: UTF8.self)
@@ -54,6 +72,11 @@ struct FirstStep {
     private struct Effect: Decodable {
         let effect: String
         let text: String?
+        let kind: String?
+        let advice: String?
+        let lines: [String]?
+
+        var explanation: [String] { [text.map { "a server \($0)" }, advice].compactMap(\.self) + (lines ?? []) }
     }
 
     /// macOS and emulators have no seccomp, so there the program starts without it.

@@ -17,7 +17,7 @@ package enum Landlock {
                     + "the hidden tests and the results. \(remedy) Linux 5.13 or later with Landlock enabled.")
         }
         // The builds of the kit's own forms need no such move.
-        if version == 1, case .custom(let own) = form, own.build != nil {
+        if version == 1, form.custom?.build != nil {
             throw Problem(
                 "this machine has no namespaces, and its Landlock lets no build move a file to another folder, so "
                     + "correct work in \(form.title) may not build. \(remedy) Linux 5.19 or later.")

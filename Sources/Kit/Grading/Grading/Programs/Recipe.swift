@@ -1,48 +1,19 @@
-import CourseFile
 import Foundation
-import GradePolicy
 
 /// The shell commands that build and start a program, in its folder. They come from the kit or from the course file,
 /// and never from a submission.
-package struct Recipe: Sendable {
+struct Recipe: Sendable {
     /// The variable with the path of the builder in Sources/GoBridge.
     static let builderVariable: String = "QUORUM_GO_BUILDER"
+    /// That builder's name in the folder of a build.
+    static let builderName: String = "go-builder"
 
-    package let build: String
+    let build: String
     let run: String
     /// The variables with which a student tests the program.
-    package let atHome: [String: String]
-
-    /// - Parameter hasStore: false to leave out the store, which must cost no points before Lab 3.
-    init(of form: Form, hasStore: Bool) {
-        switch form {
-        case .python:
-            let main: String = hasStore ? "store.py" : "raft.py"
-            // Every incarnation starts Python again, so all that it imports should be compiled already.
-            build = "python3 -Im compileall -qq . ; python3 -Im py_compile quorum.py raft.py \(main)"
-            run = "python3 -S \(main)"
-            atHome = [TestedProgram.variable: "python3 \(main)"]
-        case .go, .swift:
-            build = "go build -o quorum.out ."
-            run = "./quorum.out"
-            atHome = [TestedProgram.variable: "./raft"]
-        case .mitGo:
-            let store: GoSolution.Store = hasStore ? .ifPossible : .unused
-            build = "built=$(\"$\(Self.builderVariable)\" \"$TMPDIR\" \(store) .) && cp \"$built\" quorum.out"
-            run = "./quorum.out"
-            atHome = GoSolution(folder: ".", view: nil).environment.merging([TestedProgram.variable: run]) { $1 }
-        case .custom(let own):
-            build = own.build ?? "true"
-            run = own.run ?? "false"
-            atHome = [TestedProgram.variable: run]
-        }
-    }
-
-    /// - Parameter isStoreGraded: whether Lab 3 is graded.
-    package init(for submission: Submission, isStoreGraded: Bool) {
-        let hasStore: Bool = submission.form != .python || submission.programFiles["store.py"] != nil
-        self.init(of: submission.form, hasStore: isStoreGraded && hasStore)
-    }
+    let atHome: [String: String]
+    /// What the build needs besides the variables that every build gets.
+    var variables: [String: String] = [:]
 
     /// The programs that the commands begin with, except those that the submission or the shell provides.
     var neededPrograms: [String] {
@@ -60,17 +31,19 @@ package struct Recipe: Sendable {
     func words(buildingIn folder: String, path: String, with others: [String: String] = [:]) -> [String] {
         let own: [String: String] = [
             "PATH": path, "HOME": "\(folder)/tmp", "TMPDIR": "\(folder)/tmp", "GOCACHE": "\(folder)/cache",
-            "GOMAXPROCS": "4", "LANG": "C.UTF-8", Self.builderVariable: "\(folder)/go-builder",
+            "GOMAXPROCS": "4", "LANG": "C.UTF-8", Self.builderVariable: "\(folder)/\(Self.builderName)",
         ]
-        let variables: [String: String] = GoSolution.buildEnvironment.merging(own) { $1 }.merging(others) { $1 }
-        return ["env", "-i"] + variables.map { "\($0)=\($1)" }.sorted()
+        let all: [String: String] = [own, variables, others].reduce(GoSolution.buildEnvironment) {
+            $0.merging($1) { $1 }
+        }
+        return ["env", "-i"] + all.map { "\($0)=\($1)" }.sorted()
             + ["sh", "-c", "cd \("\(folder)/program".shellQuoted) || exit; \(build)"]
     }
 
     var commands: String { build + "\n" + run }
 
     /// The lines of a failed build that a student needs, from the first error on.
-    package static func errors(in output: String) -> [String] {
+    static func errors(in output: String) -> [String] {
         let lines: [String] = output.split(separator: "\n").filter { !$0.hasPrefix("# ") }.prefix(1000).map {
             String($0).capped
         }

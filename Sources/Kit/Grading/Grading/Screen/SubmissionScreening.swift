@@ -47,7 +47,7 @@ package struct SubmissionScreening {
         let graded = all.filter { self.graded.contains($0.lab) }
         // If a lab has no code of its own, its tests grade its dependencies.
         let expected = graded.isEmpty ? all.filter { submission.labs.contains($0.lab) } : graded
-        try SubmissionBuilder.checkThatAllWereFound(expected, in: layout.products())
+        try Self.checkThatAllWereFound(expected, in: layout.products())
         // A lab that nothing needs, such as Lab 4B when 4A is graded, is not built, so none of its code runs.
         let objects = all.filter { submission.labs.contains($0.lab) && !$0.files.isEmpty }
         let sources = submission.files.keys.filter { file in objects.contains { file.hasPrefix($0.lab + "/") } }
@@ -55,6 +55,15 @@ package struct SubmissionScreening {
         return try screen.findings(
             sources: Dictionary(uniqueKeysWithValues: sources), objects: Dictionary(uniqueKeysWithValues: objects),
             modules: layout.modules) + hiddenConditions(in: sources)
+    }
+
+    /// Checks that each lab has object files. Without them, the static check would silently accept any cheat.
+    /// - Throws: `Problem` if a lab has none.
+    static func checkThatAllWereFound(_ objects: [(lab: String, files: [String])], in products: String) throws {
+        guard let lab = objects.filter(\.files.isEmpty).map(\.lab).min() else { return }
+        throw Problem(
+            "the build left no object files of \(lab) in \(products), so the static check cannot run. Grade "
+                + "with Swift \(Compiler.testedVersion).")
     }
 
     /// swiftbuild defines the condition `Xcode` and the static check does not, so `#if Xcode` could hide code from it.

@@ -120,10 +120,11 @@ struct TarReader {
         guard let path, let name = path.last, type != "5" else { return try skip(size) }
         var data: Data?
         let isOfProgram: Bool = listing.isOfProgram(name) && !path.contains(where: ProgramFolders.generated.contains)
+        let limits: IntakeLimits = ProgramPlace.isVendored(path) ? listing.limits.ofVendor : listing.limits
         if name.lowercased().hasSuffix(".swift"), size <= min(room.swift, listing.limits.bytesOfFile) {
             room.swift -= size
             data = Data(try read(size))
-        } else if isOfProgram, size <= min(room.programs, listing.limits.bytesOfFile) {
+        } else if isOfProgram, size <= min(room.programs, limits.bytesOfFile) {
             room.programs -= size
             data = Data(try read(size))
         } else if Archive.stem(of: name) != nil, size <= room.archives {

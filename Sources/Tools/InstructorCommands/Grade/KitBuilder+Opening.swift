@@ -15,7 +15,7 @@ protocol BuildOptions {
     var allowed: Set<String> { get }
 }
 
-extension SubmissionBuilder {
+extension KitBuilder {
     /// The programs that grading needs, apart from the decompressors for tar archives.
     private static let programs: [String] = SubmissionCheck.programs + ["prlimit", "setpriv", "ldd", "du"]
 
@@ -25,9 +25,9 @@ extension SubmissionBuilder {
     /// - Returns: the builder, and what every score sheet must say about this machine.
     /// - Throws: `CommandError` if a program is missing or the compiler is not accepted; `Problem` if the build fails.
     static func opened(for options: some BuildOptions, labs: [CourseLab]) throws -> (
-        builder: SubmissionBuilder, notes: [String]
+        builder: KitBuilder, notes: [String]
     ) {
-        try Programs.require(programs + helpers + (options.sandbox == .any ? [] : sandboxPrograms))
+        try Programs.require(programs + SubmissionBuilder.helpers + (options.sandbox == .any ? [] : sandboxPrograms))
         // Asked again after the build, which takes minutes.
         try options.sandbox.check(hasNamespaces: Sandbox.canCreateNamespaces)
         // Work in Swift can be graded without Landlock, so a course that takes it is stopped only by a program.
@@ -47,7 +47,7 @@ extension SubmissionBuilder {
         for name in sandboxPrograms where !Subprocess.isInPath(name, in: Sandbox.environment["PATH"]) {
             note("note: the sandbox needs \(name) (\(Programs.source(of: name))), which is missing.")
         }
-        let builder = try SubmissionBuilder(
+        let builder = try KitBuilder(
             kit: Kit.root, home: absolute(options.home), labs: labs.map(\.name),
             asked: Course.current.labsToBuild(for: options.labs, hidden: options.hidden),
             hidden: options.hidden.map(absolute), isolated: options.isolatedLab,

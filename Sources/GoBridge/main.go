@@ -1,7 +1,8 @@
 // Command quorum builds a program for the tests from a solution that was written for MIT's labs. `labs --go` runs it.
 //
-// Its arguments are a cache, whether the store is unused, ifPossible or required, the solution's folder and, optionally,
-// a file with QuorumView. It prints the program's path. Sources/Docs/go.md describes the result.
+// Its arguments are a cache, whether the store is unused, ifPossible or required, the solution's folder and,
+// optionally, a file with QuorumView. It prints the program's path. Sources/Docs/go.md describes the result.
+// A course chooses the edition of MIT's tester with a variable, which builder/edition.go describes.
 package main
 
 import (
@@ -17,7 +18,10 @@ var packages embed.FS
 
 func main() {
 	builder.FollowParent()
-	program, err := builder.Build(packages, os.Args[1], os.Args[2], os.Args[3], append(os.Args, "")[4])
+	program, err := "", builder.CheckEdition(packages, os.Args[3])
+	if err == nil {
+		program, err = builder.Build(packages, os.Args[1], os.Args[2], os.Args[3], append(os.Args, "")[4])
+	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(builder.Status(err))

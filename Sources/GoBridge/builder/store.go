@@ -1,7 +1,6 @@
 package builder
 
 import (
-	"fmt"
 	"go/token"
 	"go/types"
 	"path/filepath"
@@ -24,7 +23,7 @@ func (s *solution) loadStore(need string) (err error) {
 		return err
 	}
 	if need == "required" {
-		return fmt.Errorf("%s has no store for Lab 3: %s. Test Lab2 or MIT3 instead", shortened(parent), s.noStore)
+		return refuse("%s has no store for Lab 3: %s. Test Lab2 or MIT3 instead", shortened(parent), s.noStore)
 	}
 	return nil
 }

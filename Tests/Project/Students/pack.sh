@@ -81,6 +81,9 @@ done
 (cd 2021/src && GOPROXY=off GOFLAGS='' go mod vendor) && rm -r 2021/library
 expect 0 "Submit this file" pack_mit 2021
 holds "nothing is amiss with vendor" lacks warning
+# No field of this Raft has the index of its snapshot.
+sed -i.old 's/^func (rf \*Raft) Snapshot(.*{$/& index--/' 2021/src/raft/raft.go
+expect 1 "the tests cannot find the snapshot's index" pack_mit 2021
 
 takes mit-go
 expect 1 "the course names no year" pack_mit 2021

@@ -8,8 +8,7 @@ import (
 
 // loadStore reads the package kvraft beside Raft's, if the command may need it.
 func (s *solution) loadStore(need string) (err error) {
-	parent := filepath.Dir(s.raft.folder)
-	folder := filepath.Join(parent, "kvraft")
+	folder := filepath.Join(filepath.Dir(s.raft.folder), "kvraft")
 	switch {
 	case need == "unused":
 		s.noStore = "the program was built for the tests of Raft"
@@ -23,7 +22,7 @@ func (s *solution) loadStore(need string) (err error) {
 		return err
 	}
 	if need == "required" {
-		return refuse("%s has no store for Lab 3: %s. Test Lab2 or MIT3 instead", shortened(parent), s.noStore)
+		return refuse("the solution has no store for Lab 3: %s. Test Lab2 or MIT3 instead", s.noStore)
 	}
 	return nil
 }

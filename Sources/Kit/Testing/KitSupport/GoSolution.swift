@@ -45,11 +45,4 @@ package struct GoSolution: Sendable {
 
     /// The options of `labs` that make this choice.
     package var options: [String] { ["--go", folder] + (view.map { ["--inspect", $0] } ?? []) }
-
-    /// MIT's code does not report these figures.
-    package static let uncheckedSizes: String =
-        "Not checked: the size of the duplicate table (3A.18), and the requests that are left waiting (3A.19)."
-
-    /// MIT never tests a single server, and hardly any solution can run as one.
-    package static func leavesOut(test: String) -> Bool { test.contains("ClusterOfOne") }
 }

@@ -35,7 +35,7 @@ extension Set<Limitation> {
                 "Not checked: the size of the duplicate table (3A.18), and the requests that are left waiting (3A.19).")
         }
         if leftOut.contains(where: leavesOut) {
-            notes.append("Left out: the tests of a cluster of one, which this kind of solution cannot run.")
+            notes.append("Left out: the tests of a cluster of one, which this kind of solution need not run.")
         }
         return notes
     }

@@ -11,8 +11,6 @@ package enum TestedProgram {
 
     /// The command that starts it; nil if the solution is in Swift.
     package static let command: String? = value(of: variable)
-    /// Nil unless `labs` has built the program from a solution of MIT's labs.
-    package static let go: GoSolution? = command == nil ? nil : GoSolution(ProcessInfo.processInfo.environment)
     /// The kit that `labs` has found. An installed test program is not where it was built.
     package static let kit: String? = command == nil ? nil : value(of: "QUORUM_KIT")
 

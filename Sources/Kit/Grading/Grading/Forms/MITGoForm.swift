@@ -13,19 +13,19 @@ struct MITGoForm: ProgramForm {
 
     // MARK: - Exemptions
 
-    func exam(from exam: Exam) -> Exam { Exam(tests: exam.tests.filter { !GoSolution.leavesOut(test: $0.name) }) }
+    /// What Sources/GoBridge/host/about.go says at home.
+    private static let exemptions: Set<Limitation> = [.clusterOfOne, .storeSizes, .orderedSnapshots, .ownState]
+
+    func exam(from exam: Exam) -> Exam { Exam(tests: exam.tests.filter { !Self.exemptions.leavesOut(test: $0.name) }) }
 
     func notes(on exam: Exam) -> [String] {
-        var notes: [String] = [noteOnForm]
-        if self.exam(from: exam) != exam {
-            notes.append("the tests of a cluster of one are left out, because MIT never runs one.")
-        }
-        if exam.tests.contains(where: { $0.part == "Lab3A" }) { notes.append(GoSolution.uncheckedSizes) }
-        return notes
+        [noteOnForm] + Self.exemptions.notes(leftOut: exam.tests.map(\.name), parts: exam.tests.map(\.part))
     }
 
     /// The graders get these too.
-    private var variablesOfTests: [String: String] { GoSolution(folder: ".", view: nil).environment }
+    private var variablesOfTests: [String: String] {
+        GoSolution(folder: ".", view: nil).environment.merging([Limitation.variable: Self.exemptions.listed]) { $1 }
+    }
 
     // MARK: - Building
 

@@ -31,6 +31,9 @@ extension Command {
         }
         try Course.load(
             hidden: zip(arguments.words, arguments.words.dropFirst()).filter { $0.0 == "--hidden" }.map(\.1))
+        if ChosenSolution.current.go != nil {
+            for (variable, value) in Course.current.forms.variablesOfMITEdition { setenv(variable, value, 1) }
+        }
         if ["checkoff", "grade", "merge", "report"].contains(name) { note(Course.origin) }
         return try body(&arguments)
     }

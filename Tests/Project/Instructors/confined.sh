@@ -55,5 +55,5 @@ read -r points _ < <(worth Lab2A)
 grade=("$project_labs" --kit . grade Lab2A --home "${GRADE_HOME:-$PWD/.build/grade}" --solution "$work/solution"
     --seeds-file "$work/tools/secret/exam.seeds" --allow-partial-sandbox)
 expect 0 "$points of $points points" setpriv --bounding-set -sys_admin --inh-caps -sys_admin "${grade[@]}"
-holds "it had no namespaces" grep -qF "lacks the layer 'files'" "$work/output"
+holds "it had no namespaces" grep -qF "Landlock has confined" "$work/output"
 expect 0 "$points of $points points" "${grade[@]}"

@@ -53,8 +53,9 @@ final class SubmissionGrading: SheetMaker {
         let exam: Exam = exam
         let counting: Exam = form.exam(from: exam)
         let isolation = options.isolatedLab == nil ? [] : ["each server ran in a process of its own"]
+        let ofSandbox: [String] = notes(for: form)
         var sheet = ScoreSheet(
-            name, exam: counting, seeds: options.seeds.count, notes: isolation + notes, scoring: options.scoring,
+            name, exam: counting, seeds: options.seeds.count, notes: isolation + ofSandbox, scoring: options.scoring,
             hiddenTests: options.hiddenTests, profile: options.profile, safetyCap: options.safetyCap)
         let leftOut: [Exam.Test] = exam.tests.filter { !counting.tests.contains($0) }
         sheet.leftOut = leftOut.isEmpty ? nil : leftOut
@@ -66,6 +67,13 @@ final class SubmissionGrading: SheetMaker {
         sheet.scales = scales.isEmpty ? nil : scales
         sheet.showsReplay = options.showsReplay ? true : nil
         return sheet
+    }
+
+    /// Without namespaces, Landlock and seccomp do for a program what three of the sandbox's layers do for Swift.
+    private func notes(for form: any GradedForm) -> [String] {
+        guard form.isProgram, !builder.sandbox.hasNamespaces else { return notes }
+        return notes.filter { note in ![Layer.processes, .network, .files].contains { note.hasSuffix($0.risk) } }
+            + ["this machine gives the sandbox no namespaces, so Landlock has confined the program"]
     }
 
     /// Grades one submission, and writes its sheet again after each test.
@@ -94,9 +102,10 @@ final class SubmissionGrading: SheetMaker {
                 progress.sayAndLog(step)
             }
             let program: RunProgram = try form.build(intake.get(), for: request, with: builders)
+            let tests = GradingProgress(of: exam.tests.count, on: progress)
             let result = try examine(exam, by: rules(for: program, of: form), isGivenUp: isGivenUp) {
                 verdicts in
-                progress.say("\(verdicts.count) of \(exam.tests.count) tests are graded")
+                tests.say(graded: verdicts.count)
                 // Write under the lock, so that an older sheet cannot overwrite a newer one.
                 sheet.withLock {
                     $0.enter(verdicts)

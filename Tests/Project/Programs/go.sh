@@ -185,6 +185,14 @@ change 'int(rf.disk.Term), rf.role == "leader" })' 'int(rf.disk.Term), rf.role =
 change 'queued uint32' 'queued uint32; isDeposed bool'
 fails "not judged" testReElection 1
 says "GetState() says that it does not lead"
+# A seed from the system's device replays, and a pre-vote does not hide the role of a candidate.
+copy 2025
+change '400+rand.Intn(400)' '400+fromDevice()'
+change $'\t\t\trf.campaign()' 'if rf.currentTerm == 0 { go rf.peers[(rf.me+1)%len(rf.peers)].Call("Raft.RequestVote", &RequestVoteArgs{}, &RequestVoteReply{})
+    rf.mu.Unlock(); time.Sleep(5 * time.Millisecond); rf.mu.Lock() }; rf.campaign()'
+change '"math/rand"' '"os"'
+echo 'func fromDevice() int { b := []byte{0}; f, _ := os.Open("/dev/urandom"); f.Read(b); f.Close(); return int(b[0]) }' >>"$file"
+expect 0 "candidate 1)" labs test testInitialElection --go mine
 # Clerks that count themselves in package-level variables get different IDs.
 copy 2021
 file=mine/src/kvraft/client.go
@@ -198,7 +206,7 @@ copy 2025
 change 'rf.persist() // the vote' ''
 fails notDurable testCrashAfterVote
 says "Unsafe behaviour, in 1 test: notDurable."
-says "persist()"
+says "readPersist()"
 copy 2025
 change ' && isUpToDate {' ' && (isUpToDate || true) {'
 fails votedForOutdated testRejoin 10

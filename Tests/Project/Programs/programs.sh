@@ -167,6 +167,15 @@ LAB_SEEDS=2 expect 1 "Score, with 2 seeds for each test" labs test "$few"
 plant 'self.node.random(*' '(__import__("random").randint if len(self.node.peers) > 3 else self.node.random)(*'
 LAB_SEEDS=2 expect 1 'The first output that differs' labs test 'Lab2.*/(testInitialElection|testManyElections)$'
 
+# --- A program says what it lacks, and which words its reports use
+
+about() { idle | sed "s/\"role\"/\"about\":$1,&/"; }
+expect 1 "of the engine" flowing labs test 'Lab2B.*(ClusterOfOne|BasicAgree)' --program \
+    "$(about '{"lacks":["clusterOfOne"],"words":{"solution":"engine","inspect":"show()"}}')"
+holds "the question has its word" grep -qF "Does show() report the role?" "$work/output"
+expect 1 "Left out: the tests of a cluster of one" flowing labs test Lab2B --program "$(about '{"lacks":["clusterOfOne"]}')"
+expect 2 'has the unknown name "elections"' flowing labs test Lab2A --program "$(about '{"lacks":["elections"]}')"
+
 # --- The order of a step's messages does not matter, but other randomness does
 
 plant 'in self.node.peers:' 'in __import__("random").sample(list(self.node.peers), len(self.node.peers)):'

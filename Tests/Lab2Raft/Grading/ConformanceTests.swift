@@ -110,8 +110,17 @@ final class ConformanceTests: XCTestCase {
         SwitchedRaft.habit = .hasNoCandidateRole
         let report = report(of: .needsTermAndLength)
         XCTAssertEqual(report.first(.departure)?.text.contains("refused its vote"), true, report.text)
-        XCTAssertEqual(report.first(.stuck)?.text.contains("has started"), true, report.text)
         XCTAssertFalse(report.text.contains("not been a candidate"), report.text)
+
+        SwitchedRaft.mistake = .needsAllVotes
+        let scenario = Scenario(
+            RaftCluster<SwitchedRaft>.self, .init(servers: 3, stage: .election), timeLimit: .seconds(20)
+        ) {
+            $0.disconnect(2)
+            _ = try await $0.checkOneLeader()
+        }
+        let stall = validated(scenario).recording?.conformance?.stall?.fact
+        XCTAssertEqual(stall?.contains(/has started [1-9]/), true, stall ?? "none")
     }
 
     func testASnapshotMayBeInstalledAfterTheReply() {

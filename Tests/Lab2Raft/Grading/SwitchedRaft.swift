@@ -26,7 +26,7 @@ actor SwitchedRaft: RaftPeer {
         case ignoresSnapshots = "did not install a snapshot"
         case savesNoEntries = "changed its log and replied"
         case savesNoCommands = "had saved nothing since its log ended at index 1"
-        case savesNoSnapshot = "node.disk.snapshot had not changed"
+        case savesNoSnapshot = "the snapshot on its disk had not changed"
         case savesNoCandidacy = "had saved nothing since it entered that term"
         case compactsWithAnotherTerm = "compacted its log up to index"
         case restoresNoSnapshotTerm = "restarted with a snapshot up to index"

@@ -116,8 +116,8 @@ final class DiagnosisTests: XCTestCase {
         let facts = try facts(with: .sharesResults) { cluster in
             let (first, second) = (cluster.makeClient(), cluster.makeClient())
             try await first.append("a", "mine")
-            async let writes: Void = { for number in 1...50 { try await second.append("b", " \(number)") } }()
-            for _ in 1...50 { try await first.expect("mine", at: "a") }
+            async let writes: Void = { for number in 1...10 { try await second.append("b", " \(number)") } }()
+            try await first.expect("mine", at: "a")
             try await writes
         }
         XCTAssertEqual(

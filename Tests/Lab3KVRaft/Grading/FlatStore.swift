@@ -10,7 +10,7 @@ enum FlatStoreTrait {
     case appliesLate
     /// Correct: applies at once, except that a restarted server takes its time over the entries that it has missed.
     case catchesUpSlowly
-    /// Applies late, and a waiting request gets the result of the latest entry.
+    /// Applies late, and a get waits longer and takes the result of the latest entry.
     case sharesResults
     /// Applies late, and all clerks have the same ID.
     case hasEqualIDs
@@ -108,7 +108,10 @@ actor FlatStore: KeyValueServer {
         guard entry.isLeader else { return nil }
         while results[entry.index] == nil { try await node.clock.sleep(for: .milliseconds(5)) }
         if trait == .recordsInHandler { tables.seen[request.client] = request.seq }
-        if trait == .sharesResults { return results.max { $0.key < $1.key }?.value.value }
+        if trait == .sharesResults, request.suffix.isEmpty {
+            try await node.clock.sleep(for: .milliseconds(60))
+            return results.max { $0.key < $1.key }?.value.value
+        }
         return results[entry.index].flatMap { $0.term == entry.term || trait == .ignoresTerm ? $0.value : nil }
     }
 

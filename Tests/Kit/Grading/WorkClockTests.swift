@@ -1,5 +1,6 @@
 import XCTest
 
+@testable import Grading
 @testable import Spawning
 
 final class WorkClockTests: XCTestCase {
@@ -35,5 +36,19 @@ final class WorkClockTests: XCTestCase {
         let after = WorkClock.Sample(of: [getpid()])
         XCTAssert(after.isBusy)
         XCTAssertGreaterThanOrEqual(after.processorTime - before.processorTime, .milliseconds(50))
+    }
+
+    func testTheMemoryOfAChildIsMeasured() throws {
+        try XCTSkipUnless(FileManager.default.fileExists(atPath: "/proc/self/status"), "needs /proc")
+        // dd fills its buffer, and then waits for the pipe.
+        let (devNull, output) = (try Descriptor.devNull(), try Descriptor.pipe())
+        let child = try ChildProcess(
+            ["dd", "if=/dev/zero", "bs=20M", "count=1"], environment: [:],
+            descriptors: [devNull, output.write, devNull].map(\.number))
+        var byte: UInt8 = 1
+        XCTAssertEqual(read(output.read.number, &byte, 1), 1)
+        XCTAssert((20...22).contains(child.megabytes), "\(child.megabytes) MB")
+        withExtendedLifetime(output) { child.kill() }
+        XCTAssertEqual(child.megabytes, 0)
     }
 }

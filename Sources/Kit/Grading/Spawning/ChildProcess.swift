@@ -114,6 +114,14 @@ package final class ChildProcess {
         while !wait(options: 0) {}
     }
 
+    /// Its resident memory and its page tables, without the pages of files, which are shared.
+    package var megabytes: Int {
+        let values: [String] = ProcessFiles.status(of: pid, ["State", "RssAnon", "VmPTE"])
+        // Once the main thread has ended, the figures are missing, but other threads could go on.
+        if values[0] == "Z" { Foundation.kill(pid, SIGKILL) }
+        return values.compactMap { Int($0) }.reduce(0, +) >> 10
+    }
+
     /// The process and its descendants, except those that have started a session of their own.
     package var session: [pid_t] {
         ProcessFiles.numbers(in: "/proc").filter { getsid($0) == pid }

@@ -150,7 +150,8 @@ plant() {
 few='Lab2.*/(testInitialElection|testBasicAgree|testCrashAfterVote)$'
 # recorded NAME COMMAND...: keeps the results, and the events of each process of the program, in files of that name.
 recorded() { LAB_RESULTS=$1.jsonl LAB_PROGRAM="tee $1.events.\$\$ | python3 raft.py" "${@:2}"; }
-events() { cat "$1".events.* | wc -l; }
+# Each process of the tests sends one start of its own, to learn the program's traits.
+events() { cat "$1".events.* | grep -vc '"event":"start"'; }
 runs() { grep -oE '"(digest|seed|test)":[^,]+' "$1.jsonl"; }
 LAB_SEEDS=3 recorded usual expect 0 "3 of 3" "$QUORUM_PROGRAM_TESTS" "$("$QUORUM_PROGRAM_TESTS" --list-tests | grep -E "$few" | paste -sd ,)"
 for jobs in 1 2; do

@@ -73,6 +73,11 @@ final class PythonLauncherTests: FolderTestCase {
         XCTAssertEqual(try run(copied).output, "own and confined\n")
     }
 
+    func testAFolderIsNoScript() throws {
+        try put("own/app/__main__.py", "print('started')\n")
+        XCTAssertEqual(try run("app").output, "started\n")
+    }
+
     func testOnlyPlainWordsSkipTheShell() {
         func words(_ script: String) -> [String]? { ChildProcess.plainWords(of: ["/bin/sh", "-c", script]) }
         XCTAssertEqual(words("exec  ./a.out -v 1"), ["./a.out", "-v", "1"])

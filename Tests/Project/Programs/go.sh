@@ -55,7 +55,7 @@ language() {
     if [ "$(release)" -ge 22 ]; then compare 1.22; fi
 }
 language
-(cd "$kit/Sources/GoBridge" && expect 0 ok go test -trimpath -vet=off ./builder ./codec)
+(cd "$kit/Sources/GoBridge" && expect 0 ok go test -trimpath -vet=off ./builder ./codec ./host ./reading)
 # .ci/run names a second release.
 if [ -n "${OTHER_GO:-}" ]; then
     if [ "$(release)" -lt 22 ]; then expect 2 "asks for Go 1.22" labs test Lab2A --go "$designs/2025"; fi

@@ -184,6 +184,10 @@ expect 0 "1 of 1" labs test testManyElections
 plant 'self.node.random(*' '__import__("random").randint(*'
 expect 1 'The first output that differs, from S0' labs test testInitialElection
 holds "the report shows the timer" grep -q 'second run: .*"effect":"timer"' "$work/output"
+# Only one of the two runs has the first done of the process.
+plant 'self.node.random(*' '(__import__("random").randint if self.node.me == 2 else self.node.random)(*'
+expect 1 'The first output that differs, from S2' labs test testInitialElection --program \
+    "python3 raft.py | sed -u '0,/\"effect\":\"done\"/s//&,\"about\":{}/'"
 
 # --- A bug gets its report, and every printed command works
 

@@ -37,7 +37,10 @@ package final class ChildProcess {
         _ command: [String], _ environment: [String: String], _ descriptors: [Int32], _ confinement: Confinement
     ) -> pid_t? {
         guard !confinement.isBuild, let words = plainWords(of: command) else { return nil }
-        if words.count == 3, words.starts(with: ["python3", "-S"]), !words[2].contains("/"), words[2].first != "-" {
+        // Python also runs folders, archives and compiled files, but the launcher reads only source.
+        if words.count == 3, words.starts(with: ["python3", "-S"]), !words[2].contains("/"), words[2].first != "-",
+            words[2].hasSuffix(".py") || words[2].hasSuffix(".pyw")
+        {
             return PythonLauncher.start(
                 words[2], descriptors: descriptors, environment: environment, confinement: confinement)
         }

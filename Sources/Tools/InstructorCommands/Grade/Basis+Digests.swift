@@ -35,8 +35,8 @@ extension GradeRecord.Basis {
     }
 
     private static let foldersOfPrograms: [String] = [
-        "Sources/Kit/Testing/ProgramHost", "Sources/Kit/Grading/CSpawn", "Sources/GoBridge",
-        "Sources/Lab2Raft/Program", "Sources/Lab3KVRaft/Program",
+        "Sources/Kit/Testing/ProgramHost", "Sources/Kit/Grading/CSpawn", "Sources/Kit/Grading/Spawning",
+        "Sources/GoBridge", "Sources/Lab2Raft/Program", "Sources/Lab3KVRaft/Program",
     ]
 
     static func digest(of intake: Submission.Intake) -> String {

@@ -104,7 +104,7 @@ func (l *Layout) Variables(out []byte, n *node.Node, s State) []byte {
 	names := map[string]bool{"me": true, "dead": true, "kv.me": true, "kv.dead": true}
 	show := func(p path, v reflect.Value) {
 		name, value := strings.TrimPrefix(p.name, "."), scalar(v)
-		if "rf"+p.name == l.role.name {
+		if "rf"+p.name == l.role.name && (s.Role != "follower" || l.candidate != nil && l.leader != nil) {
 			value = s.Role
 		}
 		text := spelling(value, v)

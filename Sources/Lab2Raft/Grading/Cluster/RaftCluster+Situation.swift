@@ -174,9 +174,17 @@ extension RaftCluster {
                 each one reset a follower's election timer?
                 """
         }
+        let latest: [Int] = cluster?.candidacies.filter { world.now - $0.time < .seconds(1) }.map(\.server) ?? []
+        if let hasty = servers.first(where: { server in latest.count { $0 == server } > 10 }) {
+            return """
+                S\(hasty) started \(latest.count { $0 == hasty }) elections in the last second. Does the start of an \
+                election reset the timer? Is the timeout much longer than a request and its reply take?
+                """
+        }
         return """
             Elections start, but no candidate wins. Does a candidate vote for itself and ask all other servers in \
-            parallel? Does it become leader as soon as it has \(size / 2 + 1) of \(size) votes?
+            parallel? Does it become leader as soon as it has \(size / 2 + 1) of \(size) votes, however late \
+            they come?
             """
     }
 

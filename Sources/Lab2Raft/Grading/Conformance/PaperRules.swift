@@ -157,7 +157,9 @@ enum PaperRules {
             "votedFor is a vote of the current term, so it is cleared when the term changes."
         ) { step in
             guard step.isCurrent(.requestVote), step.after.term > step.before.term, step.reply?.flag == false,
-                step.before.votedFor != nil, step.after.votedFor == step.before.votedFor
+                step.before.votedFor != nil, step.after.votedFor == step.before.votedFor,
+                // Otherwise the server has started an election in the same step.
+                step.after.term == step.request.term
             else { return nil }
             return """
                 entered term \(step.after.term) without clearing the votedFor of term \(step.before.term), and \

@@ -4,7 +4,7 @@ import Lab2RaftSolution
 /// Lab 2B with faults that MIT's tests lack: duplicated and late messages, one-way link failures, and elections that
 /// only one server can win.
 final class AdverseReplicationTests: LabTestCase {
-    /// Messages arrive in bursts while leaders change, so handlers interleave at every `await`. The log must stay safe.
+    /// Messages arrive in bursts while leaders change, so handlers interleave. The log must stay safe.
     ///
     /// Invariants check the election restriction (`votedForOutdated`), Log Matching (`logMismatch`) and each commit
     /// (`committedTooEarly`).
@@ -29,7 +29,7 @@ final class AdverseReplicationTests: LabTestCase {
         }
     }
 
-    /// Slow calls of `apply` must not delay commits, other servers or elections.
+    /// A slow service must not delay commits, other servers or elections.
     ///
     /// First the followers' services are slow, and then the leader's. Finally the leader fails while the followers'
     /// services are busy. An invariant checks that each call of `apply` is awaited before the next (`applyOrder`).

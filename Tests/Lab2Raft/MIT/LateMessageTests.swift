@@ -187,7 +187,7 @@ extension RaftScenarios {
         }
     }
 
-    /// A slow service calls `snapshot(upTo:state:)` after a newer snapshot has arrived from the leader. Raft must keep
+    /// A slow service hands its snapshot to Raft after a newer snapshot has arrived from the leader. Raft must keep
     /// the newer one.
     package func testASnapshotOvertakesTheService() {
         run(servers: 3) { cluster in

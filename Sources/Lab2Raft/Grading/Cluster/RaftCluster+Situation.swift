@@ -183,8 +183,7 @@ extension RaftCluster {
         }
         return """
             Elections start, but no candidate wins. Does a candidate vote for itself and ask all other servers in \
-            parallel? Does it become leader as soon as it has \(size / 2 + 1) of \(size) votes, however late \
-            they come?
+            parallel? Does it become leader as soon as it has \(size / 2 + 1) of \(size) votes?
             """
     }
 

@@ -51,7 +51,7 @@ struct Handling {
 
     func scope(endingAt end: VirtualTime) -> StepScope {
         let changed: [Int?] = [before.firstIndex(notIn: after), after.firstIndex(notIn: before), try? request.end]
-        let log: StepScope = .log(of: before, including: changed + [max(before.commitIndex + 1, after.lastIndex)])
+        let log: StepScope = .log(of: before, including: changed + [max(before.firstUncommitted, after.lastIndex)])
         return StepScope(
             terms: [request.term, after.term], entries: request.kind == .requestVote ? nil : log.entries, end: end)
     }

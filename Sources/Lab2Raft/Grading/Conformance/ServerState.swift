@@ -18,6 +18,8 @@ final class ServerState {
     var lastTerm: Int { reported.lastTerm }
     var commitIndex: Int { reported.commitIndex }
     var snapshotIndex: Int { reported.snapshotIndex }
+    /// A faulty server can report any commit index, so this must not overflow.
+    var firstUncommitted: Int { min(commitIndex, .max - 1) + 1 }
 
     /// The term of the snapshot's last entry, even if it is 0.
     var snapshotTerm: Int? { snapshotIndex > 0 && snapshotIndex <= log.count ? log[snapshotIndex - 1] : nil }

@@ -19,7 +19,7 @@ struct StepScope {
     /// A step that concerns a server's uncommitted entries, and any others up to or from these indexes.
     static func log(of state: ServerState, including indexes: [Int?] = []) -> StepScope {
         let ends: [Int] =
-            [state.commitIndex + 1, max(state.commitIndex + 1, state.lastIndex)] + indexes.compactMap(\.self)
+            [state.firstUncommitted, max(state.firstUncommitted, state.lastIndex)] + indexes.compactMap(\.self)
         return StepScope(terms: [state.term], entries: ends.reduce(Int.max, min)...ends.reduce(Int.min, max))
     }
 }

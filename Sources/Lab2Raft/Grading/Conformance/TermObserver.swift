@@ -129,7 +129,7 @@ final class TermObserver {
                 hasFixedMembers: group.hasFixedMembers)
             let place: DepartureLog.Place = .init(server: id, peer: peer, time: group.world.now) { [weak self] in
                 var scope: StepScope = .log(
-                    of: state, including: [step.new.match.map { max($0, state.commitIndex + 1) }])
+                    of: state, including: [step.new.match.map { max($0, state.firstUncommitted) }])
                 scope.isInForce = { [weak self] in self?.indexes?[peer] == step.new }
                 return scope
             } details: { [names = group.names] in

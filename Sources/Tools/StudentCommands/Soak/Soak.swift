@@ -77,7 +77,9 @@ struct SoakOptions {
     /// The tests that `name` selects.
     func tests(in bundle: String) throws -> [String] {
         if let name, LabName(name) == nil { return [try TestLookup.find(name, in: bundle)] }
-        return try Grader(bundle: bundle, lab: name).tests()
+        // `labs test` leaves these out too, because MIT never tests a single server.
+        let lacks: Set<Limitation> = ChosenSolution.current.go == nil ? [] : [.clusterOfOne]
+        return try Grader(bundle: bundle, lab: name).tests().filter { !lacks.leavesOut(test: $0) }
     }
 
     /// Every test gets some seeds before any gets many, so an interrupted soak covers them all. Each round has nine

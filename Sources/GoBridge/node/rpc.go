@@ -22,7 +22,6 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 	if !sim.IsActive() {
 		return false
 	}
-	n.countRequest()
 	if DidSend != nil {
 		DidSend(reflect.TypeOf(args), reflect.TypeOf(reply))
 	}
@@ -41,15 +40,18 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 		sent = reflect.New(reflect.TypeOf(args))
 		throughGob(args, sent.Interface(), "the arguments of ", method)
 	}
+	request := codec.Encode(name, sent)
+	counted := n.countRequest(to, request)
 	c := &call{caller: sim.Running()}
 	n.lastCall++
 	n.calls[n.lastCall] = c
-	n.outside.Send(to, n.lastCall, codec.Encode(name, sent))
+	n.outside.Send(to, n.lastCall, request)
 	sim.Wait("for the reply to " + name)
 	sim.Refresh()
 	if c.reply == nil {
 		return false
 	}
+	n.countAnswer(counted, name)
 	n.warnOfUsedReply(method, reply)
 	throughGob(codec.Decode(c.reply, reflect.TypeOf(reply)).Interface(), reply, "the reply to ", method)
 	return true

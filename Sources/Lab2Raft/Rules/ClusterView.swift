@@ -246,11 +246,7 @@ package final class ClusterView {
         }
         servers[server].state = state
         servers[server].isDown = false
-        let hasVotedForItself: Bool = !isRestart && state.term > before.term && state.votedFor == server
-        // A reading from outside may not have found the role of a candidate.
-        if state.role == .candidate || hasVotedForItself && ProgramTraits.current.lacks.contains(.ownState) {
-            servers[server].lastCandidacy = time
-        }
+        if state.role == .candidate { servers[server].lastCandidacy = time }
         let change = Change(
             server: server, before: before, after: state, isRestart: isRestart, time: time,
             firstChangedIndex: firstChangedIndex, removedTerms: removedTerms, committedBefore: committed.count)

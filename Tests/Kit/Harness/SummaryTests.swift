@@ -75,7 +75,7 @@ final class SummaryTests: XCTestCase {
         report.facts = [FailureReport.Fact.Kind.problem, .departure, .stuck, .exchange, .hint].map {
             .init($0, String(repeating: "word ", count: 60) + "end of \($0)")
         }
-        for (room, whole) in [(12, [FailureReport.Fact.Kind.departure, .exchange]), (8, [])] {
+        for (room, whole) in [(14, [FailureReport.Fact.Kind.departure, .exchange]), (8, [])] {
             let next = Array(repeating: "next", count: LastScreen.height - 1 - room)
             let lines = LastScreen(report: report, scoreHeading: "", score: [], next: next, width: 100).summary.lines
             let screen = Array(lines.suffix(LastScreen.height))

@@ -356,6 +356,7 @@ func (rf *Raft) runAway() {
     case "goroutines": for rf.me >= 0 { go rf.lastIndex() }
     case "recursion": var again func(); again = func() { rf.lastIndex(); again() }; again()
     case "requests": for range [6000]int{} { go func() { rf.peers[0].Call("Raft.AppendEntries", &AppendEntriesArgs{}, &Reply{}) }() }
+    case "retries": for range [50]int{} { go func() { for { rf.peers[(rf.me+1)%2].Call("Raft.AppendEntries", &AppendEntriesArgs{}, &Reply{}) } }() }
     case "storm": var again func(); again = func() { go again() }; again()
     }
 }
@@ -363,7 +364,8 @@ END
 ACCIDENT=memory TRIAL=1 expect 2 "in the trial run, a server fills the memory" labs test testInitialElection --go mine
 says "$(line 'case "memory"'), in runAway"
 for accident in "memory:fills the memory" "saves:saves or sends" "goroutines:over 50000 goroutines" \
-    "requests:over 5000 requests" "recursion:in a recursion" "storm:start or wake each other"; do
+    "requests:over 5000 requests" "retries:the same AppendEntries" \
+    "recursion:in a recursion" "storm:start or wake each other"; do
     ACCIDENT=${accident%:*} fails blocked testManyElections 1
     says "${accident#*:}"
     says "at $(line "case \"${accident%:*}\""), in runAway"

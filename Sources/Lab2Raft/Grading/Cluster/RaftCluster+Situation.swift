@@ -64,7 +64,8 @@ extension RaftCluster {
         } else if led.commitIndex < led.lastIndex, size == 1 {
             advice = """
                 The last entry is from the current term, but S\(leader) has not committed it. A single server gets no \
-                replies. Does the leader also try to raise commitIndex when \(word: .start) appends an entry?
+                replies. Does the leader also try to raise commitIndex when \(word: .start) appends an entry? Does it \
+                count its own log towards the majority?
                 """
         } else if led.commitIndex < led.lastIndex {
             advice = """
@@ -114,7 +115,9 @@ extension RaftCluster {
         if let sentence = repeatedSplitVotes(among: servers) { return sentence }
         guard let cluster = rules.monitor?.cluster else { return "" }
         if cluster.servers.allSatisfy({ $0.lastCandidacy == nil }) {
-            return "No server was ever seen as a candidate."
+            // A design may lack that role, or the tests may be unable to read it.
+            return cluster.candidates.isEmpty
+                ? "No server was ever seen as a candidate." : refusals(cluster).joined(separator: " ")
         }
         if let silence { return ([silence] + refusals(cluster)).joined(separator: " ") }
         var sentences: [String] = []
@@ -148,6 +151,14 @@ extension RaftCluster {
     func electionQuestion(among servers: [Int]) -> String {
         let candidacies = servers.compactMap { rules.monitor?.cluster.servers[$0].lastCandidacy }
         guard let last = candidacies.max() else {
+            if rules.monitor?.cluster.servers.allSatisfy({ $0.lastCandidacy == nil }) == true,
+                rules.monitor?.cluster.candidates.isEmpty == false
+            {
+                return """
+                    Servers have voted for themselves. Do they ask the others for votes, and are those granted and \
+                    counted?\(askIfReported: "the role")
+                    """
+            }
             return """
                 Does the election timer fire when no leader of the current term sends requests? Does the server then \
                 increment its term, become a candidate and request votes?\(askIfReported: "the role")

@@ -11,7 +11,7 @@ package struct Departure: Encodable, Sendable {
     package let lesson: Lesson?
     /// Labelled lines with the state before, the messages, and the state after.
     package let details: [String]
-    /// Whether it involves a server that the failure names. Records do not keep this.
+    /// Whether it is in the violating step, or began with the delay. Records do not keep this.
     let isInvolved: Bool
     /// Whether correct code departs like this until its lesson. Records do not keep this.
     package let isOmission: Bool
@@ -72,7 +72,7 @@ package struct Conformance: Sendable {
     /// How many departures are shown for a failure.
     package static let mostShown: Int = 3
 
-    /// The first from each rule. Those of the failure's servers come first.
+    /// The first from each rule. Those that are involved most directly come first.
     package private(set) var departures: [Departure]
     /// The departures from rules that the student has not reached yet.
     package private(set) var postponed: [Departure] = []

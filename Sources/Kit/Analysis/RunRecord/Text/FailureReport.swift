@@ -61,7 +61,7 @@ package struct FailureReport: Codable, Sendable {
     package var timelineCommand: [String]?
     /// The most telling part of the evidence, for the last screen.
     package var excerpt: Fact?
-    /// The question that belongs to its first hint.
+    /// The questions that the last screen asks in any case: its first hint's, and those of a violation of safety.
     package var hintQuestion: String?
     /// The warning that may explain the failure, for the last screen.
     package var mainWarning: Fact?
@@ -81,13 +81,13 @@ package struct FailureReport: Codable, Sendable {
 
     package var hasEvidence: Bool { excerpt != nil || first(.departure) != nil || first(.stuck) != nil }
 
-    /// What the last screen shows. The check's own questions are guesses, so they give way to a finding.
+    /// What the last screen shows. The other questions of a check are guesses, so they give way to a finding.
     package var mainFacts: [Fact] {
         let kinds: [Fact.Kind] =
             [.problem, .note, .departure] + (first(.stuck) == nil ? [.rule] : [.stuck, .exchange])
         let findings: [Fact] = (kinds + [.hint]).compactMap(first)
         let asks: Bool = findings.contains { !$0.parts.questions.isEmpty }
-        let question: String? = asks ? nil : hintQuestion ?? (first(.departure) == nil ? first(.check)?.text : nil)
+        let question: String? = hintQuestion ?? (asks || first(.departure) != nil ? nil : first(.check)?.text)
         let rest: [Fact?] = [
             mainWarning, excerpt, question.map { Fact(.check, $0) }, timeline.map { Fact(.timeline, $0) },
         ]

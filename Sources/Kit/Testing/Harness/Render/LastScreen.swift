@@ -20,7 +20,7 @@ struct LastScreen {
     static let height: Int = 22
     /// The rows that a fact keeps on a crowded screen, as long as other facts can be shortened.
     private static let reservedRows: [FailureReport.Fact.Kind: Int] = [
-        .departure: .max, .exchange: .max, .warning: 4, .problem: 2,
+        .departure: .max, .exchange: .max, .hint: 3, .warning: 4, .problem: 2,
     ]
 
     private var height: Int { max(Self.height, (style?.rows ?? 0) - 2) }

@@ -135,7 +135,7 @@ extension RaftCluster {
     /// One sentence for each candidate of the last election, if nobody won it, naming who did not vote for it.
     private func refusals(_ cluster: ClusterView) -> [String] {
         if let keeper = rules.monitor?.keeperOfVote {
-            return ["S\(keeper) kept its votedFor when it entered a newer term, which can keep it from voting."]
+            return ["S\(keeper) kept its votedFor when it entered a newer term."]
         }
         guard let term = cluster.candidates.keys.max(), let candidates = cluster.candidates[term],
             cluster.leaders[term] == nil

@@ -218,7 +218,7 @@ func (s *server) finish(e *event) []byte {
 		s.out.json("continues", []byte("true"))
 	}
 	if s.Failure == nil && s.wantsVariables && s.addresses == nil {
-		s.out.bytes = s.layout.Variables(s.out.key("variables"), s.Node, state)
+		s.out.bytes = s.layout.Variables(s.out.key("variables"), s.Node)
 	}
 	s.out.end()
 	if len(s.notes.bytes) == 0 {

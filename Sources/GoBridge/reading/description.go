@@ -99,14 +99,11 @@ func (l *Layout) MissingForSnapshots() string { return l.missingForSnapshots }
 func (l *Layout) LogName() string { return l.log.name }
 
 // Variables appends a server's simple fields as an object of JSON, for reports.
-func (l *Layout) Variables(out []byte, n *node.Node, s State) []byte {
+func (l *Layout) Variables(out []byte, n *node.Node) []byte {
 	out = append(out, '{')
 	names := map[string]bool{"me": true, "dead": true, "kv.me": true, "kv.dead": true}
 	show := func(p path, v reflect.Value) {
 		name, value := strings.TrimPrefix(p.name, "."), scalar(v)
-		if "rf"+p.name == l.role.name && (s.Role != "follower" || l.candidate != nil && l.leader != nil) {
-			value = s.Role
-		}
 		text := spelling(value, v)
 		if text == "" || names[name] || strings.Contains(name, "[") || len(names) > 40 {
 			return

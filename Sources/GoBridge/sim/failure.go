@@ -62,6 +62,10 @@ func (s *Server) failHere(kind, text, advice string) {
 func (s *Server) failAt(stack []uintptr, failure Failure) {
 	if calls := frames(stack); len(calls) > 0 {
 		failure.Text += " at " + calls[0]
+		// The line that panics is often in a small helper.
+		if failure.Kind == Crashed && len(calls) > 1 {
+			failure.Text += ", called at " + calls[1]
+		}
 		failure.Lines = append([]string{"The calls that led there, innermost first:"}, indented(calls)...)
 	}
 	failure.Text += "."

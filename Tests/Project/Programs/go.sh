@@ -112,6 +112,7 @@ for year in 2025 2021 2020; do
     holds "it is built only once" lacks "Built "
 done
 says "commitIndex rf.commitIndex+1"
+expect 2 "has none of these tests" labs test testClusterOfOne --go mine
 fails "not judged" testSnapshotBasic 1
 says "has no method Snapshot"
 says "Lab3B: not judged"
@@ -328,7 +329,7 @@ copy 2025
 change 'args.PrevLogIndex > rf.lastIndex() { // beyond the log' 'false {'
 fails crashed testFailAgree
 says "index out of range"
-says "$(line 'func (rf *Raft) termAt'), in termAt"
+says "$(line 'func (rf *Raft) termAt'), in termAt, called at"
 copy 2025
 change 'rf.mu.Unlock() // the term is over' ''
 fails blocked testReElection

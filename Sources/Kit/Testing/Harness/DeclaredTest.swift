@@ -61,7 +61,7 @@ struct DeclaredTest {
 
     /// What leaves the test out, if it has no `points`.
     var excluder: String {
-        if isExempt { return "what this \(word: .solution) can run" }
+        if isExempt { return "the set of tests for this \(word: .solution)" }
         return pointsInProfile == nil ? "the profile \(environment.profile.rawValue)" : "the course"
     }
 
@@ -69,7 +69,8 @@ struct DeclaredTest {
         rubric.points(of: TestName(name), declared: declaredPoints, in: environment.profile)
     }
 
-    private var isExempt: Bool { ProgramTraits.current.lacks.leavesOut(test: name) }
+    /// Whether the solution need not be able to run it.
+    var isExempt: Bool { ProgramTraits.current.lacks.leavesOut(test: name) }
 }
 
 extension Series {

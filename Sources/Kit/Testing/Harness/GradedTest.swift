@@ -46,11 +46,15 @@ struct GradedTest {
         return grade(runner, &scorekeeper)
     }
 
-    /// Whether to run a test that is left out. It runs only if it was picked by name.
+    /// Whether to run a test that is left out. It runs only if it was picked by name, and the solution can run it.
     private func runsWithoutPoints() -> Bool {
         let isReplay: Bool = environment.replay != nil || shrunkRun != nil
-        if isReplay || environment.isGradingSubmission || SelectedTests.isPickedByUser(name) { return true }
-        if ParallelRun.current?.leavesOutEverything(from: name) ?? true { ScoreObserver.excluder = test.excluder }
+        if isReplay || environment.isGradingSubmission { return true }
+        if !test.isExempt, SelectedTests.isPickedByUser(name) { return true }
+        if ParallelRun.current?.leavesOutEverything(from: name) ?? true {
+            let remedy: String = test.isExempt ? "Name others." : "To run one anyway, filter by its name."
+            ScoreObserver.exclusion = "\(test.excluder) has none of these tests. \(remedy)"
+        }
         return false
     }
 

@@ -159,7 +159,11 @@ extension RaftCluster {
                     counted?\(askIfReported: "the role")
                     """
             }
+            let ofPreVotes: String =
+                servers.contains { callsMade(by: $0) > 0 }
+                ? "If a server first asks for pre-votes, does it count them correctly? " : ""
             return """
+                \(ofPreVotes)\
                 Does the election timer fire when no leader of the current term sends requests? Does the server then \
                 increment its term, become a candidate and request votes?\(askIfReported: "the role")
                 """

@@ -89,9 +89,10 @@ extension RunResult {
 
     /// The events that led to the failure; nil if the run passed, was not recorded or ended the process.
     func causes() -> Causes? {
-        guard var failure, ![.blocked, .crashed].contains(failure.kind), let record = recordUntilFailure else {
-            return nil
-        }
+        // A crash in Swift takes the record with it.
+        guard var failure, failure.kind != .blocked, failure.kind != .crashed || TestedProgram.command != nil,
+            let record = recordUntilFailure
+        else { return nil }
         // The events of healthy servers would only distract.
         if let stall = recording?.conformance?.stall, recording?.hasService == false {
             failure.nodes = Array(stall.machines.prefix(1))

@@ -117,7 +117,7 @@ enum Progress {
                     _ = write(descriptor, "; " + text, text.utf8.count + 2)
                 }
             }
-            listener("the time is \(world.now)\(String(decoding: output ?? Data(), as: UTF8.self)).")
+            listener("the virtual time is \(world.now)\(String(decoding: output ?? Data(), as: UTF8.self)).")
             due = .now + .seconds(2)
         }
     }

@@ -6,8 +6,8 @@ import XCTest
 
 /// Sends the score to the reporter when all tests are over.
 final class ScoreObserver: NSObject, XCTestObservation {
-    /// Names the profile or course that excluded a test; nil if no test was excluded. Only the tests' thread uses it.
-    nonisolated(unsafe) static var excluder: String?
+    /// Says what has excluded a test, and what to do; nil if no test was excluded. Only the tests' thread uses it.
+    nonisolated(unsafe) static var exclusion: String?
 
     /// Call this once in a process.
     static func install() { XCTestObservationCenter.shared.addTestObserver(ScoreObserver()) }
@@ -57,8 +57,8 @@ final class ScoreObserver: NSObject, XCTestObservation {
             if ParallelRun.current?.tests.contains(replay.run.test) == true { return }
             Reporter.remark("error: \(replay.file) is a run of \(replay.run.test), which was not among these tests.")
             _exit(2)
-        } else if let excluder {
-            Reporter.remark("error: \(excluder) has none of these tests. To run one anyway, filter by its name.")
+        } else if let exclusion {
+            Reporter.remark("error: \(exclusion)")
             _exit(2)
         }
     }

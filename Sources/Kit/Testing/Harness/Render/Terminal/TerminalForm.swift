@@ -87,8 +87,9 @@ final class TerminalForm: OutputForm {
         let time: String = ", \(state.seconds) s: "
         let whole: String = status(of: state.test) + time + (state.situation ?? state.activity)
         // What a slow run is waiting for matters more than the test's name.
-        let isCrowded: Bool = state.situation != nil && whole.columns > style.width
-        StatusLine.show(isCrowded ? "\(state.seconds) s: \(state.situation ?? "")" : whole)
+        let isCrowded: Bool = state.situation?.contains(" waiting ") == true && whole.columns > style.width
+        let line: String = isCrowded ? "\(state.seconds) s: \(state.situation ?? "")" : whole
+        StatusLine.show(TerminalStyle.clipped(line, to: style.width))
     }
 
     func testIsLeftOut(_ test: String, reason: String) { current.omission = reason }

@@ -36,8 +36,8 @@ extension Rubric {
         """,
         "2B.16": """
         After every start a server applies only committed entries, each once and in order from index 1 or from the end \
-        of its last snapshot, and never goes back to an older snapshot.\
-        \(inSwift: " It awaits each call of `apply` before the next.")
+        of its last snapshot, \(inSwift: "awaits each call of `apply` before the next, ")and never goes back to an \
+        older snapshot.
         """,
         "2B.21": "A leader skips a whole conflicting term at a time, so that a long conflict does not delay a command.",
     ]

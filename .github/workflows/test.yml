@@ -17,6 +17,10 @@ jobs:
   test:
     # A learner's fork has replaced the skeletons that these tests expect, and a private copy pays for its minutes.
     if: ${{ !(github.event.repository.private || github.event.repository.fork) || github.event_name == 'workflow_dispatch' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        tier: [ci, ci-second]
     runs-on: ubuntu-latest
     container:
       image: swift:6.3.1-bookworm
@@ -34,13 +38,13 @@ jobs:
           fetch-depth: 0
       - name: Let git read the checkout, which another user owns
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.tier }}
         env:
           # Debian has no package with the headers of Darwin, and the container is thrown away.
           PIP_BREAK_SYSTEM_PACKAGES: "1"
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
-          name: logs
+          name: logs-${{ matrix.tier }}
           path: .build/project-logs/*.log
           include-hidden-files: true

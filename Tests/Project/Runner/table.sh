@@ -91,9 +91,9 @@ choose_named() {
         while IFS= read -r file; do choose_guards "$file"; done <"$temporary/changed"
         ;;
     test) choose_tiers check test ;;
-    ci) choose_tiers ci ;;
-    test-builds) choose_tiers ci test-builds ;;
-    test-all) export FULL_SIZE=1 && choose_tiers check test ci test-builds test-all ;;
+    ci | ci-second) choose_tiers "$word" ;;
+    test-builds) choose_tiers ci ci-second test-builds ;;
+    test-all) export FULL_SIZE=1 && choose_tiers check test ci ci-second test-builds test-all ;;
     *)
         if [ -n "${tiers[$word]:-}" ] || is_lab "$word"; then choose "$word" && return; fi
         if [[ $word =~ ^(Lab|MIT)[0-9] && -f Sources/$word/lab.json ]]; then choose "${word:0:4}" && return; fi

@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../../.."
 files=$(find . -name .build -prune -o -name .git -prune -o -printf '/%P/\n')
 for folder in Tests/Kit/*/; do holds "$folder has a row" test -n "${tiers[$(basename "$folder")]:-}"; done
 for name in "${names[@]}"; do
-    holds "$name has a tier" grep -qxE 'check|test|ci|test-builds|test-all|by-hand' <<<"${tiers[$name]}"
+    holds "$name has a tier" grep -qxE 'check|test|ci|ci-second|test-builds|test-all|by-hand' <<<"${tiers[$name]}"
     read -ra patterns <<<"${guards[$name]}"
     for pattern in "${patterns[@]}"; do holds "$pattern, which $name guards, exists" grep -q "/${pattern//\*/.*}/" <<<"$files"; done
     for word in $(command_of "$name") $(FULL_SIZE=1 command_of "$name"); do

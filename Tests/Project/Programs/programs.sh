@@ -172,9 +172,8 @@ LAB_SEEDS=2 expect 1 'The first output that differs' labs test 'Lab2.*/(testInit
 
 about() { idle | sed "s/\"role\"/\"about\":$1,&/"; }
 expect 1 "of the engine" flowing labs test 'Lab2B.*(ClusterOfOne|BasicAgree)' --program \
-    "$(about '{"lacks":["clusterOfOne"],"words":{"solution":"engine","inspect":"show()"}}')"
-holds "the question has its word" grep -qF "Does show() report the role?" "$work/output"
-expect 1 "Left out: the tests of a cluster of one" flowing labs test Lab2B --program "$(about '{"lacks":["clusterOfOne"]}')"
+    "$(about '{"lacks":["clusterOfOne"],"words":{"solution":"engine"}}')"
+holds "the summary says what was left out" grep -qF "Left out: the tests of a cluster of one" "$work/output"
 expect 2 'has the unknown name "elections"' flowing labs test Lab2A --program "$(about '{"lacks":["elections"]}')"
 
 # --- The order of a step's messages does not matter, but other randomness does

@@ -35,8 +35,9 @@ struct CoreClaim {
 
     /// The time that the calling thread and the processes have used.
     var processorTime: Duration {
-        var clocks: [clockid_t] = [CLOCK_THREAD_CPUTIME_ID]
+        var clocks: [clockid_t] = []
         #if os(Linux)
+            clocks.append(CLOCK_THREAD_CPUTIME_ID)
             for process in processes {
                 var clock: clockid_t = 0
                 if clock_getcpuclockid(process, &clock) == 0 { clocks.append(clock) }

@@ -37,8 +37,9 @@ final class ChosenSolutionTests: XCTestCase {
 
     func testTheSelectedTestsDecideWhetherTheStoreIsBuilt() {
         let (raft, store) = ("MIT3DTests.SnapshotTests/testSnapshotBasic", "Lab3ATests.KeyValueTests/testBasic")
-        XCTAssertEqual(GoSolution.Store(for: [raft]), .unused)
-        XCTAssertEqual(GoSolution.Store(for: [raft, store]), .ifPossible)
-        XCTAssertEqual(GoSolution.Store(for: [store]), .required)
+        XCTAssertEqual(GoSolution.Store(for: [raft], named: "MIT3D"), .unused)
+        XCTAssertEqual(GoSolution.Store(for: [raft, store], named: nil), .ifPossible)
+        XCTAssertEqual(GoSolution.Store(for: [store], named: "Lab3A"), .required)
+        XCTAssertEqual(GoSolution.Store(for: [store], named: "testBasic"), .ifPossible)
     }
 }

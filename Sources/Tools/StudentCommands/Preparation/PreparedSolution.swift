@@ -25,7 +25,8 @@ struct PreparedSolution {
         bundle = try graders ?? GradersBuild.bundle(for: name, with: variables, note)
         tests = try select(bundle)
         note.end()
-        if let goBuild { setenv(TestedProgram.variable, try goBuild.run(store: .init(for: tests)), 1) }
+        guard let goBuild else { return }
+        setenv(TestedProgram.variable, try goBuild.run(store: .init(for: tests, named: name)), 1)
     }
 
     /// Prepares for the one test that a name means.
@@ -43,8 +44,9 @@ struct PreparedSolution {
 
 extension GoSolution.Store {
     /// What these tests need, so that an unfinished store neither stops nor slows the tests of Raft.
-    init(for tests: [String]) {
-        let ofStore: Int = tests.count { LabName.lab(of: TestName($0).coursePart) == "Lab3" }
-        self = ofStore == 0 ? .unused : ofStore == tests.count ? .required : .ifPossible
+    /// - Parameter name: as the user typed it. A single test of Lab 3 may need only Raft.
+    init(for tests: [String], named name: String?) {
+        let hasLab3: Bool = tests.contains { LabName.lab(of: TestName($0).coursePart) == "Lab3" }
+        self = !hasLab3 ? .unused : name.flatMap { LabName($0) }?.lab == "Lab3" ? .required : .ifPossible
     }
 }

@@ -88,7 +88,7 @@ struct ReleaseFolder {
             try? manager.removeItem(at: target)
             try manager.copyItem(atPath: "\(source.folder)/\(file)", toPath: target.path)
             // Touch the file so that SwiftPM rebuilds it. `git archive` gave it the commit's date.
-            try manager.setAttributes([.modificationDate: Date()], ofItemAtPath: target.path)
+            guard utimes(target.path, nil) == 0 else { throw Problem(errno: errno, "\(target.path) can't be written") }
         }
         return keptLabs.filter { lab in
             source.files.contains { $0.hasPrefix(lab) && !AllowList.isReadmeOfLab($0) && differs($0) }

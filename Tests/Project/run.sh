@@ -9,6 +9,8 @@ cd "$(dirname "$0")/../.." || exit 2
 unset "${!LAB_@}"
 logs=$PWD/.build/project-logs
 export SWIFT_DETERMINISTIC_HASHING=1 LAB_COURSE=none
+# Otherwise git may still be packing a new repository while a check clones it.
+export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=gc.autoDetach GIT_CONFIG_VALUE_0=false
 progress_seconds=15
 if [ -n "${CI:-}" ]; then progress_seconds=120; fi
 

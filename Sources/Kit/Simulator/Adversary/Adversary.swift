@@ -119,8 +119,10 @@ package final class Adversary: @unchecked Sendable {
         if !model.separatesServers || dice.chance(0.5) { try await serve() }
         for _ in 0..<swarm.moveCount where hasTime { try await move() }
         if model.hasRivals { try await playRivals() }
-        // Skip this if the lab needs a stable leader, because an isolated follower would depose it on returning.
-        if let demand, model.separatesServers, dice.chance(0.7) {
+        if endsWithRefusal {
+            try await refuseAcrossTerms()
+        } else if let demand, model.separatesServers, dice.chance(0.7) {
+            // A lab that needs a stable leader skips this, because an isolated follower would depose it on returning.
             try await healBareQuorums(demanding: demand)
         }
         endFaults()

@@ -25,6 +25,8 @@ package struct FaultModel {
     package var asksCandidates: Bool = false
     /// Whether a run may end with two rivals that compete for the same voters. The members must be fixed.
     package var hasRivals: Bool = false
+    /// Whether the test decides when the servers take snapshots. See `Target.takeSnapshot`.
+    package var hasSnapshots: Bool = false
     /// Whether the check of a bare quorum may cut a leader off from its group alone, within its clients' reach.
     package var strandsLeaders: Bool = false
     /// Whether a run may have a `RareFault`.

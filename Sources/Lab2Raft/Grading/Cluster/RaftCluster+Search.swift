@@ -27,7 +27,7 @@ extension RaftCluster {
             return setup
         } attack: { cluster in
             var model = FaultModel(.log, crashes: stage == .persistence)
-            model.hasRivals = !hasSnapshots
+            (model.hasRivals, model.hasSnapshots) = (!hasSnapshots, hasSnapshots)
             let adversary = Adversary(against: [cluster.target], within: model, in: cluster.world)
             if hasSnapshots { cluster.snapshotInterval = adversary.dice.pick(1, 2, 3, 5, 10) }
             let submit = cluster.randomCommands(adversary.dice)

@@ -55,8 +55,7 @@ var allowedNames map[string]string = map[string]string{
 		SetMemoryLimit SetTraceback Stack`,
 	"runtime/pprof": `Do Label LabelSet Labels Lookup Profile Profiles SetGoroutineLabels WithLabels WriteHeapProfile`,
 	"runtime/trace": `IsEnabled Log Logf NewTask Region StartRegion Task WithRegion`,
-	"sync": `Locker` +
-		methods("Map", "Clear CompareAndDelete CompareAndSwap Delete Load LoadAndDelete LoadOrStore Store Swap"),
+	"sync":          `Locker`,
 	"sync/atomic": `Bool Int32 Int64 Pointer Uint32 Uint64 Uintptr Value CompareAndSwapPointer LoadPointer StorePointer
 		SwapPointer` + combined("Add And CompareAndSwap Load Or Store Swap", "Int32 Int64 Uint32 Uint64 Uintptr") +
 		combined("Bool. Int32. Int64. Pointer. Uint32. Uint64. Uintptr. Value.",

@@ -18,7 +18,7 @@ import (
 
 // Build returns the path of the program, which it builds only if the cache lacks it. It tells the user on standard error
 // which fields the program reads.
-func Build(bridge fs.FS, cache, store, folder, view string) (string, error) {
+func Build(bridge fs.FS, cache, store, folder, view string, detectsRaces bool) (string, error) {
 	s, err := read(bridge, folder, view)
 	if err == nil {
 		err = s.loadStore(store)
@@ -26,6 +26,7 @@ func Build(bridge fs.FS, cache, store, folder, view string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	s.detectsRaces = detectsRaces
 	result := filepath.Join(cache, s.fingerprint())
 	description, isWhole := lookUp(result)
 	if !isWhole {
@@ -87,7 +88,7 @@ func (s *solution) fingerprint() string {
 	executable, _ := os.Executable()
 	own, _ := os.ReadFile(executable)
 	hash.Write(own)
-	fmt.Fprint(hash, s.module.text, s.noStore, s.vendored)
+	fmt.Fprint(hash, s.module.text, s.noStore, s.vendored, s.detectsRaces)
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			fmt.Fprintf(hash, "\x00%s\x00%s", f.name, f.text)
@@ -121,11 +122,8 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 		return nil, err
 	}
 	program := filepath.Join(partial, "raft")
-	flags := s.module.compilerFlags(release())
-	if output, err := goCommand(workspace, "build", flags, "-ldflags=-w", "-o", program, "./program"); err != nil {
-		// The type check has passed, so the rewriter may be at fault.
-		return nil, fmt.Errorf("the tests' copy of the solution does not compile. If go build accepts your code, write "+
-			"these lines in another way:\n%.2000s", strings.TrimSpace(output))
+	if err := s.compile(workspace, program); err != nil {
+		return nil, err
 	}
 	os.RemoveAll(workspace)
 	if description, err = s.runTrial(program); err != nil {
@@ -136,6 +134,22 @@ func (s *solution) build(cache, result string) (description []byte, err error) {
 	}
 	return description, publish(partial, result, description)
 }
+
+func (s *solution) compile(workspace, program string) error {
+	arguments, flags := []string{"build", "-ldflags=-w", "-o", program}, s.module.compilerFlags(release())
+	if s.detectsRaces {
+		return compileWithDetector(workspace, arguments, flags)
+	}
+	if output, err := goCommand(workspace, append(arguments, solutionFlags+flags, "./program")...); err != nil {
+		// The type check has passed, so the rewriter may be at fault.
+		return fmt.Errorf("the tests' copy of the solution does not compile. If go build accepts your code, write "+
+			"these lines in another way:\n%.2000s", strings.TrimSpace(output))
+	}
+	return nil
+}
+
+// solutionFlags comes before the compiler's flags for the solution's packages.
+const solutionFlags string = "-gcflags=quorum/solution/...="
 
 // keepResults takes the output of the trial run. It appends the results to the program, and returns the description.
 func keepResults(program string, output []byte) ([]byte, error) {

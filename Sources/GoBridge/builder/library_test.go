@@ -14,7 +14,7 @@ var future map[string]string = map[string]string{
 	"sync": `package sync; type Mutex struct{}; func (*Mutex) Lock() {}; func (*Mutex) LockWithin() {}
 		type Barrier struct{}; func Parallel() {}; var Default Mutex; const Most = 1
 		type Map struct{}; func (*Map) Load() {}; func (*Map) All() {}`,
-	"quorum/std/sync": `package sync; import "sync"; type Map struct{ sync.Map }
+	"quorum/std/sync": `package sync; type Map struct{}; func (*Map) Load() {}
 		type Mutex struct{}; func (*Mutex) Lock() {}`,
 	"sync/atomic":  `package atomic; type Int32 struct{}; func (*Int32) Load() {}; func (*Int32) Wait() {}`,
 	"strings":      `package strings; func Reverse() {}`,

@@ -32,6 +32,8 @@ type solution struct {
 	outside []string
 	// vendored has the files of those that the solution keeps in the folder vendor, by their names in the copy.
 	vendored map[string]string
+	// detectsRaces says that the program gets Go's race detector.
+	detectsRaces bool
 }
 
 type pkg struct {

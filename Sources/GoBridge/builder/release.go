@@ -27,7 +27,7 @@ func (m module) keepsStaleTicks(release int) bool {
 // iteration its own, whatever go.mod says (https://go.dev/issue/77248).
 func (m module) compilerFlags(release int) string {
 	if m.version < 22 && 22 <= release && release <= 25 {
-		return "-gcflags=quorum/solution/...=-d=loopvarhash=qn"
+		return "-d=loopvarhash=qn"
 	}
-	return "-gcflags="
+	return ""
 }

@@ -90,6 +90,8 @@ func (r *rewriter) replace(node ast.Node) (text string, isReplaced bool) {
 		text = r.name(n)
 	case *ast.FuncDecl:
 		text = r.function(n)
+	case *ast.CallExpr:
+		text = r.atomicCall(n)
 	case *ast.UnaryExpr:
 		text = r.receive(n)
 	case *ast.SendStmt:
@@ -163,7 +165,9 @@ func (r *rewriter) function(f *ast.FuncDecl) string {
 		r.inits = append(r.inits, fmt.Sprintf("_qinit%d", f.Pos()))
 		return "func " + r.inits[len(r.inits)-1] + "() " + r.placed(f.Body)
 	case receiverOf(f) == "Persister" && strings.HasPrefix(f.Name.Name, "Save"):
-		hook = "defer _q.DidSave();"
+		if hook = "defer _q.DidSave();"; f.Name.Name != "SaveSnapshot" {
+			hook = "_q.WillSave(); " + hook
+		}
 	case f.Name.Name == "DPrintf" && isPrintf(signature):
 		format, arguments := parameters.At(parameters.Len()-2).Name(), parameters.At(parameters.Len()-1).Name()
 		hook = "_q.BeginDPrintf(" + format + ", " + arguments + "); defer _q.EndDPrintf();"

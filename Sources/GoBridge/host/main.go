@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"quorum/node"
+	"quorum/race"
 	"quorum/reading"
 	"quorum/sim"
 )
@@ -35,6 +36,7 @@ func Main(p Program) {
 		Make: reflect.ValueOf(p.Make), StartKVServer: reflect.ValueOf(p.StartKVServer), MakeClerk: reflect.ValueOf(p.MakeClerk),
 		Edition: node.Edition{CallsCondInstall: p.CallsCondInstall, IsStrict: p.IsStrict},
 	}
+	race.Hide()
 	// Only one goroutine runs at a time, and handing over is quickest on one thread.
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(800)
@@ -70,6 +72,12 @@ func Main(p Program) {
 		fmt.Fprintf(output, "%s\x00%s", layout.Describe(), layout.Saved())
 		return
 	}
+	if race.IsEnabled {
+		var err error
+		if raceLog, err = race.OpenLog(); err != nil {
+			os.Exit(2)
+		}
+	}
 	servers := map[int]*server{}
 	var failed []*server
 	input := bufio.NewReaderSize(events, 1<<16)
@@ -93,6 +101,8 @@ func Main(p Program) {
 			} else if len(servers) == 0 {
 				registerTypes(solution)
 			}
+			// The deferred calls of a crashed server ignore its locks.
+			newRaces()
 			servers[e.Handle] = &server{layout: layout, solution: solution, noStore: p.NoStore, isFirst: len(servers) == 0}
 		}
 		s := servers[e.Handle]

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"time"
 
 	"quorum/node"
 	"quorum/reading"
@@ -19,6 +18,8 @@ type mirror struct {
 	change      *change
 	// claimedTerm is the greatest term in a request of the server, or in a result of its Start.
 	claimedTerm int
+	// ledTerm is the last term in which the server was read with a leader's role.
+	ledTerm int
 	// assumedElection is the last term that was claimed by a request whose term could not be read.
 	assumedElection int
 	// hasSnapshot says that the service has made one, or that one has come on applyCh.
@@ -61,45 +62,6 @@ func (s *server) endAsNotJudged(format string, arguments ...any) {
 	})
 }
 
-func (s *server) submit(command string) {
-	number, term, isLeader := s.Submit(command)
-	if !isLeader || s.Failure != nil {
-		return
-	}
-	if reason := s.layout.Unknown(); reason != "" || number < 1 || number > longestLog || term < 0 {
-		failure := sim.Failure{
-			Kind: sim.Misuse, Text: fmt.Sprintf("returned (%d, %d, true) from Start().", number, term),
-			Advice: "Does Start() append the command, and return its index, counting from 1?",
-		}
-		if 1 <= number && number <= longestLog && term >= 0 {
-			failure.Kind, failure.Advice = s.layout.StopKind, "Fix what has ended the trial run, so that the tests can find your log."
-			failure.Text = "accepted a command, but the trial run has not found its log, because " + reason + "."
-		}
-		s.Fail(failure)
-		return
-	}
-	index, isThere := s.find(number, command)
-	if !isThere {
-		// Start may leave the appending to another goroutine.
-		s.Finish("", func() { sim.Sleep(time.Millisecond) }, func() {})
-		index, isThere = s.find(number, command)
-	}
-	if !isThere {
-		s.endAsNotJudged("returned index %d from Start(), but %s does not have the command there.", number, s.layout.LogName())
-	}
-	s.reported.claim(term)
-	s.out.begin("accept").integer("index", index).integer("term", term).end()
-}
-
-func (s *server) find(number int, command string) (index int, isThere bool) {
-	state, log := s.read()
-	if index = log.Index(number, state.Last); index <= state.SnapshotIndex || index > state.Last {
-		return index, false
-	}
-	found, isCommand := log.Command(index)
-	return index, isCommand && found == command
-}
-
 func (s *server) snapshot(index int, data []byte) {
 	if missing := s.layout.MissingForSnapshots(); missing != "" {
 		s.endAsNotJudged("got a snapshot, but the tests cannot find %s.", missing)
@@ -127,6 +89,9 @@ func (s *server) report() {
 		return
 	}
 	m.hasChanged, m.read = state != m.read, state
+	if state.Role == "leader" {
+		m.ledTerm = state.Term
+	}
 	state = s.consistent(state)
 	// An entry in the middle changes only in a step that does something else too, such as replying.
 	if m.hasChanged || len(s.out.bytes) > 0 {

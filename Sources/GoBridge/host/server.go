@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"quorum/node"
+	"quorum/race"
 	"quorum/reading"
 	"quorum/sim"
 )
@@ -64,12 +65,15 @@ func (s *server) step(e *event) []byte {
 	if s.Failure == nil && s.addresses == nil {
 		s.report()
 	}
+	s.reportRaces()
 	return s.finish(e)
 }
 
 func (s *server) start(e *event) {
 	machine := sim.NewServer(s.now, e.Seed)
 	machine.DelayChance = delayChances[e.Seed%uint64(len(delayChances))]
+	// A clerk has no state that the invariants read, and a server has none until it has started.
+	machine.IsAsReported = func() bool { return true }
 	if s.wantsVariables = e.WantsVariables; s.wantsVariables {
 		machine.Note = func(text string) { s.notes.begin("log").text("text", text).json("isAside", []byte("true")).end() }
 	}
@@ -82,7 +86,10 @@ func (s *server) start(e *event) {
 		s.Node = node.Start(machine, s.solution, e.ID, e.Servers, disk, s)
 	case !s.solution.StartKVServer.IsValid():
 		s.Node = &node.Node{Server: machine}
-		s.Fail(sim.Failure{Kind: sim.Misuse, Text: "is to be a key/value server, but " + s.noStore + ".", Advice: "Test Lab2 or MIT3 instead."})
+		s.Fail(sim.Failure{
+			Kind: sim.Misuse, Text: "is to be a key/value server, but " + s.noStore + ".",
+			Advice: "Test Lab2 or MIT3 instead.",
+		})
 	case e.Kind == "clerk":
 		// Clerks start at the same instant, and many take their ID from the clock.
 		machine.Skew = time.Duration(e.Seed % uint64(time.Second))
@@ -95,7 +102,7 @@ func (s *server) start(e *event) {
 		}
 		s.Node = node.StartStore(machine, s.solution, e.ID, e.Servers, limit, disk, s)
 	}
-	s.HasChanged = s.hasNews
+	s.HasChanged, s.IsAsReported = s.hasNews, s.isAsReported
 }
 
 // release frees a server that has failed. The memory of one that has run away would count against later runs.
@@ -112,7 +119,10 @@ func (s *server) handle(e *event) {
 		s.Advance(s.now - time.Millisecond)
 	}
 	if e.Event == "timer" {
-		s.wake = 0
+		// The tests read the state directly, so the detector would otherwise seldom see GetState.
+		if s.wake = 0; race.IsEnabled && s.addresses == nil && e.Seed%16 == 0 {
+			s.Status(func(int, bool) {})
+		}
 		s.Run(s.now)
 		return
 	}
@@ -130,12 +140,12 @@ func (s *server) handle(e *event) {
 		s.waitsForService = e.Snapshots
 		s.DidConsume(e.Snapshots)
 	case e.Event == "failed":
-		s.EndCall(e.Call, nil)
+		s.EndCall(e.Call, nil, false)
 	case e.Event == "message" && e.ID == 0:
-		s.EndCall(e.Call, e.Message)
+		s.EndCall(e.Call, e.Message, s.expectDeposition(e))
 	case e.Event == "message":
 		from, id := e.From, e.ID
-		s.Handle(e.Message, func(reply []byte) {
+		s.Handle(e.Message, s.expectDeposition(e), func(reply []byte) {
 			s.hasReplied = s.hasReplied || from[0] != '"'
 			s.out.begin("send").json("to", from).integer("inReplyTo", id).json("message", reply).end()
 		})
@@ -156,6 +166,14 @@ func (s *server) hasNews() bool {
 	old := s.reported.read
 	return state.Term != old.Term || state.Role != old.Role || state.VotedFor != old.VotedFor ||
 		state.Role == "leader" && (state.Commit != old.Commit || state.Last != old.Last)
+}
+
+func (s *server) isAsReported() bool {
+	state, log := s.read()
+	m := &s.reported
+	isSteppingDown := m.change != nil && (m.change.isHeldBack || m.change.isSteppingDown)
+	return state == m.read && !isSteppingDown &&
+		(state.Last == state.SnapshotIndex || log.Term(state.Last) == m.entry(state.Last).term)
 }
 
 func (s *server) Send(to, call int, message []byte) {

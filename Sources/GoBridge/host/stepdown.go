@@ -1,6 +1,7 @@
 package host
 
 import (
+	"bytes"
 	"fmt"
 	"time"
 
@@ -58,7 +59,7 @@ func (s *server) consistent(state reading.State) reading.State {
 		m.change = &change{began: s.now}
 	}
 	c := m.change
-	isBusy := s.HoldsLock() || s.HasWork()
+	isBusy := s.IsBusy()
 	hasKeptRole := state.Role != "follower" && state.Role == old.Role
 	hasKeptVote := state.VotedFor >= 0 && state.VotedFor == old.VotedFor
 	hasActed := state.Term <= m.claimedTerm || s.hasReplied || s.hasSaved && hasKeptVote ||
@@ -95,6 +96,46 @@ func (s *server) ask(c *change) {
 			c.deniedTerm = term
 		}
 	})
+}
+
+// expectDeposition says whether a message may depose this server, and if so starts a GetState beside it. That is a
+// guess, but it only chooses among schedules.
+func (s *server) expectDeposition(e *event) bool {
+	state := s.reported.state
+	isFromPeer := e.ID != 0 && e.From[0] != '"'
+	if state.Role != "leader" || !isFromPeer && (e.ID != 0 || firstTerm(e.Message) <= state.Term) {
+		return false
+	}
+	s.checkStatus()
+	return true
+}
+
+// firstTerm returns the value of a message's first field whose name ends in Term, or 0.
+func firstTerm(message []byte) (term int) {
+	_, rest, _ := bytes.Cut(message, []byte(`Term":`))
+	for ; len(rest) > 0 && '0' <= rest[0] && rest[0] <= '9'; rest = rest[1:] {
+		term = term*10 + int(rest[0]-'0')
+	}
+	return term
+}
+
+// checkStatus calls GetState while a leader may be stepping down. The answer must be one that was true at some time.
+func (s *server) checkStatus() {
+	s.Status(func(term int, isLeader bool) {
+		if isLeader {
+			s.checkLeadership(term, "GetState()", "Does GetState() read the term and the role in one critical section?")
+		}
+	})
+}
+
+// checkLeadership ends a server whose call has said that it leads a term, if it has never done so.
+func (s *server) checkLeadership(term int, call, advice string) {
+	if state, _ := s.read(); term > s.reported.ledTerm && term == state.Term && state.Role != "leader" {
+		s.Fail(sim.Failure{
+			Kind: sim.UnelectedLeader, Advice: advice,
+			Text: fmt.Sprintf("returned true and term %d from %s, but is a %s in that term.", term, call, state.Role),
+		})
+	}
 }
 
 // checkAssumptions ends a run in which a finding could come from what the tests were shown, and not from the solution.

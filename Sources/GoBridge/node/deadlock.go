@@ -22,8 +22,13 @@ func (n *Node) MayBeStuck() bool {
 	return n.HasLockWaiters() || n.service.isSnapshotting || !hasTimer && len(n.calls) == 0 && n.HasWaitingHandler()
 }
 
-// CheckProgress ends a server that is in a deadlock. Goroutines that wait for ever are none while the server works.
+// CheckProgress ends a server that is in a deadlock. Goroutines that wait for ever are none while the server works,
+// unless they wait for each other's locks.
 func (n *Node) CheckProgress() {
+	if g := n.InCycle(Patience / 10); g != nil {
+		n.FailWaiting("is in a deadlock", g)
+		return
+	}
 	if len(n.calls) > 0 || n.service.isWaiting() || !n.MayBeStuck() {
 		return
 	}

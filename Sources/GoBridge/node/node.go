@@ -8,6 +8,7 @@ import (
 	"unsafe"
 
 	"quorum/mit/labrpc"
+	"quorum/race"
 	"quorum/sim"
 )
 
@@ -30,7 +31,8 @@ type Solution struct {
 	counters map[string]int64
 }
 
-// Node is one incarnation of a server or a clerk.
+// Node is one incarnation of a server or a clerk. For the race detector, its address puts the tests' calls after Make,
+// and each operation of a clerk after the previous one.
 type Node struct {
 	*sim.Server
 	ID int
@@ -58,6 +60,7 @@ func Start(server *sim.Server, solution *Solution, id, size int, disk Disk, outs
 	n.invoke("Make()", func() {
 		sim.Initialise(false)
 		n.Raft = reflect.ValueOf(solution.Make.Call(arguments)[0].Interface())
+		race.Release(n)
 	})
 	n.service.wake()
 	return n
@@ -92,16 +95,22 @@ func (n *Node) invoke(name string, function func()) {
 	}
 }
 
-// Submit calls Start.
-func (n *Node) Submit(command string) (index, term int, isLeader bool) {
+// Submit calls Start, and passes its results to a function. That happens before Submit returns, unless IsResultKnown
+// has allowed otherwise.
+func (n *Node) Submit(command string, take func(index, term int, isLeader bool)) {
 	n.traffic.commands++
-	n.invoke("Start()", func() { index, term, isLeader = n.Raft.Interface().(starter).Start(command) })
-	return index, term, isLeader
+	n.invoke("Start()", func() {
+		race.Acquire(n)
+		take(n.Raft.Interface().(starter).Start(command))
+	})
 }
 
 // Status starts a goroutine that passes the results of GetState to a function.
 func (n *Node) Status(take func(term int, isLeader bool)) {
-	n.Go(statusCall, func() { take(n.Raft.Interface().(starter).GetState()) })
+	n.Go(statusCall, func() {
+		race.Acquire(n)
+		take(n.Raft.Interface().(starter).GetState())
+	})
 }
 
 type starter interface {

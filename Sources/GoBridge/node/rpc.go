@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"quorum/codec"
+	"quorum/mit/labrpc"
+	"quorum/race"
 	"quorum/sim"
 )
 
@@ -12,7 +14,8 @@ import (
 type call struct {
 	caller *sim.Goroutine
 	// reply is nil if the call has failed.
-	reply []byte
+	reply     []byte
+	mayDepose bool
 }
 
 // DidSend receives the type of each request and of its reply, if it is set.
@@ -47,12 +50,15 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 	n.calls[n.lastCall] = c
 	n.outside.Send(to, n.lastCall, request)
 	sim.Wait("for the reply to " + name)
-	sim.Refresh()
+	sim.SetStale(false)
 	if c.reply == nil {
 		return false
 	}
-	n.countAnswer(counted, name)
+	if n.countAnswer(counted, name); c.mayDepose {
+		sim.HoldBackNews()
+	}
 	n.warnOfUsedReply(method, reply)
+	labrpc.WillDecodeReply(reply)
 	throughGob(codec.Decode(c.reply, reflect.TypeOf(reply)).Interface(), reply, "the reply to ", method)
 	return true
 }
@@ -91,23 +97,26 @@ func throughGob(source, target any, subject, method string) {
 	if t := reflect.TypeOf(source); t.Kind() == reflect.Pointer && t.Elem().Size() == 0 {
 		return
 	}
-	if err := codec.ThroughGob(source, target); err != nil {
+	// gob's own locks would put all calls in order.
+	race.Hide()
+	err := codec.ThroughGob(source, target)
+	if race.Show(); err != nil {
 		sim.Abort(sim.Crashed, "could not pass "+subject+method+" through gob ("+err.Error()+")",
 			"Does the type have exported fields? Is each type in an interface registered with labgob.Register?")
 	}
 }
 
 // EndCall wakes the goroutine that waits for a call. The reply is nil if the call has failed.
-func (n *Node) EndCall(number int, reply []byte) {
+func (n *Node) EndCall(number int, reply []byte, mayDepose bool) {
 	if c, exists := n.calls[number]; exists {
 		delete(n.calls, number)
-		c.reply = reply
+		c.reply, c.mayDepose = reply, mayDepose
 		c.caller.Wake()
 	}
 }
 
 // Handle starts a goroutine for a request, and passes its reply to a function.
-func (n *Node) Handle(request []byte, answer func(reply []byte)) {
+func (n *Node) Handle(request []byte, mayDepose bool, answer func(reply []byte)) {
 	name := codec.TypeOf(request)
 	receiver := n.Raft
 	if _, method, isOfStore := strings.Cut(name, "."); isOfStore {
@@ -119,8 +128,12 @@ func (n *Node) Handle(request []byte, answer func(reply []byte)) {
 	}
 	handler := receiver.Method(handlerIndex(receiver.Type(), name))
 	n.Go(name+"()", func() {
+		if race.Acquire(n); mayDepose {
+			sim.HoldBackNews()
+		}
 		reply := reflect.New(handler.Type().In(1).Elem())
 		handler.Call([]reflect.Value{codec.Decode(request, handler.Type().In(0)), reply})
+		labrpc.WillSendReply(reply.Interface())
 		answer(codec.Encode("", reply))
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"reflect"
 
+	"quorum/race"
 	"quorum/sim"
 )
 
@@ -180,7 +181,9 @@ func (n *Node) takeSnapshot() {
 }
 
 func (n *Node) asSnapshotCall(function func() bool) bool {
+	race.Acquire(n)
 	sim.Rename(snapshotCall)
+	sim.SetStale(true)
 	n.service.isSnapshotting = true
 	result := function()
 	n.service.isSnapshotting = false

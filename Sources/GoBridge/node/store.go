@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"unsafe"
 
+	"quorum/race"
 	"quorum/sim"
 )
 
@@ -14,6 +15,7 @@ func StartStore(server *sim.Server, solution *Solution, id, size, maxRaftState i
 	n.invoke("StartKVServer()", func() {
 		sim.Initialise(true)
 		n.Store = solution.StartKVServer.Call(arguments)[0]
+		race.Release(n)
 		if n.Raft = fieldOfType(n.Store, solution.Make.Type().Out(0), 3); !n.Raft.IsValid() {
 			sim.Abort(sim.NotJudged, "has no field with its Raft when StartKVServer() returns",
 				"Keep the result of raft.Make in the KVServer, as MIT's skeleton does in kv.rf.")
@@ -53,7 +55,7 @@ func StartClerk(server *sim.Server, solution *Solution, size int, ordinal int, o
 		sim.Initialise(true)
 		n.advanceCounters(ordinal)
 		n.clerk = solution.MakeClerk.Call([]reflect.Value{n.ends(size)})[0]
-		if n.firstOperation != nil {
+		if race.Release(n); n.firstOperation != nil {
 			n.firstOperation()
 		}
 	})
@@ -69,6 +71,7 @@ type clerk interface {
 // Operate starts a goroutine for a clerk's operation, and passes its result to a function.
 func (n *Node) Operate(operation, key, value string, finish func(result string)) {
 	perform := func() {
+		race.Acquire(n)
 		result := ""
 		switch ck := n.clerk.Interface().(clerk); operation {
 		case "get":
@@ -78,6 +81,7 @@ func (n *Node) Operate(operation, key, value string, finish func(result string))
 		default:
 			ck.Append(key, value)
 		}
+		race.Release(n)
 		finish(result)
 	}
 	// MakeClerk may wait, for example to register the client.

@@ -17,10 +17,33 @@ type Cache struct {
 	watched []watched
 }
 
-// A watched variable has a copy, which also keeps its target from being freed and replaced by another.
+// A watched variable has a copy of its bytes. The race detector would take a copy by reflect for the solution's own.
 type watched struct {
-	variable, copied reflect.Value
-	now, before      []byte
+	variable    reflect.Value
+	now, before []byte
+	// target keeps what the variable pointed to from being freed, and replaced by something else at the same address.
+	target   unsafe.Pointer
+	wasEmpty bool
+}
+
+// update makes a new copy, and says whether the variables behind this one may have moved.
+func (w *watched) update() (hasMoved bool) {
+	for index := range w.now {
+		w.before[index] = w.now[index]
+	}
+	words := (*[2]unsafe.Pointer)(unsafe.Pointer(w.variable.UnsafeAddr()))
+	switch w.variable.Kind() {
+	case reflect.Pointer:
+		w.target, hasMoved = words[0], true
+	case reflect.Interface:
+		w.target, hasMoved = words[1], true
+	case reflect.String:
+		w.target = words[0]
+	case reflect.Slice:
+		hasMoved = w.target != words[0] || w.wasEmpty
+		w.target, w.wasEmpty = words[0], w.variable.Len() == 0
+	}
+	return hasMoved
 }
 
 // Read returns what Layout.Read would.
@@ -28,11 +51,7 @@ func (c *Cache) Read(l *Layout, n *node.Node) (State, Log) {
 	isValid, hasMoved := len(c.watched) > 0, len(c.watched) == 0
 	for index := range c.watched {
 		if w := &c.watched[index]; !bytes.Equal(w.now, w.before) {
-			kind := w.variable.Kind()
-			hasMoved = hasMoved || kind == reflect.Pointer || kind == reflect.Interface ||
-				kind == reflect.Slice && (w.variable.UnsafePointer() != w.copied.UnsafePointer() || w.copied.Len() == 0)
-			isValid = false
-			w.copied.Set(w.variable)
+			isValid, hasMoved = false, w.update() || hasMoved
 		}
 	}
 	if isValid {
@@ -81,11 +100,7 @@ func (c *Cache) watch(v reflect.Value) {
 			return
 		}
 	}
-	copied := reflect.New(v.Type())
-	w := watched{
-		variable: reflect.NewAt(v.Type(), address).Elem(), copied: copied.Elem(),
-		now: unsafe.Slice((*byte)(address), size), before: unsafe.Slice((*byte)(copied.UnsafePointer()), size),
-	}
-	w.copied.Set(w.variable)
+	w := watched{variable: v, now: unsafe.Slice((*byte)(address), size), before: make([]byte, size)}
+	w.update()
 	c.watched = append(c.watched, w)
 }

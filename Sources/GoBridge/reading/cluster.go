@@ -117,12 +117,12 @@ func (m *member) Send(to, call int, request []byte) {
 	receiver := m.cluster.servers[to]
 	if receiver == nil || m.isCutOff || receiver.isCutOff {
 		// A solution may try again at once, so the failure takes a while.
-		(&sim.Timer{Fire: func() { m.EndCall(call, nil) }}).Start(20 * time.Millisecond)
+		(&sim.Timer{Fire: func() { m.EndCall(call, nil, false) }}).Start(20 * time.Millisecond)
 		return
 	}
 	receiver.deliver(func() {
 		receiver.hasHeard = true
-		receiver.Handle(request, func(reply []byte) { m.deliver(func() { m.EndCall(call, reply) }) })
+		receiver.Handle(request, false, func(reply []byte) { m.deliver(func() { m.EndCall(call, reply, false) }) })
 	})
 }
 

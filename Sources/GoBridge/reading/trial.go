@@ -191,7 +191,8 @@ func (t *trial) leader() *member {
 func (t *trial) submit(leader *member, log []entry) []entry {
 	t.commands++
 	command := fmt.Sprintf("command %d", t.commands)
-	index, term, isLeader := leader.Submit(command)
+	index, term, isLeader := 0, 0, false
+	leader.Submit(command, func(i, t int, leads bool) { index, term, isLeader = i, t, leads })
 	t.run(leader)
 	if !isLeader || index != len(log)+1 {
 		t.stop = fmt.Sprintf("the leader's Start() returned (%d, %d, %v) for command number %d", index, term, isLeader, len(log)+1)

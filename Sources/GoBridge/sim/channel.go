@@ -1,6 +1,10 @@
 package sim
 
-import "reflect"
+import (
+	"reflect"
+
+	"quorum/race"
+)
 
 // Case is a send or a receive. Values stay in Go's own channels, so len and cap need no rewriting; only the waiting
 // happens here.
@@ -9,6 +13,8 @@ type Case struct {
 	// slot holds the value to send, or takes the one that is received.
 	slot   reflect.Value
 	isSend bool
+	// handed is the value that a sender has left while this case waited.
+	handed reflect.Value
 	// OK says whether a receive got a value, as opposed to finding its channel closed.
 	OK   bool
 	wait *selection
@@ -19,6 +25,8 @@ type selection struct {
 	goroutine *Goroutine
 	cases     []*Case
 	chosen    int
+	// hasTimedOut says that a timer has ended the wait.
+	hasTimedOut bool
 }
 
 // Receiving is a case that receives into Value.
@@ -69,8 +77,17 @@ func (s Sender[T]) Offer(value T) { s.With(value).try() }
 
 // Close replaces close.
 func Close[T any](channel chan<- T) {
+	Interrupt()
+	CloseAtOnce(channel)
+}
+
+// CloseAtOnce is Close without an interruption.
+func CloseAtOnce[T any](channel chan<- T) {
 	close(channel)
-	key := reflect.ValueOf(channel).Pointer()
+	wakeAll(reflect.ValueOf(channel).Pointer())
+}
+
+func wakeAll(key uintptr) {
 	for len(current.waiting[key]) > 0 {
 		current.waiting[key][0].complete(false)
 	}
@@ -79,9 +96,13 @@ func Close[T any](channel chan<- T) {
 // Select replaces a select statement. It returns the index of the case that has happened, or -1 for the default.
 func Select(hasDefault bool, cases ...*Case) int {
 	noteOperation()
+	Interrupt()
 	chosen := choose(hasDefault, cases)
-	if running != nil && chosen >= 0 && !cases[chosen].isSend {
-		running.activity.receives++
+	if running != nil && chosen >= 0 {
+		race.AcquireChannel(cases[chosen].channel)
+		if !cases[chosen].isSend {
+			running.activity.receives++
+		}
 	}
 	return chosen
 }
@@ -108,10 +129,16 @@ func choose(hasDefault bool, cases []*Case) int {
 			current.waiting[key] = append(current.waiting[key], c)
 		}
 	}
+	race.Release(wait)
 	Wait(reasonOf(cases))
-	if chosen := cases[wait.chosen]; chosen.isSend && !chosen.OK {
+	if chosen := cases[wait.chosen]; chosen.handed.IsValid() {
+		chosen.slot.Set(chosen.handed)
+	} else if chosen.isSend && !chosen.OK {
 		// The channel has been closed, so this panics with Go's own error.
 		chosen.channel.TrySend(chosen.slot)
+	}
+	if wait.hasTimedOut && len(cases) > 1 {
+		running.afterTimeout()
 	}
 	return wait.chosen
 }
@@ -138,11 +165,18 @@ func (c *Case) try() bool {
 			break
 		}
 	}
+	if partner != nil {
+		// The value may bypass Go's own channel, which would have put the two in order.
+		race.Acquire(partner.wait)
+		if c.channel.Cap() > 0 {
+			race.ReleaseChannel(c.channel)
+		}
+	}
 	if c.isSend {
 		if partner == nil {
 			return c.channel.TrySend(c.slot)
 		}
-		partner.slot.Set(c.slot)
+		partner.handed = c.slot
 	} else if value, ok := c.channel.TryRecv(); value.IsValid() {
 		c.slot.Set(value)
 		if c.OK = ok; partner == nil {
@@ -173,7 +207,7 @@ func (c *Case) complete(ok bool) {
 		}
 	}
 	// News from another goroutine may be out of date by the time that it is used. A timer's is not.
-	c.wait.goroutine.mayBeStale = running != nil
+	c.wait.goroutine.mayBeStale, c.wait.hasTimedOut = running != nil, running == nil
 	c.wait.goroutine.Wake()
 }
 

@@ -15,23 +15,63 @@ func (g *Goroutine) place() string {
 	return strings.Join(append(frames(g.stack), "")[:1], "")
 }
 
-// describe says what a goroutine waits for. For a lock, it also names the holder.
+// describe says what a goroutine waits for. For a lock, it also names the holder, or the whole cycle.
 func (g *Goroutine) describe() string {
-	text := g.place() + ", waits " + g.reason
+	text := g.place() + ", waits " + g.wish()
 	if g.wanted == nil {
 		return text
 	}
-	holder := g.wanted.holder
-	if site := frames(g.wanted.site[:]); len(site) > 0 {
-		text += " that was taken at " + site[0]
-	}
-	switch {
+	holder := g.blocker().goroutine
+	switch cycle := g.cycle(); {
 	case holder == g:
-		return text + ", by the same goroutine"
+		return text + " the same goroutine"
 	case holder.isDone:
-		return text + ", by a goroutine that has ended without unlocking"
+		return text + " a goroutine that has ended without unlocking"
+	case cycle != nil:
+		for _, next := range cycle[1:] {
+			text += " a goroutine that waits at " + next.place() + ", " + next.wish()
+		}
+		return text + " the first goroutine"
 	}
-	return text + ", by a goroutine that waits " + holder.reason + " at " + holder.place()
+	return text + " a goroutine that waits " + holder.reason + " at " + holder.place()
+}
+
+// wish completes the sentence "It waits …". For a lock, the words for another goroutine must follow.
+func (g *Goroutine) wish() string {
+	if g.wanted == nil {
+		return g.reason
+	}
+	blocker := g.blocker()
+	if g.wantsToRead && g.wanted.writer.goroutine == nil {
+		return "for a read lock, behind the Lock() of"
+	} else if site := frames(blocker.site[:]); len(site) > 0 {
+		return g.reason + " that was taken at " + site[0] + ", by"
+	}
+	return g.reason + " that was taken by"
+}
+
+// cycle returns the goroutines that wait for each other's locks, beginning with this one, or nil.
+func (g *Goroutine) cycle() (cycle []*Goroutine) {
+	for next := g; next.wanted != nil && !next.wanted.isSemaphore && indexOf(cycle, next) < 0; {
+		cycle = append(cycle, next)
+		if next = next.blocker().goroutine; next == g {
+			return cycle
+		}
+	}
+	return nil
+}
+
+// InCycle returns a goroutine of several that have waited so long for each other's locks, or nil.
+func (s *Server) InCycle(patience time.Duration) *Goroutine {
+	if s.lockWaiters < 2 {
+		return nil
+	}
+	for _, g := range s.goroutines {
+		if g.locks > 0 && g.isOverdue(patience) && len(g.cycle()) > 1 {
+			return g
+		}
+	}
+	return nil
 }
 
 // FailWaiting ends the server because a goroutine waits for too long, and lists the lines that wait.
@@ -46,10 +86,13 @@ func (s *Server) FailWaiting(problem string, g *Goroutine) {
 			lines = append(lines, line)
 		}
 	}
+	advice := "Does every path unlock? Is a lock held while the code takes it again, calls a peer, or sends on " +
+		"applyCh or another channel?"
+	if len(g.cycle()) > 1 {
+		advice = "Do all goroutines take these locks in the same order? Does one call RLock() while it holds that lock?"
+	}
 	s.Fail(Failure{
-		Kind: Blocked, Text: problem + ": " + g.describe() + ".",
-		Advice: "Does every path unlock? Is a lock held while the code takes it again, calls a peer, or sends on " +
-			"applyCh or another channel?",
+		Kind: Blocked, Text: problem + ": " + g.describe() + ".", Advice: advice,
 		Lines: append([]string{"The lines that wait:"}, indented(lines)...),
 	})
 }
@@ -83,7 +126,7 @@ func (g *Goroutine) isOverdue(patience time.Duration) bool {
 
 // isStuck says whether the goroutine has waited long for a lock whose holder does not just wait for time to pass.
 func (g *Goroutine) isStuck(patience time.Duration) bool {
-	return g.wanted != nil && g.isOverdue(patience) && !g.wanted.holder.waitsForTime()
+	return g.wanted != nil && g.isOverdue(patience) && !g.blocker().goroutine.waitsForTime()
 }
 
 // Stuck returns a goroutine that seems to wait for a lock for ever, or nil. If a victim waits for a lock, the search
@@ -94,7 +137,7 @@ func (s *Server) Stuck(patience time.Duration, victim *Goroutine) (found *Gorout
 			continue
 		}
 		// A holder that waits is closer to the cause than those behind it.
-		if (found == nil || found.wanted.holder == g) && g.isStuck(patience) {
+		if (found == nil || found.blocker().goroutine == g) && g.isStuck(patience) {
 			found = g
 		}
 	}

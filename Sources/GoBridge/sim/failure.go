@@ -13,6 +13,10 @@ const (
 	Crashed string = "crashed"
 	Blocked string = "blocked"
 	Misuse  string = "misuse"
+	// UnelectedLeader is for a call that claims a leadership which the server has never had.
+	UnelectedLeader string = "unelectedLeader"
+	// WrongSubmission is for a Start that returns another index than its command has.
+	WrongSubmission string = "wrongSubmission"
 	// NotJudged says that the bridge cannot follow the solution, which may be correct. It costs no points.
 	NotJudged string = "notJudged"
 )
@@ -96,17 +100,23 @@ func ownFrames(stack []uintptr) (own []runtime.Frame) {
 // frames describes the innermost of those calls.
 func frames(stack []uintptr) (lines []string) {
 	for _, frame := range ownFrames(stack) {
-		file, err := filepath.Rel(Folder, frame.File)
-		if err != nil || len(lines) == 8 {
-			continue
-		}
-		_, function, _ := strings.Cut(filepath.Base(frame.Function), ".")
-		function, _, _ = strings.Cut(receiver.ReplaceAllString(function, ""), ".func")
-		if line := fmt.Sprintf("%s:%d, in %s", file, frame.Line, function); indexOf(lines, line) < 0 {
+		line := Describe(fmt.Sprint(frame.File, ":", frame.Line), frame.Function)
+		if line != "" && len(lines) < 8 && indexOf(lines, line) < 0 {
 			lines = append(lines, line)
 		}
 	}
 	return lines
+}
+
+// Describe names a line of the solution, given its path with the line's number, and its function's full name.
+func Describe(place, function string) string {
+	place, err := filepath.Rel(Folder, place)
+	if err != nil {
+		return ""
+	}
+	_, function, _ = strings.Cut(filepath.Base(function), ".")
+	function, _, _ = strings.Cut(receiver.ReplaceAllString(function, ""), ".func")
+	return place + ", in " + function
 }
 
 var receiver *regexp.Regexp = regexp.MustCompile(`^\(\*(Raft|KVServer|Clerk)\)\.`)

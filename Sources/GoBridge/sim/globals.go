@@ -51,6 +51,16 @@ func (s *Server) Enter() {
 	current = s
 }
 
+// IsInVariable says whether an address lies in a package-level variable, which all servers have in the same place.
+func IsInVariable(address uintptr) bool {
+	for _, variable := range variables {
+		if address-variable.UnsafeAddr() < variable.Type().Size() {
+			return true
+		}
+	}
+	return false
+}
+
 func (s *Server) saved(index int) reflect.Value {
 	if index == len(s.globals) {
 		s.globals = append(s.globals, reflect.New(variables[index].Type()).Elem())

@@ -3,6 +3,8 @@ package sim
 import (
 	"runtime"
 	"time"
+
+	"quorum/race"
 )
 
 // Goroutine is a goroutine of the solution.
@@ -17,16 +19,25 @@ type Goroutine struct {
 	// reason completes the sentence "It waits …".
 	reason string
 	wanted *Lock
-	since  time.Duration
-	locks  int
+	// wantsToRead says that it wants that lock for reading.
+	wantsToRead bool
+	since       time.Duration
+	locks       int
 	// mayBeStale says that it can act on something that was learnt under a lock that has since been released.
 	mayBeStale bool
 	// isChanging says that the server's state had changed before it took its lock, so that it may not be guarded by one.
 	isChanging bool
 	// hasFinishedChange says that its last critical section has changed the state.
 	hasFinishedChange bool
-	isUrgent          bool
-	isDone            bool
+	// hasUnlocked says that it has had a critical section at all.
+	hasUnlocked bool
+	// isAboutToWait says that it is unlocking within Cond.Wait.
+	isAboutToWait bool
+	// nextInterruption is the time from which interrupt may delay it again.
+	nextInterruption time.Duration
+	// hold is valid while it is among its server's held goroutines.
+	hold   hold
+	isDone bool
 	// isInDPrintf says that the line has been noted already, whatever DPrintf goes on to do with it.
 	isInDPrintf bool
 	// The iterations of loops in step loopStep, and how often in a row a loop was interrupted.
@@ -59,7 +70,10 @@ var (
 // Go replaces a go statement.
 func Go(body func()) {
 	if noteOperation(); IsActive() {
-		current.Go("", body).mayBeStale = true
+		current.Go("", func() {
+			Interrupt()
+			body()
+		}).mayBeStale = true
 		current.countGoroutine()
 	}
 }
@@ -67,17 +81,22 @@ func Go(body func()) {
 // Go adds a goroutine, which runs later.
 func (s *Server) Go(name string, body func()) *Goroutine {
 	g := &Goroutine{name: name, server: s, body: body}
-	g.alarm.Fire = g.Wake
+	g.alarm.Fire = g.schedule
 	s.goroutines = append(s.goroutines, g)
-	s.runnable = append(s.runnable, g)
+	g.Wake()
 	return g
 }
 
 // Running returns the caller's goroutine.
 func Running() *Goroutine { return running }
 
-// Wake lets a goroutine that is in Wait continue.
-func (g *Goroutine) Wake() { g.server.runnable = append(g.server.runnable, g) }
+// Wake lets a goroutine that is in Wait continue, after all that the caller has done.
+func (g *Goroutine) Wake() {
+	race.Release(g)
+	g.schedule()
+}
+
+func (g *Goroutine) schedule() { g.server.runnable = append(g.server.runnable, g) }
 
 func (g *Goroutine) wakeAfter(delay time.Duration) { g.alarm.startOn(g.server, delay) }
 
@@ -91,17 +110,20 @@ func (g *Goroutine) resume() {
 		}
 	}
 	running = g
+	race.ReleaseFromScheduler(g)
 	g.thread.resumed <- g
 	<-yielded
 	running = nil
 }
 
 func (t *thread) serve() {
+	race.Hide()
+	defer race.Show()
 	// This also serves runtime.Goexit.
 	defer func() { yielded <- struct{}{} }()
 	for g := range t.resumed {
-		// A storm must not leave all its stacks behind.
-		if g.run(); len(idleThreads) >= 1000 {
+		// A storm must not leave all its stacks behind. The race detector takes each thread for one goroutine.
+		if g.run(); len(idleThreads) >= 1000 || race.IsEnabled {
 			return
 		}
 		idleThreads = append(idleThreads, t)
@@ -110,7 +132,10 @@ func (t *thread) serve() {
 }
 
 func (g *Goroutine) run() {
+	race.Show()
+	race.Acquire(g)
 	defer func() {
+		race.Hide()
 		if cause := recover(); cause != nil {
 			g.server.didPanic(cause)
 		}
@@ -132,8 +157,10 @@ func Wait(reason string) {
 	}
 	if noteOperation(); reason != delayed {
 		g.interruptions = 0
+		endDelaysAround(g)
 	}
 	g.reason, g.since = reason, g.server.now
+	race.Hide()
 	for !g.server.isDead {
 		yielded <- struct{}{}
 		<-g.thread.resumed
@@ -142,9 +169,10 @@ func Wait(reason string) {
 		}
 		g.stack, g.wantsStack = callers(), false
 	}
-	if g.server.isDead {
+	if race.Show(); g.server.isDead {
 		runtime.Goexit()
 	}
+	race.Acquire(g)
 	g.reason = ""
 }
 
@@ -162,7 +190,13 @@ func Sleep(duration time.Duration) {
 // Yield lets other goroutines run first.
 func Yield() {
 	if running != nil {
-		running.Wake()
-		Wait(delayed)
+		// The caller may be polling for one of them.
+		current.catchUp()
+		running.giveWay()
 	}
+}
+
+func (g *Goroutine) giveWay() {
+	g.schedule()
+	Wait(delayed)
 }

@@ -3,6 +3,9 @@ package sim
 import (
 	"fmt"
 	"strings"
+	"unsafe"
+
+	"quorum/race"
 )
 
 // mostPrints bounds the lines of one stretch, which may be in an endless loop.
@@ -35,6 +38,21 @@ func EndDPrintf() {
 		running.isInDPrintf = false
 	}
 }
+
+// WillSave comes first in each method of Persister that saves Raft's state. Outside the solution's locks, another save
+// can come first, and the older state then replaces the newer. The Persister's own lock would hide that race.
+func WillSave() {
+	if !IsActive() {
+		return
+	}
+	if running.hasUnlocked && running.locks == 0 {
+		beforeLock()
+	}
+	race.Write(&current.disk)
+}
+
+// IsDisk says whether a race at an address is one between two saves.
+func (s *Server) IsDisk(address uintptr) bool { return address == uintptr(unsafe.Pointer(&s.disk)) }
 
 // DidSave is deferred in each method of Persister that saves.
 func DidSave() {

@@ -1,47 +1,31 @@
 package sim
 
-import "runtime"
+import (
+	"runtime"
+
+	"quorum/race"
+)
 
 // Lock is the state of a sync.Mutex or a sync.RWMutex.
 type Lock struct {
-	isHeld         bool
-	readers        int
-	waitingWriters int
-	// holder is the goroutine that took the lock last, and site is where it did so.
-	holder  *Goroutine
-	site    [1]uintptr
-	waiters Queue
+	// writer has no goroutine unless the lock is held for writing.
+	writer  owner
+	readers []owner
+	// waitingWriters keep new readers out, as in Go.
+	waitingWriters []*Goroutine
+	waiters        Queue
+	// isSemaphore says that a goroutine has released it for another, so that its holder proves nothing.
+	isSemaphore bool
 }
 
-// Queue is a list of goroutines that wait for the same thing.
-type Queue []*Goroutine
-
-// Join suspends the caller until it is woken. The reason completes the sentence "It waits …".
-func (q *Queue) Join(reason string) {
-	if running != nil {
-		*q = append(*q, running)
-	}
-	Wait(reason)
-}
-
-// WakeOne wakes the goroutine that has waited longest.
-func (q *Queue) WakeOne() {
-	if len(*q) > 0 {
-		(*q)[0].Wake()
-		*q = (*q)[1:]
-	}
-}
-
-// WakeAll empties the queue.
-func (q *Queue) WakeAll() {
-	for len(*q) > 0 {
-		q.WakeOne()
-	}
+// An owner is a goroutine that has taken a lock, with the place at which it did so.
+type owner struct {
+	goroutine *Goroutine
+	site      [1]uintptr
 }
 
 func (l *Lock) isFree(isShared bool) bool {
-	// As in Go, a waiting writer keeps new readers out.
-	return !l.isHeld && (isShared && l.waitingWriters == 0 || !isShared && l.readers == 0)
+	return l.writer.goroutine == nil && (isShared && len(l.waitingWriters) == 0 || !isShared && len(l.readers) == 0)
 }
 
 // Acquire takes the lock. Without mayWait, it returns false if the lock is not free.
@@ -57,24 +41,26 @@ func (l *Lock) Acquire(isShared, mayWait bool) bool {
 		}
 		l.await(isShared)
 	}
-	if isShared {
-		l.readers++
+	taken := &l.writer
+	if race.Acquire(&l.writer); isShared {
+		l.readers = append(l.readers, owner{})
+		taken = &l.readers[len(l.readers)-1]
 	} else {
-		l.isHeld = true
+		race.Acquire(&l.readers)
 	}
 	g.locks++
 	g.server.heldLocks++
-	l.holder = g
-	runtime.Callers(3, l.site[:])
+	taken.goroutine = g
+	runtime.Callers(3, taken.site[:])
 	return true
 }
 
 func (l *Lock) await(isShared bool) {
 	g := running
 	if !isShared {
-		l.waitingWriters++
+		l.waitingWriters = append(l.waitingWriters, g)
 	}
-	g.wanted = l
+	g.wanted, g.wantsToRead = l, isShared
 	g.server.lockWaiters++
 	for !l.isFree(isShared) {
 		l.waiters.Join("for a lock")
@@ -82,7 +68,7 @@ func (l *Lock) await(isShared bool) {
 	g.wanted = nil
 	g.server.lockWaiters--
 	if !isShared {
-		l.waitingWriters--
+		l.waitingWriters = remove(l.waitingWriters, indexOf(l.waitingWriters, g))
 	}
 }
 
@@ -91,31 +77,60 @@ func (l *Lock) Release(isShared bool) {
 	if !IsActive() {
 		return
 	}
-	holder := l.holder
+	holder := l.writer.goroutine
 	switch {
-	case isShared && l.readers > 0:
-		l.readers--
-		if running.locks > 0 {
-			holder = running
+	case isShared && len(l.readers) > 0:
+		race.Release(&l.readers)
+		index := len(l.readers) - 1
+		for index > 0 && l.readers[index].goroutine != running {
+			index--
 		}
-	case !isShared && l.isHeld:
-		l.isHeld = false
+		holder = l.readers[index].goroutine
+		l.readers = remove(l.readers, index)
+	case !isShared && holder != nil:
+		race.Release(&l.writer)
+		l.writer.goroutine = nil
 	default:
 		Abort(Crashed, "unlocked a mutex that was not locked", "Does a path unlock twice, for example with a defer?")
 	}
-	if holder.locks > 0 {
-		holder.locks--
-	}
+	l.isSemaphore = l.isSemaphore || holder != running
+	holder.locks--
 	current.heldLocks--
 	if running.mayBeStale = true; running.locks == 0 {
 		afterLocks()
 	}
 	l.waiters.WakeAll()
+	if !running.isAboutToWait {
+		Interrupt()
+	}
 }
 
-// Refresh notes that the caller has just been woken by an event, so that a delay would show nothing new.
-func Refresh() {
-	if running != nil {
-		running.mayBeStale = false
+// JoinAfter is Join for a condition variable: it calls unlock first, and no goroutine can signal in between.
+func (q *Queue) JoinAfter(unlock func(), reason string) {
+	if g := running; g != nil {
+		g.isAboutToWait = true
+		unlock()
+		g.isAboutToWait = false
 	}
+	q.Join(reason)
+}
+
+// blocker returns what keeps a goroutine from the lock that it wants. That is a writer without a site, if that writer
+// only waits itself, and the goroutine itself if the lock has just become free.
+func (g *Goroutine) blocker() owner {
+	l := g.wanted
+	switch {
+	case l.writer.goroutine != nil:
+		return l.writer
+	case g.wantsToRead && len(l.waitingWriters) > 0:
+		return owner{goroutine: l.waitingWriters[0]}
+	case len(l.readers) == 0:
+		return owner{goroutine: g}
+	}
+	for _, reader := range l.readers {
+		if reader.goroutine.wanted != nil {
+			return reader
+		}
+	}
+	return l.readers[0]
 }

@@ -57,6 +57,24 @@ func EnterLoop(site int) {
 	}
 }
 
+// endless is the number of iterations in one step beyond which a loop counts as endless.
+const endless int = 50_000_000
+
+// Count begins each iteration of a loop that a counter ends.
+func Count() {
+	BeginIteration()
+	g := running
+	if g == nil {
+		return
+	}
+	if g.loopStep != current.step {
+		g.loops, g.loopStep = 0, current.step
+	}
+	if g.loops++; g.loops > endless {
+		Abort(Blocked, "is in a loop that does not end", loopAdvice)
+	}
+}
+
 // Turn begins each iteration of a loop whose end no counter decides.
 func Turn(site int) {
 	Count()
@@ -94,7 +112,7 @@ func (l *loop) poll(g *Goroutine) {
 	if g.interruptions > 8 {
 		turns, pause = 4, 4*time.Millisecond
 	}
-	if l.turns++; l.turns > turns && !g.isUrgent || l.turns >= 1000 {
+	if l.turns++; l.turns > turns && g != current.urgent || l.turns >= 1000 {
 		g.interruptions++
 		l.turns, g.loops = 0, 0
 		g.wakeAfter(pause)

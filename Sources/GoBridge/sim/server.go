@@ -21,6 +21,10 @@ type Server struct {
 	OnSave func()
 	// HasChanged says whether the tests must see the server's state before it changes again.
 	HasChanged func() bool
+	// IsAsReported says whether the state is as the tests last saw it, so that no change can be under way.
+	IsAsReported func() bool
+	// IsResultKnown says whether Finish may return before its function does. It is nil for most calls.
+	IsResultKnown func() bool
 	// DelayChance is the probability that a goroutine whose knowledge may be stale waits before it takes a lock.
 	DelayChance float64
 	// Skew is added to what time.Now returns.
@@ -34,8 +38,12 @@ type Server struct {
 	timers     []*Timer
 	// pollingSites has the loops that have been seen to poll.
 	pollingSites map[int]bool
-	// overtaken has the delayed goroutines that go on as soon as one message has come first.
-	overtaken []*Goroutine
+	// held has the goroutines that are delayed, and behind has those that go on once no other can run.
+	held, behind []*Goroutine
+	// newsHeldUntil is when the latest delays of HoldBackNews end.
+	newsHeldUntil time.Duration
+	// urgent is the goroutine of Finish.
+	urgent *Goroutine
 	// waiting has the blocked operations of each channel, oldest first.
 	waiting map[uintptr][]*Case
 	// returned has the time at which a call of each name has last returned.
@@ -43,10 +51,13 @@ type Server struct {
 	globals        []reflect.Value
 	files          []io.Closer
 	heldLocks      int
+	suspendedLocks int
 	lockWaiters    int
 	step           int
 	isInitialising bool
 	isDead         bool
+	// disk stands for the saved state in the race detector.
+	disk int
 	// storms counts the runs that have come near mostTurns.
 	storms int
 	// starts counts the uses of each go statement, while the server is near mostGoroutines.
@@ -77,8 +88,11 @@ func (s *Server) BeginStep(seed uint64) {
 // EndsStep says whether the step should end although goroutines can run.
 func (s *Server) EndsStep() bool { return !s.HoldsLock() && s.HasChanged() }
 
-// HoldsLock says whether any goroutine holds a lock.
-func (s *Server) HoldsLock() bool { return s.heldLocks > 0 }
+// HoldsLock says whether a goroutine holds a lock, other than one that was interrupted before it changed anything.
+func (s *Server) HoldsLock() bool { return s.heldLocks > s.suspendedLocks }
+
+// IsBusy says whether a goroutine holds a lock, or only waits for its turn.
+func (s *Server) IsBusy() bool { return s.heldLocks > 0 || s.HasWork() || len(s.held) > 0 }
 
 // mostTurns bounds a step in which goroutines wake or start each other for ever.
 const mostTurns int = 100_000
@@ -90,6 +104,9 @@ func (s *Server) Run(until time.Duration) {
 	for turns := 0; s.Failure == nil; turns++ {
 		if turns == mostTurns-alarmTicks*2 {
 			s.noteStorm()
+		}
+		if len(s.runnable) == 0 {
+			s.catchUp()
 		}
 		hasTimer := len(s.timers) > 0 && s.timers[0].deadline <= until
 		switch {
@@ -111,8 +128,12 @@ func (s *Server) Finish(name string, function, lastResort func()) *Goroutine {
 	s.Enter()
 	beginStretch()
 	g := s.Go(name, function)
-	g.isUrgent = true
-	for turns := 0; !g.isDone && s.Failure == nil; turns++ {
+	s.urgent = g
+	defer func() { s.urgent = nil }()
+	for turns := 0; !g.isDone && s.urgent == g && s.Failure == nil; turns++ {
+		if len(s.runnable) == 0 || indexOf(s.behind, g) >= 0 && s.EndsStep() {
+			s.catchUp()
+		}
 		if !s.HasWork() && !s.hurry(g) {
 			lastResort()
 		}
@@ -131,28 +152,29 @@ func (s *Server) Finish(name string, function, lastResort func()) *Goroutine {
 	return nil
 }
 
-// hurry ends the delays that may hold up a goroutine, and any sleep of that goroutine or of its lock's holder.
+// hurry ends one delay or sleep that may hold up a goroutine. Ending all could put several changes into one step.
 func (s *Server) hurry(urgent *Goroutine) bool {
+	if urgent.wanted != nil && urgent.blocker().goroutine.endDelay() {
+		return true
+	}
+	// The oldest come first, and an event loop is older than the goroutines that bring it events.
 	for _, g := range s.goroutines {
-		holdsUp := g == urgent || urgent.wanted != nil && urgent.wanted.holder == g
-		if (g.reason == delayed || holdsUp) && g.alarm.Stop() {
-			g.Wake()
+		if (g.reason == delayed || g == urgent) && g.endDelay() {
+			return true
 		}
 	}
-	return s.HasWork()
+	return false
 }
 
-// DidHandleMessage ends the delays that only waited for one.
-func (s *Server) DidHandleMessage() {
-	for _, g := range s.overtaken {
-		if g.alarm.Stop() {
-			g.Wake()
-		}
+func (s *Server) catchUp() {
+	for _, g := range s.behind {
+		g.schedule()
 	}
+	s.behind = s.behind[:0]
 }
 
 // HasWork says whether a goroutine could run now.
-func (s *Server) HasWork() bool { return len(s.runnable) > 0 }
+func (s *Server) HasWork() bool { return len(s.runnable)+len(s.behind) > 0 }
 
 func (s *Server) takeRunnable(index int) *Goroutine {
 	g := s.runnable[index]
@@ -209,4 +231,10 @@ func indexOf[T comparable](items []T, item T) int {
 	return -1
 }
 
-func remove[T any](items []T, index int) []T { return append(items[:index], items[index+1:]...) }
+// remove does without copy, which the race detector watches in any package.
+func remove[T any](items []T, index int) []T {
+	for ; index+1 < len(items); index++ {
+		items[index] = items[index+1]
+	}
+	return items[:index]
+}

@@ -2,8 +2,9 @@ package sim
 
 import (
 	"reflect"
-	"sort"
 	"time"
+
+	"quorum/race"
 )
 
 // Timer calls a function in the scheduler. The function must not wait.
@@ -18,7 +19,14 @@ type Timer struct {
 }
 
 // Start sets the timer on the caller's server.
-func (t *Timer) Start(delay time.Duration) { t.startOn(current, delay) }
+func (t *Timer) Start(delay time.Duration) {
+	if t.Channel.IsValid() {
+		race.ReleaseChannel(t.Channel)
+	} else {
+		race.Release(t)
+	}
+	t.startOn(current, delay)
+}
 
 func (t *Timer) startOn(s *Server, delay time.Duration) {
 	t.Stop()
@@ -31,9 +39,10 @@ func (t *Timer) startOn(s *Server, delay time.Duration) {
 		delay = longest
 	}
 	t.server, t.deadline = s, s.now+delay
-	index := sort.Search(len(s.timers), func(i int) bool { return s.timers[i].deadline > t.deadline })
-	s.timers = append(s.timers, nil)
-	copy(s.timers[index+1:], s.timers[index:])
+	index := len(s.timers)
+	for s.timers = append(s.timers, nil); index > 0 && s.timers[index-1].deadline > t.deadline; index-- {
+		s.timers[index] = s.timers[index-1]
+	}
 	s.timers[index] = t
 }
 
@@ -109,5 +118,10 @@ func Peek() time.Time { return time.Unix(1_700_000_000, int64(current.now+curren
 // KeepsStaleTicks says that a timer's channel keeps its value after Stop or Reset, as it did before Go 1.23.
 var KeepsStaleTicks bool
 
-// GoFromTimer starts a goroutine from a timer's Fire.
-func GoFromTimer(body func()) { current.Go("", body) }
+// Go starts a goroutine from a timer's Fire.
+func (t *Timer) Go(body func()) {
+	current.Go("", func() {
+		race.Acquire(t)
+		body()
+	})
+}

@@ -32,8 +32,7 @@ package struct GoBuild {
     /// - Throws: `CommandError` with the builder's message and status.
     package func run(store: GoSolution.Store) throws -> String {
         let (status, output): (Int32, String) = try Self.run(
-            [builder, Self.cache, "\(store)", solution.folder] + [solution.view].compactMap(\.self),
-            saying: "building your code, and trying it out")
+            [builder] + arguments(for: store), saying: "building your code, and trying it out")
         var lines: [String] = output.components(separatedBy: "\n").dropLast().map {
             // A compiler's message can quote any bytes of the solution.
             $0.replacing("\t", with: "    ").replacing(/\p{Cc}/, with: "?")
@@ -49,6 +48,15 @@ package struct GoBuild {
         lines.removeLast()
         FileHandle.standardError.write(Data(lines.map { $0 + "\n" }.joined().utf8))
         return "exec " + String(program).shellQuoted
+    }
+
+    /// The shell command that builds the same program with Go's race detector, and prints its path.
+    package func commandForRaces(store: GoSolution.Store) -> String {
+        "exec " + ([builder, "--race"] + arguments(for: store)).map(\.shellQuoted).joined(separator: " ")
+    }
+
+    private func arguments(for store: GoSolution.Store) -> [String] {
+        [Self.cache, "\(store)", solution.folder] + [solution.view].compactMap(\.self)
     }
 
     /// Compiles the builder, unless it is up to date.

@@ -30,6 +30,7 @@ func test(_ arguments: inout Arguments) throws -> Int32 {
     let bundle: String = solution.bundle
     setenv("QUORUM_CHECKS_OUTPUT", "1", 1)
     setenv(CommandSetup.firstPassVariable, "1", 1)
+    if let command = solution.raceBuild { setenv(GoSolution.raceBuildVariable, command, 1) }
     execv(bundle, [strdup(bundle), strdup(solution.tests.joined(separator: ",")), nil])
     throw CommandError("\(bundle) cannot be started: \(String(cString: strerror(errno))).")
 }

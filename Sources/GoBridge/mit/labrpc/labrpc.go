@@ -6,6 +6,7 @@ import (
 	"encoding/gob"
 
 	"quorum/codec"
+	"quorum/race"
 	"quorum/sim"
 )
 
@@ -44,4 +45,18 @@ type ClientEnd struct {
 func NewClientEnd(call func(method string, args, reply any) bool) *ClientEnd { return &ClientEnd{call} }
 
 // Call sends a request, and waits for the reply. It returns false if the network says that none will come.
-func (e *ClientEnd) Call(method string, args, reply any) bool { return e.call(method, args, reply) }
+func (e *ClientEnd) Call(method string, args, reply any) bool {
+	sim.BeforeEncode()
+	encode(args)
+	return e.call(method, args, reply)
+}
+
+// WillDecodeReply is called within Call. The detector must see this write before those of the bridge.
+func WillDecodeReply(reply any) { decode(reply) }
+
+// WillSendReply is called when a handler has returned.
+func WillSendReply(reply any) { encode(reply) }
+
+// The race detector shows a function above only if that calls another one of this package.
+func encode(args any)  { race.Encode(args) }
+func decode(reply any) { race.Decode(reply) }

@@ -2,7 +2,10 @@
 // must not be delayed there, in the middle of a change of state.
 package sync
 
-type Mutex struct{}
+import "quorum/race"
 
-func (*Mutex) Lock()   {}
-func (*Mutex) Unlock() {}
+// Mutex has a size, so that each has an address of its own.
+type Mutex struct{ _ bool }
+
+func (m *Mutex) Lock()   { race.Acquire(m) }
+func (m *Mutex) Unlock() { race.Release(m) }

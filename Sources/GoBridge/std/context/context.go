@@ -3,8 +3,10 @@ package context
 
 import (
 	"context"
+	"reflect"
 	"time"
 
+	"quorum/race"
 	"quorum/sim"
 )
 
@@ -23,7 +25,13 @@ type cancellable struct {
 type nearest struct{}
 
 func (c *cancellable) Done() <-chan struct{} { return c.done }
-func (c *cancellable) Err() error            { return c.err }
+
+func (c *cancellable) Err() error {
+	if c.err != nil {
+		race.Acquire(&c.timer)
+	}
+	return c.err
+}
 
 func (c *cancellable) Deadline() (time.Time, bool) {
 	if earlier, exists := c.Context.Deadline(); c.deadline.IsZero() || exists && earlier.Before(c.deadline) {
@@ -47,7 +55,8 @@ func (c *cancellable) cancel(err, cause error) {
 		c.cause = err
 	}
 	c.timer.Stop()
-	sim.Close(c.done)
+	race.Release(&c.timer)
+	sim.CloseAtOnce(c.done)
 	c.startAfterwards()
 	for _, child := range c.children {
 		child.cancel(err, cause)
@@ -57,7 +66,7 @@ func (c *cancellable) cancel(err, cause error) {
 
 func (c *cancellable) startAfterwards() {
 	if c.err != nil && c.afterwards != nil {
-		sim.GoFromTimer(c.afterwards)
+		c.timer.Go(c.afterwards)
 		c.afterwards = nil
 	}
 }
@@ -85,6 +94,7 @@ func derive(parent context.Context) *cancellable {
 func AfterFunc(parent context.Context, function func()) (stop func() bool) {
 	c := derive(parent)
 	c.afterwards = function
+	race.Release(&c.timer)
 	c.startAfterwards()
 	return func() bool {
 		wasSet := c.afterwards != nil
@@ -111,6 +121,7 @@ func WithDeadlineCause(parent context.Context, deadline time.Time, cause error) 
 	if delay := deadline.Sub(sim.Peek()); delay <= 0 {
 		c.timer.Fire()
 	} else if c.err == nil {
+		race.ReleaseChannel(reflect.ValueOf(c.done))
 		c.timer.Start(delay)
 	}
 	return c, func() { c.cancel(context.Canceled, nil) }

@@ -5,6 +5,7 @@ package sync
 import (
 	"sync"
 
+	"quorum/race"
 	"quorum/sim"
 )
 
@@ -39,8 +40,8 @@ func (c *Cond) Signal()           { c.waiters.WakeOne() }
 func (c *Cond) Broadcast()        { c.waiters.WakeAll() }
 
 func (c *Cond) Wait() {
-	c.L.Unlock()
-	c.waiters.Join("in Cond.Wait")
+	sim.Interrupt()
+	c.waiters.JoinAfter(c.L.Unlock, "in Cond.Wait")
 	c.L.Lock()
 }
 
@@ -50,6 +51,9 @@ type WaitGroup struct {
 }
 
 func (w *WaitGroup) Add(delta int) {
+	if delta < 0 {
+		race.Release(w)
+	}
 	if w.count += delta; w.count < 0 {
 		panic("sync: negative WaitGroup counter")
 	} else if w.count == 0 {
@@ -71,6 +75,7 @@ func (w *WaitGroup) Wait() {
 	if w.count > 0 {
 		w.waiters.Join("in WaitGroup.Wait")
 	}
+	race.Acquire(w)
 }
 
 type Once struct {
@@ -80,12 +85,16 @@ type Once struct {
 
 func (o *Once) Do(function func()) {
 	if o.isDone {
+		race.Acquire(&o.isDone)
 		return
 	}
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
 	if !o.isDone {
-		defer func() { o.isDone = true }()
+		defer func() {
+			o.isDone = true
+			race.Release(&o.isDone)
+		}()
 		function()
 	}
 }
@@ -128,33 +137,20 @@ func OnceValues[First, Second any](function func() (First, Second)) func() (Firs
 	}
 }
 
-// Map differs only in the order of Range.
-type Map struct{ sync.Map }
-
-func (m *Map) Range(visit func(key, value any) bool) {
-	var keys []any
-	m.Map.Range(func(key, _ any) bool {
-		keys = append(keys, key)
-		return true
-	})
-	sim.Shuffle(keys)
-	for _, key := range keys {
-		if value, exists := m.Load(key); exists && !visit(key, value) {
-			return
-		}
-	}
-}
-
 // Pool keeps its items, whatever the garbage collector does.
 type Pool struct {
 	New   func() any
 	items []any
 }
 
-func (p *Pool) Put(item any) { p.items = append(p.items, item) }
+func (p *Pool) Put(item any) {
+	race.Release(p)
+	p.items = append(p.items, item)
+}
 
 func (p *Pool) Get() (item any) {
 	if last := len(p.items) - 1; last >= 0 {
+		race.Acquire(p)
 		item, p.items = p.items[last], p.items[:last]
 	} else if p.New != nil {
 		item = p.New()

@@ -41,7 +41,8 @@ func newTimer(didFire func()) *Timer {
 }
 
 func AfterFunc(d time.Duration, function func()) *Timer {
-	t := &Timer{timer: sim.Timer{Fire: func() { sim.GoFromTimer(function) }}}
+	t := &Timer{}
+	t.timer.Fire = func() { t.timer.Go(function) }
 	t.timer.Start(d)
 	return t
 }

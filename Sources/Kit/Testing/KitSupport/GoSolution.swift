@@ -2,6 +2,8 @@
 package struct GoSolution: Sendable {
     private static let folderVariable: String = "QUORUM_GO_FOLDER"
     private static let viewVariable: String = "QUORUM_GO_VIEW"
+    /// Holds the shell command that builds the program with Go's race detector. Only `labs test` sets it.
+    package static let raceBuildVariable: String = "QUORUM_GO_RACE_BUILD"
 
     /// Whether the program includes the package `kvraft`. The builder takes these names.
     package enum Store: Sendable { case unused, ifPossible, required }

@@ -4,10 +4,11 @@ import RunRecord
 
 extension LabFailure {
     /// The failure that a program reports of one of its servers, while the program itself goes on.
-    init(abort effect: Effect, of machine: Machine) throws(ProgramFault) {
-        // Only a reading from outside can be in doubt.
+    /// - Parameter contradictions: see `EffectHandler`.
+    init(abort effect: Effect, of machine: Machine, contradictions: [Kind]) throws(ProgramFault) {
+        // Only a reading from outside can be in doubt, or differ from what the solution itself returns.
         let isRead: Bool = ProgramTraits.current.lacks.contains(.ownState)
-        let kinds: [Kind] = [.crashed, .blocked, .misuse] + (isRead ? [.notJudged] : [])
+        let kinds: [Kind] = [.crashed, .blocked, .misuse] + (isRead ? [.notJudged] + contradictions : [])
         let kind: Kind = try effect.get("kind", as: "crashed, blocked or misuse") { value in
             kinds.first { $0.rawValue == value.text }
         }

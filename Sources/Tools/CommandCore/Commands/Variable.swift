@@ -55,6 +55,7 @@ struct Variable {
             Runs this many seeds of each test twice, and fails if the two runs differ. Long runs are exempt. The \
             default is 1.
             """),
+        Variable("LAB_RACES=0", "Skips the search for data races that ends labs test --go."),
         Variable(
             "LAB_EVENTS=1",
             "Shows the last 30 events of each test's first seed, even if it passes. LAB_EVENTS=200 shows 200."),

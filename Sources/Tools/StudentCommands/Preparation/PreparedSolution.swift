@@ -7,6 +7,8 @@ struct PreparedSolution {
     let bundle: String
     /// The tests that the command has selected, as `Target.Class/method`.
     let tests: [String]
+    /// The command that builds a solution in Go with the race detector; nil for any other solution.
+    let raceBuild: String?
 
     /// Checks the name, builds the graders, selects the tests, and builds as much of a solution in Go as those need.
     /// - Parameters:
@@ -25,8 +27,9 @@ struct PreparedSolution {
         bundle = try graders ?? GradersBuild.bundle(for: name, with: variables, note)
         tests = try select(bundle)
         note.end()
-        guard let goBuild else { return }
-        setenv(TestedProgram.variable, try goBuild.run(store: .init(for: tests, named: name)), 1)
+        let store = GoSolution.Store(for: tests, named: name)
+        raceBuild = goBuild?.commandForRaces(store: store)
+        if let goBuild { setenv(TestedProgram.variable, try goBuild.run(store: store), 1) }
     }
 
     /// Prepares for the one test that a name means.

@@ -11,6 +11,8 @@ enum Progress {
         fileprivate(set) var test: String
         /// Whether the `FirstPass` is under way. The seconds are then those of the whole pass.
         fileprivate(set) var isFirstPass: Bool = false
+        /// The same for the `RacePass`.
+        fileprivate(set) var isRacePass: Bool = false
         fileprivate let start: ContinuousClock.Instant = .now
         fileprivate var due: ContinuousClock.Instant
         fileprivate(set) var seconds: Int64 = 0
@@ -22,7 +24,8 @@ enum Progress {
             let work: String =
                 isFirstPass
                 ? "Still running seed 1 of each test after \(seconds) s, now in \(method)"
-                : "Still in \(method) after \(seconds) s, \(activity)"
+                : isRacePass
+                    ? "Still \(activity) after \(seconds) s" : "Still in \(method) after \(seconds) s, \(activity)"
             return work + (timeLeft.map { "; \($0) in all." } ?? ".")
                 + (situation.map { "\n  In that run, \($0)" } ?? "")
         }
@@ -56,6 +59,15 @@ enum Progress {
             $0?.isFirstPass = true
         }
         begin("running seed 1 of each test first")
+    }
+
+    static func racePass(is activity: String, in test: String) {
+        estimate.withLock { $0 = nil }
+        state.withLock {
+            $0?.test = test
+            $0?.isRacePass = true
+        }
+        begin(activity)
     }
 
     static func update(timeLeft: TimeLeft) { estimate.withLock { $0 = timeLeft } }

@@ -43,6 +43,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
             isHandedIn: isOwn && TestedProgram.command == nil, otherSolution: isOwn ? nil : solution,
             stopsEarly: environment.failures != nil && !environment.isGradingSubmission)
         if FirstPass.current.hasFailed { summary.seedsIfPassed = environment.seeds.count }
+        if isOver, !isShrunk { summary.races = RacePass.make(of: entries) }
         summary.ownEntries = all.filter { !$0.isScored }
         if !environment.isGradingSubmission, !entries.isEmpty {
             summary.unselected = SelectedTests.unselected(in: Set(entries.compactMap { LabName.lab(of: $0.part) }))

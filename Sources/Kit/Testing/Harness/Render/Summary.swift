@@ -39,6 +39,8 @@ struct Summary {
     /// Nil unless this is the terminal's form, whose list of tests already shows each failure and warning.
     var style: TerminalStyle?
     var traits: ProgramTraits = .current
+    /// Nil if nobody has looked for data races.
+    var races: RacePass?
 
     private var progress: StepProgress {
         StepProgress(
@@ -58,10 +60,11 @@ struct Summary {
         // The test that is about a requirement fails where the others only warn.
         let failed: [Citation] = entries.flatMap(\.failures).map(\.citation)
         let warnings = groups { $0.beginning == nil ? $0.warnings.filter { !failed.contains($0.citation) } : [] }
-        let overview: [String] =
+        var overview: [String] =
             style == nil
             ? [""] + section(of: failures) + notStarted + section(ofWarnings: warnings)
             : focus?.report == nil ? [""] + section(ofWarnings: warnings) : []
+        overview += races?.section ?? []
         let owner: String? =
             TestedProgram.command == nil
             ? otherSolution.map { $0 == "reference" ? $0 : "solution in \($0.plain)" }
@@ -243,7 +246,7 @@ struct Summary {
             // A cap says more than this line, and seems to contradict it.
             lines.append(("A test of 0 points failed. It costs no points itself, but it has found a bug.", true))
         }
-        lines += exemptions.map { ($0, true) }
+        lines += [(races?.line, true)] + exemptions.map { ($0, true) }
         lines += [(totals.omission, true), (totals.reservation, true), (Patience.reservation(about: entries), true)]
         lines.append((seedsIfPassed.map { "Seed 1 has failed, so no other ran. LAB_SEEDS=\($0) runs them all." }, true))
         return lines.flatMap { text, isEssential in

@@ -17,6 +17,8 @@ package struct RunVerdict: Codable, Sendable {
     package var marks: [String: Bool] = [:]
     /// The same in numbers, over all runs of the seed.
     package var coverage: MarkCounts = MarkCounts()
+    /// What Go's race detector has reported; nil for a run without it.
+    package var races: [String]?
     /// A hash of the whole trace.
     package var digest: String = ""
     package var statistics: RunStatistics = RunStatistics()

@@ -35,6 +35,8 @@ package struct LabEnvironment: Sendable {
     package let failures: Int?
     /// How many of a test's seeds run a second time, to check that the run is deterministic.
     package let reruns: Int
+    /// False if the user wants no search for data races in Go.
+    package let checksRaces: Bool
     /// How many processes may make runs at once.
     package let jobs: Int
     package let mode: ProcessMode
@@ -106,6 +108,8 @@ package struct LabEnvironment: Sendable {
         shrinks =
             try read("LAB_SHRINK", as: "a switch", "0 to 1, such as LAB_SHRINK=1") { Self.number($0, in: 0...1) } == 1
             && order == nil
+        checksRaces =
+            try read("LAB_RACES", as: "a switch", "0 to 1, such as LAB_RACES=0") { Self.number($0, in: 0...1) } != 0
         do {
             replay = try variables["LAB_REPLAY"].flatMap { $0.isEmpty ? nil : ($0, try RunFile(contentsOf: $0)) }
         } catch {

@@ -38,6 +38,7 @@ func checkLanguage() {
 	checkLoops()
 	checkGenerics()
 	checkLibrary()
+	checkOrders()
 }
 
 func checkChannels() {

@@ -105,7 +105,11 @@ func compute() {
 		}
 		count -= 1
 	}
-	queue := make(chan int, 1000)
+}
+
+// fillAndEmpty is such a loop with operations, at one of which its goroutine may be delayed.
+func fillAndEmpty() {
+	count, queue := 0, make(chan int, 1000)
 	for len(queue) < cap(queue) {
 		queue <- 1
 	}
@@ -117,6 +121,7 @@ func compute() {
 
 func checkLoops() {
 	compute()
+	fillAndEmpty()
 	for _, poll := range polls {
 		var flag int32
 		var mutex sync.Mutex

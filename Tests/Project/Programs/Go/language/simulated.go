@@ -23,6 +23,8 @@ func checkSimulated() {
 		start := time.Now()
 		compute()
 		expect("true", time.Since(start) < time.Millisecond)
+		fillAndEmpty()
+		expect("true", time.Since(start) < 15*time.Millisecond)
 		checkLanguage()
 		checkPrograms()
 	}()

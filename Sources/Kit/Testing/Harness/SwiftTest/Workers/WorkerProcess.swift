@@ -29,9 +29,10 @@ enum WorkerProcess {
         while let index = queue.update(position, { $0.take(from: seeds, onlyAlone: expectsFailure && !isLast) }) {
             let number: RunNumber = RunNumber(test: position, seed: index)
             send(WorkerMessage(run: number))
-            let result: RunResult = runner.run(
+            var result: RunResult = runner.run(
                 at: index, isCompared: index > 0 || !hasFirstRun,
                 observer: Progress.observer { send(WorkerMessage(run: number, situation: $0)) })
+            result.verdict.races = RacePass.takeReports()
             send(
                 WorkerMessage(
                     run: number, verdict: result.verdict, evidence: result.failure == nil ? nil : result.evidence))

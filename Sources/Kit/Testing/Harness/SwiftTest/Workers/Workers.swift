@@ -56,14 +56,24 @@ struct Workers {
         let work: Int = runsNow * first.statistics.steps + runsLater * Self.estimatedStepsPerRun
         let count: Int = min(Self.mostWorkers, runsNow + runsLater, work / Self.minimumStepsPerWorker)
         guard count > 1 else { return }
-        launch(count, for: [test] + following, [progress] + following.map(Self.state), isFirstPass: hasOneSeed)
+        let states: [RunQueue.Progress] = [progress] + following.map(Self.state)
+        launch(count, for: [test] + following, states, with: hasOneSeed ? Self.oneRun : [:])
     }
 
     /// Starts workers that run only the first seed of the following tests, and only once. See `FirstPass`.
     mutating func startFirstPass(after test: String, of following: [String]) {
         let states: [RunQueue.Progress] = [RunQueue.Progress(nextSeed: 1)] + following.map(Self.state)
-        launch(max(1, min(Self.mostWorkers, following.count)), for: [test] + following, states, isFirstPass: true)
+        launch(max(1, min(Self.mostWorkers, following.count)), for: [test] + following, states, with: Self.oneRun)
     }
+
+    /// Starts workers that run each test once, with these variables. See `RacePass`.
+    mutating func startRacePass(of tests: [String], with variables: [String: String]) {
+        end()
+        let count: Int = max(1, min(Self.mostWorkers, tests.count))
+        launch(count, for: tests, tests.map { _ in RunQueue.Progress() }, with: Self.oneRun.merging(variables) { $1 })
+    }
+
+    private static let oneRun: [String: String] = ["LAB_SEEDS": "1", "LAB_RERUNS": "0"]
 
     private static var mostWorkers: Int { min(LabEnvironment.current.jobs, Int(memory / minimumMemoryPerWorker)) }
 
@@ -73,10 +83,12 @@ struct Workers {
         return SeedRunner.isRepeated(first, at: 0) ? RunQueue.Progress(hasFirstRun: true) : .after(first)
     }
 
-    private mutating func launch(_ count: Int, for tests: [String], _ states: [RunQueue.Progress], isFirstPass: Bool) {
+    private mutating func launch(
+        _ count: Int, for tests: [String], _ states: [RunQueue.Progress], with own: [String: String]
+    ) {
         self.tests = tests
-        var variables: [String: String] = [ProcessMode.workerVariable: "\(count)", "SWIFT_BACKTRACE": "enable=no"]
-        if isFirstPass { variables.merge(["LAB_SEEDS": "1", "LAB_RERUNS": "0"]) { $1 } }
+        let variables: [String: String] =
+            own.merging([ProcessMode.workerVariable: "\(count)", "SWIFT_BACKTRACE": "enable=no"]) { $1 }
         do {
             // The file is positioned at its end, so lab code reads no input.
             let queue: FileHandle = try TemporaryFolder.unnamedFile(holding: states.withUnsafeBytes { Data($0) })

@@ -14,6 +14,16 @@ func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) {
 	p.raftstate, p.snapshot = state, snapshot
 }
 
-func (p *Persister) ReadRaftState() []byte { return p.raftstate }
-func (p *Persister) ReadSnapshot() []byte  { return p.snapshot }
-func (p *Persister) RaftStateSize() int    { return len(p.raftstate) }
+func (p *Persister) ReadRaftState() []byte {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.raftstate
+}
+
+func (p *Persister) ReadSnapshot() []byte {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.snapshot
+}
+
+func (p *Persister) RaftStateSize() int { return len(p.ReadRaftState()) }

@@ -1,12 +1,23 @@
 package builder
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
+	"go/build"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 )
+
+// emptyPool replaces sync.Pool within the standard library. Under the detector, the real one orders any two goroutines
+// that call fmt.Sprintf, and does so at random, so races would come and go.
+const emptyPool string = `package sync
+type Pool struct{ New func() any }
+func (p *Pool) Put(any) {}
+func (p *Pool) Get() any { if p.New == nil { return nil }; return p.New() }
+`
 
 // compileWithDetector links Go's race detector, but instruments only the solution, and labrpc for the sake of its
 // calls' lines. Package race says why. The flag also makes the atomics in package sync/atomic visible. Without inlining, no
@@ -20,7 +31,13 @@ func compileWithDetector(workspace string, arguments []string, flags string) err
 	os.Setenv("CC", compiler)
 	// The trial run must not fail because it has found a race.
 	os.Setenv("GORACE", "exitcode=0 atexit_sleep_ms=0")
-	arguments = append(arguments, "-race", "-gcflags=all=-race=false", "-gcflags=sync/atomic=-race",
+	overlay, _ := json.Marshal(map[string]map[string]string{
+		"Replace": {filepath.Join(build.Default.GOROOT, "src/sync/pool.go"): filepath.Join(workspace, "pool.txt")},
+	})
+	if err := write(workspace, map[string]string{"overlay.json": string(overlay), "pool.txt": emptyPool}); err != nil {
+		return err
+	}
+	arguments = append(arguments, "-overlay=overlay.json", "-race", "-gcflags=all=-race=false", "-gcflags=sync/atomic=-race",
 		"-gcflags=quorum/mit/labrpc=-race -l", solutionFlags+"-race -l "+flags, "./program")
 	if output, err := goCommand(workspace, arguments...); err != nil {
 		lines := strings.Split(strings.TrimSpace(output), "\n")

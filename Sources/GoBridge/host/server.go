@@ -34,6 +34,8 @@ type server struct {
 	// waitsForService says that the service may take a snapshot after any entry.
 	waitsForService bool
 	wantsVariables  bool
+	// contradiction ends the server in its next step, so that a report can show the state that a call has contradicted.
+	contradiction *sim.Failure
 	// isFirst says that the process has not answered any event yet.
 	isFirst bool
 	// These say whether a reply to a peer leaves in this step, and whether the step saves.
@@ -55,6 +57,8 @@ func (s *server) step(e *event) []byte {
 	s.now, s.hasReplied, s.hasSaved = time.Duration(e.Time)*time.Millisecond, false, false
 	if e.Event == "start" {
 		s.start(e)
+	} else if s.contradiction != nil {
+		s.Fail(*s.contradiction)
 	} else if s.Failure == nil {
 		s.BeginStep(e.Seed)
 		s.handle(e)
@@ -232,7 +236,7 @@ func (s *server) finish(e *event) []byte {
 	if e.Kind == "store" {
 		s.out.json("inspectable", []byte("true"))
 	}
-	if s.Failure == nil && s.HasWork() {
+	if s.Failure == nil && (s.HasWork() || s.contradiction != nil) {
 		s.out.json("continues", []byte("true"))
 	}
 	if s.Failure == nil && s.wantsVariables && s.addresses == nil {

@@ -128,14 +128,19 @@ func (s *server) checkStatus() {
 	})
 }
 
-// checkLeadership ends a server whose call has said that it leads a term, if it has never done so.
+// checkLeadership is for a goroutine whose call has just said that the server leads a term.
 func (s *server) checkLeadership(term int, call, advice string) {
 	if state, _ := s.read(); term > s.reported.ledTerm && term == state.Term && state.Role != "leader" {
-		s.Fail(sim.Failure{
-			Kind: sim.UnelectedLeader, Advice: advice,
-			Text: fmt.Sprintf("returned true and term %d from %s, but is a %s in that term.", term, call, state.Role),
-		})
+		text := fmt.Sprintf("returned true and term %d from %s, but is a %s in that term.", term, call, state.Role)
+		s.contradict(sim.UnelectedLeader, text, advice)
 	}
+}
+
+func (s *server) contradict(kind, text, advice string) {
+	if place := sim.LastInterruption(); place != "" {
+		text += " The call was last interrupted at " + place + "."
+	}
+	s.contradiction = &sim.Failure{Kind: kind, Text: text, Advice: advice}
 }
 
 // checkAssumptions ends a run in which a finding could come from what the tests were shown, and not from the solution.

@@ -22,12 +22,15 @@ func (s *server) submit(command string) {
 		return expected.isLeader
 	}
 	s.Submit(command, func(number, term int, isLeader bool) {
-		if result = (submission{number, term, isLeader}); expected.isLeader && isLeader && number != expected.number {
-			s.Fail(sim.Failure{
-				Kind: sim.WrongSubmission, Text: fmt.Sprintf("returned index %d from Start(), but that call has "+
-					"appended its command at index %d.", number, expected.number),
-				Advice: "Does Start() read the index in the critical section in which it appends?",
-			})
+		if result = (submission{number, term, isLeader}); !isLeader {
+			return
+		}
+		if !expected.isLeader && s.layout.Unknown() == "" {
+			s.checkLeadership(term, "Start()", "Does Start() check the role in the critical section in which it appends?")
+		} else if expected.isLeader && number != expected.number {
+			const format string = "returned index %d from Start(), but that call has appended its command at index %d."
+			s.contradict(sim.WrongSubmission, fmt.Sprintf(format, number, expected.number),
+				"Does Start() read the index in the critical section in which it appends?")
 		}
 	})
 	if s.IsResultKnown = nil; expected.isLeader {
@@ -59,12 +62,6 @@ func (s *server) accept(command string, number, term int) {
 			failure.Text = "accepted a command, but the trial run has not found its log, because " + reason + "."
 		}
 		s.Fail(failure)
-		return
-	}
-	s.checkLeadership(term, "Start()", "Does Start() check the role in the critical section in which it appends?")
-	if s.Failure != nil {
-		// A failure discards the step's other effects, but the report must show what the call has returned.
-		s.notes.begin("accept").integer("index", number).integer("term", term).end()
 		return
 	}
 	index, isThere := s.find(number, command)

@@ -101,6 +101,7 @@ func (n *Node) Submit(command string, take func(index, term int, isLeader bool))
 	n.traffic.commands++
 	n.invoke("Start()", func() {
 		race.Acquire(n)
+		sim.NoteInterruptions()
 		take(n.Raft.Interface().(starter).Start(command))
 	})
 }
@@ -109,6 +110,7 @@ func (n *Node) Submit(command string, take func(index, term int, isLeader bool))
 func (n *Node) Status(take func(term int, isLeader bool)) {
 	n.Go(statusCall, func() {
 		race.Acquire(n)
+		sim.NoteInterruptions()
 		take(n.Raft.Interface().(starter).GetState())
 	})
 }

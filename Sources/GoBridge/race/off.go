@@ -13,7 +13,7 @@ func AcquireChannel(reflect.Value)   {}
 func ReleaseChannel(reflect.Value)   {}
 func Hide()                          {}
 func Show()                          {}
-func Write(*int)                     {}
+func Touch(*int, bool)               {}
 func Encode(any)                     {}
 func Decode(any)                     {}
 func count() int                     { return 0 }

@@ -38,9 +38,13 @@ func Show() { runtime.RaceEnable() }
 
 func count() int { return runtime.RaceErrors() }
 
-// Write counts as a write to a variable.
-func Write(variable *int) {
-	runtime.RaceWriteRange(unsafe.Pointer(variable), int(unsafe.Sizeof(*variable)))
+// Touch counts as an access to a variable.
+func Touch(variable *int, isWrite bool) {
+	if isWrite {
+		runtime.RaceWriteRange(unsafe.Pointer(variable), 1)
+	} else {
+		runtime.RaceReadRange(unsafe.Pointer(variable), 1)
+	}
 }
 
 // Encode reads what gob would read of a message.

@@ -100,6 +100,7 @@ func Select(hasDefault bool, cases ...*Case) int {
 	chosen := choose(hasDefault, cases)
 	if running != nil && chosen >= 0 {
 		race.AcquireChannel(cases[chosen].channel)
+		running.hasUnlocked = false
 		if !cases[chosen].isSend {
 			running.activity.receives++
 		}

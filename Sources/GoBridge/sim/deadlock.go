@@ -77,19 +77,21 @@ func (s *Server) InCycle(patience time.Duration) *Goroutine {
 // FailWaiting ends the server because a goroutine waits for too long, and lists the lines that wait.
 func (s *Server) FailWaiting(problem string, g *Goroutine) {
 	s.Enter()
+	waiting := s.goroutines
+	advice := "Does every path unlock? Is a lock held while the code takes it again, calls a peer, or sends on " +
+		"applyCh or another channel?"
+	if cycle := g.cycle(); len(cycle) > 1 {
+		problem, waiting = "is in a deadlock", cycle
+		advice = "Do all goroutines take these locks in the same order? Does one call RLock() while it holds that lock?"
+	}
 	var lines []string
-	for _, other := range s.goroutines {
+	for _, other := range waiting {
 		if other.place() == "" {
 			continue
 		}
 		if line := other.place() + ", waits " + other.reason; indexOf(lines, line) < 0 && len(lines) < 12 {
 			lines = append(lines, line)
 		}
-	}
-	advice := "Does every path unlock? Is a lock held while the code takes it again, calls a peer, or sends on " +
-		"applyCh or another channel?"
-	if len(g.cycle()) > 1 {
-		advice = "Do all goroutines take these locks in the same order? Does one call RLock() while it holds that lock?"
 	}
 	s.Fail(Failure{
 		Kind: Blocked, Text: problem + ": " + g.describe() + ".", Advice: advice,

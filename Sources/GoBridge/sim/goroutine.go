@@ -22,19 +22,23 @@ type Goroutine struct {
 	// wantsToRead says that it wants that lock for reading.
 	wantsToRead bool
 	since       time.Duration
-	locks       int
+	// locks counts all that it holds, including readLocks.
+	locks, readLocks int
 	// mayBeStale says that it can act on something that was learnt under a lock that has since been released.
 	mayBeStale bool
 	// isChanging says that the server's state had changed before it took its lock, so that it may not be guarded by one.
 	isChanging bool
 	// hasFinishedChange says that its last critical section has changed the state.
 	hasFinishedChange bool
-	// hasUnlocked says that it has had a critical section at all.
+	// hasUnlocked says that it has ended a critical section since its last operation on a channel.
 	hasUnlocked bool
 	// isAboutToWait says that it is unlocking within Cond.Wait.
 	isAboutToWait bool
 	// nextInterruption is the time from which interrupt may delay it again.
 	nextInterruption time.Duration
+	// interruptedAt is the stack at its latest interruption, if it notes those.
+	interruptedAt      []uintptr
+	notesInterruptions bool
 	// hold is valid while it is among its server's held goroutines.
 	hold   hold
 	isDone bool
@@ -158,6 +162,8 @@ func Wait(reason string) {
 	if noteOperation(); reason != delayed {
 		g.interruptions = 0
 		endDelaysAround(g)
+	} else if g.notesInterruptions {
+		g.interruptedAt = callers()
 	}
 	g.reason, g.since = reason, g.server.now
 	race.Hide()

@@ -48,7 +48,8 @@ func WillSave() {
 	if running.hasUnlocked && running.locks == 0 {
 		beforeLock()
 	}
-	race.Write(&current.disk)
+	// Goroutines that share a read lock save the same state.
+	race.Touch(&current.disk, running.locks == 0 || running.locks > running.readLocks)
 }
 
 // IsDisk says whether a race at an address is one between two saves.

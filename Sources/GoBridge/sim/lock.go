@@ -45,6 +45,7 @@ func (l *Lock) Acquire(isShared, mayWait bool) bool {
 	if race.Acquire(&l.writer); isShared {
 		l.readers = append(l.readers, owner{})
 		taken = &l.readers[len(l.readers)-1]
+		g.readLocks++
 	} else {
 		race.Acquire(&l.readers)
 	}
@@ -86,6 +87,7 @@ func (l *Lock) Release(isShared bool) {
 			index--
 		}
 		holder = l.readers[index].goroutine
+		holder.readLocks--
 		l.readers = remove(l.readers, index)
 	case !isShared && holder != nil:
 		race.Release(&l.writer)

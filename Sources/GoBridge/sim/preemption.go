@@ -3,8 +3,8 @@ package sim
 import "time"
 
 // A goroutine can be interrupted at each operation on a lock, a channel or an atomic, when it starts, and before a call
-// encodes its arguments. It is never interrupted with a change of state under way, because the invariants would see a
-// state that no other goroutine can.
+// encodes its arguments. It is not interrupted in a critical section that has changed the state, because the
+// invariants would see a state that no other goroutine can.
 //
 // Two events seldom coincide. So an interrupted goroutine is held for a while, and may then go on in the middle of what
 // a later event makes another goroutine do.
@@ -111,7 +111,7 @@ func (g *Goroutine) holdFor(delay time.Duration, h hold) {
 	g.hold, g.hold.step = h, s.step
 	s.held = append(s.held, g)
 	g.suspend()
-	s.held = remove(s.held, indexOf(s.held, g))
+	g.hold, s.held = hold{}, remove(s.held, indexOf(s.held, g))
 }
 
 // suspend waits for the goroutine's turn. Its locks guard no change, so they do not keep a step from ending.
@@ -211,6 +211,12 @@ func beforeLock() {
 func afterLocks() {
 	running.hasUnlocked, running.hasFinishedChange = true, !running.isChanging && current.EndsStep()
 }
+
+// NoteInterruptions lets LastInterruption answer for the caller.
+func NoteInterruptions() { running.notesInterruptions = true }
+
+// LastInterruption names the solution's line at which the caller was last interrupted, or returns "".
+func LastInterruption() string { return append(frames(running.interruptedAt), "")[0] }
 
 // SetStale says whether the caller may act on something that is out of date. If not, a delay shows little that a later
 // event would not.

@@ -157,10 +157,13 @@ func (s *Server) hurry(urgent *Goroutine) bool {
 	if urgent.wanted != nil && urgent.blocker().goroutine.endDelay() {
 		return true
 	}
-	// The oldest come first, and an event loop is older than the goroutines that bring it events.
-	for _, g := range s.goroutines {
-		if (g.reason == delayed || g == urgent) && g.endDelay() {
-			return true
+	// The oldest come first, and an event loop is older than the goroutines that bring it events. A goroutine that is
+	// held for a coincidence comes last, because it may depose a leader.
+	for _, most := range []float64{anyOperation, never} {
+		for _, g := range s.goroutines {
+			if (g.reason == delayed && g.hold.cutsInFrom <= most || g == urgent) && g.endDelay() {
+				return true
+			}
 		}
 	}
 	return false

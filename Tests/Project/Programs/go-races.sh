@@ -50,6 +50,19 @@ says "Install gcc or clang."
 
 # --- Data races
 
+# The standard library's own synchronisation hides none of eight races.
+copy 2025
+change '"sync"' '"fmt"; "sync"'
+change 'go rf.ticker()' 'go rf.ticker(); format()'
+{
+    echo 'func format() {'
+    for _ in $(seq 8); do
+        echo '{ shared := 0; for range [2]int{} { go func() { _ = fmt.Sprint(1); shared++; _ = fmt.Sprint(2) }() } }'
+    done
+    echo '}'
+} >>"$file"
+races testInitialElection
+says "Data races: 8,"
 copy 2025
 change $'(int, bool) {\n\trf.mu.Lock()\n\tdefer rf.mu.Unlock()' '(int, bool) {'
 races testReElection
@@ -91,7 +104,8 @@ copy 2021
 change $'\trf.do(func() {\n\t\tindex, term, isLeader = ' '_, isLeader = rf.GetState(); rf.do(func() { index, term, _ = '
 finds unelectedLeader testFigure8Unreliable
 says "from Start(), but is a follower in that term"
-holds "the report has the call's true result" lacks "returns not the leader"
+says "The call was last interrupted at raft.go:"
+says "role leader -> follower"
 copy 2025
 change 'return rf.lastIndex(), rf.currentTerm, true' 'rf.mu.Unlock(); rf.mu.Lock(); return rf.lastIndex(), rf.currentTerm, rf.state == leader'
 finds wrongSubmission testConcurrentStarts

@@ -15,16 +15,17 @@ extension RacePass {
             + shown.indices.flatMap { index -> [String] in
                 let race: Race = shown[index]
                 let isLastOfTest: Bool = index == shown.count - 1 || shown[index + 1].test != race.test
+                let replay: String = SuggestedCommand.replay(race.test, seed: race.seed, file: nil).line
                 return Report.wrapped(race.text, indent: 2)
-                    + (isLastOfTest ? [SuggestedCommand.replay(race.test, seed: race.seed, file: nil).line] : [])
-            } + (rest == 0 ? [] : ["  Fix these to see the other \(rest)."])
+                    + (isLastOfTest ? ["      To look again, run:", replay] : [])
+            } + (rest == 0 ? [] : ["  Fix these to see the other \(rest)."]) + [""]
     }
 
     /// For the score.
     var line: String {
         if let obstacle { return "Not checked: data races, because \(obstacle)." }
-        let found: String = races.isEmpty ? "none found" : "\(races.count), listed above"
-        let gap: String = " Not checked in \(counted(unchecked, "test")) that crashed or blocked."
+        let found: String = races.isEmpty ? "none found" : "\(races.count), see above"
+        let gap: String = " Not checked to the end: \(counted(unchecked, "test"))."
         return "Data races: \(found)." + (unchecked == 0 ? "" : gap)
     }
 }

@@ -14,13 +14,13 @@ final class ScoreObserver: NSObject, XCTestObservation {
 
     func testBundleDidFinish(_ testBundle: Bundle) {
         Workers.current.end()
-        if ScoreRelay.current == nil { Self.reportScore(isOver: true) }
+        if ScoreRelay.current == nil { Self.reportScore(isOver: true, races: RacePass.current) }
         // XCTest does not know about the test that crashed the process before this one.
         if CrashNote.inherited != nil { exit(1) }
     }
 
     /// - Parameter isOver: whether all tests that were asked for have run.
-    static func reportScore(isOver: Bool) {
+    static func reportScore(isOver: Bool, races: RacePass? = nil) {
         let environment = LabEnvironment.current
         let all: [Gradebook.Entry] = Gradebook.current.withLock { $0.entries }
         let entries: [Gradebook.Entry] = all.filter(\.isScored)
@@ -43,7 +43,7 @@ final class ScoreObserver: NSObject, XCTestObservation {
             isHandedIn: isOwn && TestedProgram.command == nil, otherSolution: isOwn ? nil : solution,
             stopsEarly: environment.failures != nil && !environment.isGradingSubmission)
         if FirstPass.current.hasFailed { summary.seedsIfPassed = environment.seeds.count }
-        if isOver, !isShrunk { summary.races = RacePass.make(of: entries) }
+        summary.races = races
         summary.ownEntries = all.filter { !$0.isScored }
         if !environment.isGradingSubmission, !entries.isEmpty {
             summary.unselected = SelectedTests.unselected(in: Set(entries.compactMap { LabName.lab(of: $0.part) }))

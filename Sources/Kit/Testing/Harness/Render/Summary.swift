@@ -246,7 +246,7 @@ struct Summary {
             // A cap says more than this line, and seems to contradict it.
             lines.append(("A test of 0 points failed. It costs no points itself, but it has found a bug.", true))
         }
-        lines += [(races?.line, true)] + exemptions.map { ($0, true) }
+        lines += [(races?.line, seedsIfPassed == nil)] + exemptions.map { ($0, true) }
         lines += [(totals.omission, true), (totals.reservation, true), (Patience.reservation(about: entries), true)]
         lines.append((seedsIfPassed.map { "Seed 1 has failed, so no other ran. LAB_SEEDS=\($0) runs them all." }, true))
         return lines.flatMap { text, isEssential in

@@ -5,7 +5,7 @@ import RunRecord
 /// After the tests of a solution in Go, runs the first seed of each test again, in a build with Go's race detector.
 ///
 /// That build is several times slower, so it decides nothing: only its reports of races are kept.
-package struct RacePass {
+package struct RacePass: Sendable {
     /// A data race, with the first test that has shown it.
     struct Race {
         let text: String
@@ -24,16 +24,20 @@ package struct RacePass {
     nonisolated(unsafe) package private(set) static var round: Int = 0
 
     var races: [Race] = []
-    /// The number of tests whose run has ended without a result.
+    /// The number of tests whose run has not reached its end.
     var unchecked: Int = 0
     /// Why no test was checked.
     var obstacle: String?
 
-    /// - Returns: nil if no pass was asked for.
-    static func make(of entries: [Gradebook.Entry]) -> RacePass? {
+    /// The first use makes the pass, so it must come after the last test, and not in the report of a crash. Nil if no
+    /// pass was asked for.
+    static let current: RacePass? = make(of: Gradebook.current.withLock { $0.shrunkRun == nil ? $0.entries : [] })
+
+    private static func make(of entries: [Gradebook.Entry]) -> RacePass? {
         guard let build = ProcessInfo.processInfo.environment[GoSolution.raceBuildVariable], !entries.isEmpty,
-            LabEnvironment.current.checksRaces, LabEnvironment.current.replay == nil, !FirstPass.current.hasFailed
+            LabEnvironment.current.checksRaces, LabEnvironment.current.replay == nil
         else { return nil }
+        if FirstPass.current.hasFailed { return RacePass(obstacle: "seed 1 has failed. The replay looks for them") }
         // A run that has crashed or run away would take long to do so again.
         let tests: [String] = entries.filter { $0.accident == nil }.map(\.test)
         guard let first = tests.first else { return RacePass(obstacle: "each test has crashed or blocked") }
@@ -69,9 +73,9 @@ package struct RacePass {
         return exchange(&reports, with: [])
     }
 
-    mutating func add(_ verdict: RunVerdict?, of test: String) {
+    private mutating func add(_ verdict: RunVerdict?, of test: String) {
         guard let verdict else { return unchecked += 1 }
-        if verdict.failure?.kind == .crashed || verdict.failure?.kind == .blocked { unchecked += 1 }
+        if verdict.wasEnded, !verdict.earnsPoints || !verdict.isJudged { unchecked += 1 }
         for text in verdict.races ?? [] where !races.contains(where: { $0.text == text }) {
             races.append(Race(text: text, test: test, seed: verdict.seed))
         }

@@ -84,6 +84,10 @@ import XCTest
                 with: run?.totalFailureCount ?? 0 > 0 ? .failed : run?.hasBeenSkipped == true ? .skipped : .passed)
         }
 
-        func testBundleDidFinish(_ testBundle: Bundle) { Reporter.terminal?.endList() }
+        func testBundleDidFinish(_ testBundle: Bundle) {
+            // The pass shows its progress below the list.
+            _ = RacePass.current
+            Reporter.terminal?.endList()
+        }
     }
 #endif

@@ -96,7 +96,11 @@ func wakeAll(key uintptr) {
 // Select replaces a select statement. It returns the index of the case that has happened, or -1 for the default.
 func Select(hasDefault bool, cases ...*Case) int {
 	noteOperation()
-	Interrupt()
+	if Interrupt(); IsActive() && len(cases) == 1 && cases[0].isSend {
+		if waiting := current.waiting[cases[0].channel.Pointer()]; len(waiting) > 0 && !waiting[0].isSend {
+			running.beforeSend(waiting[0].wait)
+		}
+	}
 	chosen := choose(hasDefault, cases)
 	if running != nil && chosen >= 0 {
 		race.AcquireChannel(cases[chosen].channel)

@@ -74,10 +74,12 @@ var (
 // Go replaces a go statement.
 func Go(body func()) {
 	if noteOperation(); IsActive() {
-		current.Go("", func() {
+		g := current.Go("", func() {
 			Interrupt()
 			body()
-		}).mayBeStale = true
+		})
+		// Delays in a chain of goroutines must not add up either, or they would hide a storm.
+		g.mayBeStale, g.nextInterruption = true, running.nextInterruption
 		current.countGoroutine()
 	}
 }

@@ -136,7 +136,7 @@ func (g *Goroutine) endDelay() bool {
 func endDelaysAround(waiter *Goroutine) {
 	if s := waiter.server; s.urgent == nil && (waiter.locks > 0 || waiter.wanted != nil) {
 		for _, g := range s.held {
-			if waiter.locks > 0 || g.locks > 0 {
+			if g.locks > 0 || waiter.locks > 0 && g.hold.cutsInFrom < never {
 				g.endDelay()
 			}
 		}
@@ -146,7 +146,7 @@ func endDelaysAround(waiter *Goroutine) {
 // DidHandleMessage ends the delays that only waited for one.
 func (s *Server) DidHandleMessage() {
 	for _, g := range s.held {
-		if g.hold.endsAtMessage {
+		if g.hold.endsAtMessage && g.hold.step != s.step {
 			g.endDelay()
 		}
 	}
@@ -170,8 +170,29 @@ func HoldBackNews() {
 // afterTimeout may delay a handler that has given up on a channel, so that the value that it waited for comes just then.
 // Other goroutines keep a Raft's time, and get only short delays.
 func (g *Goroutine) afterTimeout() {
-	if s := g.server; g.name != "" && s.DelayChance > 0 && s.urgent == nil && s.random.Intn(2) == 0 && s.IsAsReported() {
+	if s := g.server; g.name != "" && s.DelayChance > 0 && s.urgent == nil && s.random.Intn(4) > 0 && s.IsAsReported() {
 		g.holdFor(longDelay, hold{cutsInFrom: never})
+	}
+}
+
+// beforeSend may delay a value for a handler that is about to time out, so that the value comes just too late.
+func (g *Goroutine) beforeSend(receiver *selection) {
+	s := g.server
+	if receiver.goroutine.name == "" || s.DelayChance == 0 || s.urgent != nil {
+		return
+	}
+	for _, t := range s.timers {
+		if t.deadline > s.now+longDelay {
+			return
+		}
+		for _, c := range receiver.cases {
+			if t.Channel.IsValid() && t.Channel.Pointer() == c.channel.Pointer() {
+				if s.random.Intn(4) > 0 && s.IsAsReported() {
+					g.holdFor(t.deadline-s.now+time.Millisecond, hold{cutsInFrom: never})
+				}
+				return
+			}
+		}
 	}
 }
 

@@ -123,7 +123,7 @@ file=mine/src/kvraft/server.go
 change 'make(chan outcome, 1)' 'make(chan outcome)'
 change 'case <-time.After(400 * time.Millisecond):' 'case <-time.After(400 * time.Millisecond):
     kv.mu.Lock(); if kv.waiting[index] == waiter { delete(kv.waiting, index) }; kv.mu.Unlock()'
-finds blocked 'Lab3A.*Partition'
+finds blocked testOnePartition
 says "waits to send on a channel at kvraft/server.go"
 # The ticker and the handlers take two locks in opposite orders.
 copy 2025

@@ -195,7 +195,7 @@ while IFS= read -r command; do
     expect "$status" votedForOutdated bash -c "$command"
 done <commands
 expect 0 votedForOutdated labs why .labs/runs/*.json --seconds 2 --go mine
-expect 1 votedForOutdated labs soak testRejoin --seeds 5 --go mine
+expect 1 votedForOutdated labs soak testRejoin --seeds 10 --go mine
 # After a fix, a shrunk run passes, although it ends before any restart.
 copy 2025
 change 'index > rf.lastIndex() || index' 'true || index'

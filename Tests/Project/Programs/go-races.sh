@@ -102,7 +102,8 @@ says "save at $(line 'Save(state, snapshot)'), in Start"
 
 copy 2021
 change $'\trf.do(func() {\n\t\tindex, term, isLeader = ' '_, isLeader = rf.GetState(); rf.do(func() { index, term, _ = '
-finds unelectedLeader testFigure8Unreliable
+# If the term has a leader already, an invariant finds the entry first.
+LAB_RACES=0 LAB_SEEDS=10 LAB_FAILURES=1 expect 1 "Unsafe behaviour, in 1 test" labs test testFigure8Unreliable --go mine
 says "from Start(), but is a follower in that term"
 says "The call was last interrupted at raft.go:"
 says "role leader -> follower"

@@ -203,6 +203,7 @@ expect 0 logMismatch labs shrink testUnreliableAgree --seed 1 --go mine
 copy 2025
 LAB_REPLAY=.labs/runs/testUnreliableAgree.json expect 0 "1 of 1 test" labs test Lab2CTests.PersistenceTests/testUnreliableAgree --go mine
 holds "it loses no points" lacks "Lab2C: 0 of"
+says "Not checked: data races, because LAB_REPLAY"
 
 # Only a delay between the go statement and the lock shows this one.
 copy 2025

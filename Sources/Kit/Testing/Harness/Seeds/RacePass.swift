@@ -35,8 +35,9 @@ package struct RacePass: Sendable {
 
     private static func make(of entries: [Gradebook.Entry]) -> RacePass? {
         guard let build = ProcessInfo.processInfo.environment[GoSolution.raceBuildVariable], !entries.isEmpty,
-            LabEnvironment.current.checksRaces, LabEnvironment.current.replay == nil
+            LabEnvironment.current.checksRaces
         else { return nil }
+        if LabEnvironment.current.replay != nil { return RacePass(obstacle: "LAB_REPLAY is set") }
         if FirstPass.current.hasFailed { return RacePass(obstacle: "seed 1 has failed. The replay looks for them") }
         // A run that has crashed or run away would take long to do so again.
         let tests: [String] = entries.filter { $0.accident == nil }.map(\.test)

@@ -332,7 +332,9 @@ extension RaftCluster {
             "the leader needs a follower whose snapshot ends at the first entry of a term")
         guard let submission = submit(command, to: leader), submission.isLeader else { return }
         try await expectCatchUp(within: .seconds(2)) {
+            // A leader that was elected again between two looks must not commit an entry of its earlier term.
             inspect(leader)?.commitIndex ?? 0 >= submission.index || status(of: leader)?.isLeader != true
+                || status(of: leader)?.term != submission.term
         } otherwise: { kind, time in
             LabFailure(
                 kind, nodes: [leader, follower], term: submission.term, index: submission.index, section: "7",

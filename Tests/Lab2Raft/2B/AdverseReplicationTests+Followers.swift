@@ -72,13 +72,14 @@ extension AdverseReplicationTests {
             try await cluster.agree(on: "the first", servers: 3, retry: true)
             let leader = try await cluster.checkOneLeader()
             let followers = (0..<3).filter { $0 != leader }
+            let term = cluster.status(of: leader)?.term ?? 0
 
             // The requests that carry a command are lost. The leader must send it again.
             for follower in followers { cluster.setLink(from: leader, to: follower, isUp: false) }
             _ = cluster.submit("lost on its way", to: leader)
             try await cluster.sleep(for: .milliseconds(50))
             cluster.heal()
-            try await cluster.expectAllApplied("the requests that carried it were lost")
+            try await cluster.expectAllApplied("the requests that carried it were lost", in: term)
 
             // A command is committed while every service is busy with the previous one. It must be applied afterwards.
             for server in 0..<3 { cluster.setServicePause(.milliseconds(300), of: server) }
@@ -86,9 +87,7 @@ extension AdverseReplicationTests {
             try await cluster.sleep(for: .milliseconds(150))
             _ = cluster.submit("committed meanwhile", to: leader)
             try await cluster.expectAllApplied(
-                """
-                the service was busy with the previous command when this one was committed
-                """)
+                "the service was busy with the previous command when this one was committed", in: term)
 
             // A slow follower learns that six more commands are committed.
             let away = (try await cluster.checkOneLeader() + 1) % 3
@@ -101,7 +100,7 @@ extension AdverseReplicationTests {
 
             // The follower is disconnected and starts elections, but must still apply all six commands.
             cluster.disconnect(away)
-            try await cluster.expectAllApplied("S\(away) knew that it was committed before it was cut off")
+            try await cluster.expectAllApplied("S\(away) knew that it was committed before it was cut off", in: term)
         }
     }
 
@@ -192,13 +191,17 @@ extension AdverseReplicationTests {
 
 extension RaftCluster {
     /// Checks that every server applies the whole log within 6 s.
-    /// - Parameter reason: what had happened to the last command, as a clause that follows "though" in the failure
-    /// message.
-    fileprivate func expectAllApplied(_ reason: String) async throws {
+    /// - Parameters:
+    ///   - reason: what had happened to the last command, as a clause for the failure's message.
+    ///   - term: that of the leader which was given the commands.
+    fileprivate func expectAllApplied(_ reason: String, in term: Int) async throws {
         let last = (0..<size).compactMap { inspect($0)?.lastIndex }.max() ?? 0
         world.enforces(.seconds(6), .noAgreement)
         let isDone = try await world.wait(within: .seconds(6)) { (0..<size).allSatisfy { lastApplied(on: $0) >= last } }
         guard !isDone else { return }
+        // Without a new command, a later leader must not commit an entry of an earlier term.
+        let hasLaterLeader = (0..<size).compactMap { status(of: $0) }.contains { $0.isLeader && $0.term > term }
+        if hasLaterLeader, (0..<size).allSatisfy({ inspect($0)?.commitIndex ?? 0 < last }) { return }
         throw LabFailure(
             .noAgreement, nodes: connectedServers, index: last, section: "5.3",
             message: """

@@ -144,7 +144,9 @@ says "$(line '// for ever'), in Make"
 # This leader is elected again within milliseconds, and must then leave its earlier entry uncommitted. That is no stall.
 copy 2025
 change 'if index > rf.commitIndex {' 'if last, _ := rf.log[len(rf.log)-1].Command.(string); rf.state == leader &&
-    index == rf.lastIndex() && len(last) == 7 && last[:6] == "with S" { rf.campaign() } else if index > rf.commitIndex {'
+    index == rf.lastIndex() && (len(last) == 7 && last[:6] == "with S" || last == "lost on its way") {
+    rf.campaign() } else if index > rf.commitIndex {'
+expect 0 "1 of 1" labs test testTheLastCommand --go mine
 expect 0 "1 of 1" labs test 'MIT3D.*testASnapshotEndsWhereTheTermChanges' --go mine
 # The trial of this unfinished Raft sees only server 1 in term 1, so the sender's ID looks like the term. A vote for the
 # leader would then look like the end of an assumed election.

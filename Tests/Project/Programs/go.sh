@@ -208,7 +208,8 @@ copy 2025
 change 'index > rf.lastIndex() || index' 'true || index'
 expect 0 logMismatch labs shrink testUnreliableAgree --seed 1 --go mine
 copy 2025
-LAB_REPLAY=.labs/runs/testUnreliableAgree.json expect 0 "1 of 1 test" labs test Lab2CTests.PersistenceTests/testUnreliableAgree --go mine
+LAB_RACES=1 LAB_REPLAY=.labs/runs/testUnreliableAgree.json expect 0 "1 of 1 test" \
+    labs test Lab2CTests.PersistenceTests/testUnreliableAgree --go mine
 holds "it loses no points" lacks "Lab2C: 0 of"
 says "Not checked: data races, because LAB_REPLAY"
 

@@ -18,11 +18,8 @@ import (
 
 // Build returns the path of the program, which it builds only if the cache lacks it. It tells the user on standard error
 // which fields the program reads.
-func Build(bridge fs.FS, cache, store, folder, view string, detectsRaces bool) (string, error) {
-	s, err := read(bridge, folder, view)
-	if err == nil {
-		err = s.loadStore(store)
-	}
+func Build(bridge fs.FS, cache, parts, folder, view string, detectsRaces bool) (string, error) {
+	s, err := read(bridge, folder, view, servicesFor(parts))
 	if err != nil {
 		return "", err
 	}
@@ -43,6 +40,9 @@ func Build(bridge fs.FS, cache, store, folder, view string, detectsRaces bool) (
 
 // choice names the Raft that is tested, and any others in the folder that the user has named.
 func (s *solution) choice() string {
+	if s.raft == nil {
+		return ""
+	}
 	text := "The Raft is in " + shortened(s.raft.folder) + ".\n"
 	for _, other := range s.otherRafts {
 		text += "Not tested: the Raft in " + other + ". To test it instead, name that folder with --go.\n"
@@ -50,17 +50,10 @@ func (s *solution) choice() string {
 	return text
 }
 
-func read(bridge fs.FS, folder, view string) (*solution, error) {
-	folder, others, err := findRaft(filepath.Clean(folder))
+func read(bridge fs.FS, folder, view string, wanted []string) (*solution, error) {
+	root, raft, others, err := findRoot(folder, needsRaft(wanted))
 	if err != nil {
 		return nil, err
-	}
-	if folder, err = filepath.Abs(folder); err != nil {
-		return nil, err
-	}
-	// A link to the package alone does not lead to the packages beside it.
-	if target, err := filepath.EvalSymlinks(folder); err == nil && findModule(folder).text == "" && isLink(folder) {
-		folder = target
 	}
 	if view != "" {
 		if info, err := os.Stat(view); err != nil || info.IsDir() {
@@ -68,18 +61,28 @@ func read(bridge fs.FS, folder, view string) (*solution, error) {
 		}
 		view, _ = filepath.Abs(view)
 	}
-	root, _ := goCommand(".", "env", "GOROOT")
-	build.Default.GOROOT = strings.TrimSpace(root)
-	s := &solution{bridge: bridge, module: findModule(folder), fset: token.NewFileSet(), byFolder: map[string]*pkg{}}
-	s.vendored = map[string]string{}
+	toolchain, _ := goCommand(".", "env", "GOROOT")
+	build.Default.GOROOT = strings.TrimSpace(toolchain)
+	s := &solution{bridge: bridge, root: root, fset: token.NewFileSet(), byFolder: map[string]*pkg{}}
+	s.vendored, s.entries = map[string]string{}, map[string]*pkg{}
+	if s.module = findModule(raft); raft == "" {
+		s.module = findModule(filepath.Join(root, "kvsrv1"))
+	}
 	// From Go 1.22 on, each iteration has its own loop variables. An older compiler would silently share them.
 	if s.module.version >= 22 && release() < 22 {
 		return nil, fmt.Errorf("%s asks for Go 1.%d, but the go on your PATH is 1.%d. Install a newer one from go.dev",
 			shortened(filepath.Join(s.module.root, "go.mod")), s.module.version, release())
 	}
 	s.otherRafts = others
-	s.raft, err = s.load(folder, view)
-	return s, err
+	if needsRaft(wanted) {
+		if s.raft, err = s.load(raft, view); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.loadServices(wanted); err != nil {
+		return nil, err
+	}
+	return s, s.complete()
 }
 
 // fingerprint covers all that the program depends on. This executable stands for the bridge and for Go.
@@ -88,13 +91,16 @@ func (s *solution) fingerprint() string {
 	executable, _ := os.Executable()
 	own, _ := os.ReadFile(executable)
 	hash.Write(own)
-	fmt.Fprint(hash, s.module.text, s.noStore, s.vendored, s.detectsRaces)
+	fmt.Fprint(hash, s.module.text, s.absent, s.vendored, s.detectsRaces, s.root)
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			fmt.Fprintf(hash, "\x00%s\x00%s", f.name, f.text)
 		}
 	}
-	fmt.Fprint(hash, s.main())
+	for _, v := range s.services {
+		fmt.Fprint(hash, v.name)
+	}
+	fmt.Fprint(hash, fmt.Sprint(s.edition()))
 	return fmt.Sprintf("raft-%x", hash.Sum(nil)[:12])
 }
 
@@ -194,30 +200,21 @@ func (s *solution) writeSources(workspace string) error {
 		return err
 	}
 	files = map[string]string{"program/main.go": s.main()}
+	var makeRaft types.Object
+	if s.raft != nil {
+		makeRaft = s.raft.types.Scope().Lookup("Make")
+	}
 	for _, p := range s.packages {
 		folder := strings.TrimPrefix(p.path, "quorum/")
 		var inits []string
 		for index, f := range p.files {
-			r := &rewriter{fset: s.fset, pkg: p, file: f, replacement: replacement}
+			r := &rewriter{fset: s.fset, pkg: p, file: f, replacement: replacement, makeRaft: makeRaft}
 			files[fmt.Sprintf("%s/file%03d.go", folder, index)] = r.rewrite()
 			inits = append(inits, r.inits...)
 		}
 		files[folder+"/quorum_globals.go"] = registration(p, inits)
 	}
 	return write(workspace, files)
-}
-
-func (s *solution) main() string {
-	imports, fields, folder := fmt.Sprintf("raft %q", s.raft.path), fmt.Sprintf("NoStore: %q", s.noStore), s.raft.folder
-	if s.store != nil {
-		imports += fmt.Sprintf("; store %q", s.store.path)
-		fields, folder = "StartKVServer: store.StartKVServer, MakeClerk: store.MakeClerk", filepath.Dir(folder)
-	}
-	callsCondInstall, isStrict := s.edition()
-	fields += fmt.Sprintf(", CallsCondInstall: %v, IsStrict: %v", callsCondInstall, isStrict)
-	return fmt.Sprintf("package main\nimport (\"quorum/host\"; %s)\n"+
-		"func main() { host.Main(host.Program{Make: raft.Make, %s, Folder: %q, KeepsStaleTicks: %v}) }\n",
-		imports, fields, folder, s.module.keepsStaleTicks(release()))
 }
 
 func write(folder string, files map[string]string) error {

@@ -84,10 +84,12 @@ func (s *solution) check(outside types.Importer) error {
 		}
 		checked[p.path] = p.types
 	}
-	if err := s.checkInterface(); err != nil || s.store == nil {
-		return err
+	if s.raft != nil {
+		if err := s.checkInterface(); err != nil {
+			return err
+		}
 	}
-	return s.checkStore()
+	return s.checkServices()
 }
 
 // explained says why a name is undefined here, if the solution may compile with MIT's tester.
@@ -95,13 +97,13 @@ func (p *pkg) explained(mistakes compileError) error {
 	text := strings.Join(mistakes, "\n")
 	isTesters := ofStandIn.MatchString(text)
 	for _, match := range undefined.FindAllStringSubmatch(text, -1) {
-		isTesters = isTesters || p.leftOutNames[match[1]]
+		isTesters = isTesters || p.isOfTester(match[1])
 	}
 	if !isTesters {
 		return mistakes
 	}
-	return fmt.Errorf("the tests replace labrpc and the files of MIT's tester, so move what your code needs from them "+
-		"into a file of its own. Without them, %v", mistakes)
+	return fmt.Errorf("the tests replace labrpc and leave out most of MIT's tester, so move what your code needs from "+
+		"them into a file of its own. Without them, %v", mistakes)
 }
 
 // Go 1.20 has reworded these messages.

@@ -25,7 +25,7 @@ func CheckEdition(bridge fs.FS, folder string) error {
 		return fmt.Errorf("%s is %q. Set it to a year from 2021 on, or unset it", editionVariable, choice)
 	}
 	// Build reports a solution that cannot be read.
-	if s, err := read(bridge, folder, ""); err != nil || !s.isTestedLeniently() {
+	if s, err := read(bridge, folder, "", []string{"raft"}); err != nil || !s.isTestedLeniently() {
 		return nil
 	}
 	return errors.New("the solution looks like one for MIT's tester of 2021, which is more lenient with snapshots " +
@@ -63,8 +63,8 @@ func (s *solution) ownEdition() (callsCondInstall, isStrict bool) {
 		isRecent = isRecent || filepath.Base(p.folder) == "tester1"
 	}
 	uses := map[string]bool{}
-	for _, tree := range s.raft.testers {
-		ast.Inspect(tree, func(node ast.Node) bool {
+	for index := 0; s.raft != nil && index < len(s.raft.testers); index++ {
+		ast.Inspect(s.raft.testers[index].ast, func(node ast.Node) bool {
 			if selector, isSelector := node.(*ast.SelectorExpr); isSelector {
 				uses[selector.Sel.Name] = true
 			}

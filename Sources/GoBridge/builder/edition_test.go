@@ -1,7 +1,6 @@
 package builder
 
 import (
-	"go/ast"
 	"go/parser"
 	"go/token"
 	"os"
@@ -32,7 +31,7 @@ func TestEdition(t *testing.T) {
 		}
 		s := solution{
 			module: module{name: c.module}, packages: []*pkg{{folder: "src/" + c.imported}},
-			raft: &pkg{testers: []*ast.File{tree}},
+			raft: &pkg{testers: []*file{{ast: tree}}},
 		}
 		if calls, isStrict := s.edition(); calls != c.callsCondInstall || isStrict != c.isStrict {
 			t.Errorf("%+v gives %v and %v", c, calls, isStrict)
@@ -70,7 +69,7 @@ func TestCourseChoosesEdition(t *testing.T) {
 			err != nil && (!strings.Contains(err.Error(), c.problem) || Status(err) != 2) {
 			t.Errorf("%+v gives %v", c, err)
 		}
-		s, err := read(os.DirFS(".."), folder, "")
+		s, err := read(os.DirFS(".."), folder, "", []string{"raft"})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,6 +13,43 @@ import (
 	"strings"
 )
 
+// findRoot returns the absolute paths of the folder with MIT's packages, and of the Raft's. The first lab that the tests
+// take needs no Raft, and the second path is then "" if there is none.
+func findRoot(folder string, needsRaft bool) (root, raft string, otherRafts []string, err error) {
+	folder = aboveServices(filepath.Clean(folder))
+	if raft, otherRafts, err = findRaft(folder); err != nil {
+		for _, below := range []string{".", "src"} {
+			if root, _ = filepath.Abs(filepath.Join(folder, below)); !needsRaft && hasSources(filepath.Join(root, "kvsrv1")) {
+				return root, "", nil, nil
+			}
+		}
+		return "", "", nil, err
+	}
+	if raft, err = filepath.Abs(raft); err != nil {
+		return "", "", nil, err
+	}
+	// A link to the package alone does not lead to the packages beside it.
+	if target, err := filepath.EvalSymlinks(raft); err == nil && findModule(raft).text == "" && isLink(raft) {
+		raft = target
+	}
+	return filepath.Dir(raft), raft, otherRafts, nil
+}
+
+// aboveServices leads from the package of a service to the folder that has all of MIT's packages.
+func aboveServices(folder string) string {
+	full, _ := filepath.Abs(folder)
+	for _, v := range services {
+		for _, e := range v.entries {
+			for _, name := range strings.Fields(e.folders) {
+				if strings.HasSuffix(full, "/"+name) && declares(folder, e.function(), 1) && !declaresMake(folder) {
+					return filepath.Join(folder, strings.Repeat("../", 1+strings.Count(name, "/")))
+				}
+			}
+		}
+	}
+	return folder
+}
+
 // findRaft returns the folder of the package that declares Raft's Make: the given one, or the only one below it.
 // Among several, it takes the one with MIT's name, and returns the others too.
 func findRaft(folder string) (chosen string, others []string, err error) {
@@ -22,8 +59,6 @@ func findRaft(folder string) (chosen string, others []string, err error) {
 	}
 	if declaresMake(folder) {
 		return folder, nil, nil
-	} else if declares(folder, "StartKVServer", 4) {
-		folder = filepath.Join(folder, "..")
 	}
 	var found, usual []string
 	var unreadable error
@@ -75,24 +110,34 @@ func declaresMake(folder string) bool { return declares(folder, "Make", 4) }
 
 // declares says whether a package has a function with at least so many parameters.
 func declares(folder, name string, parameters int) bool {
+	for _, f := range functionsIn(folder) {
+		if f.Name.Name == name && f.Recv == nil && f.Type.Params.NumFields() >= parameters {
+			return true
+		}
+	}
+	return false
+}
+
+// parsed has the results of functionsIn.
+var parsed map[string][]*ast.FuncDecl = map[string][]*ast.FuncDecl{}
+
+func functionsIn(folder string) []*ast.FuncDecl {
+	functions, isKnown := parsed[folder]
 	entries, _ := os.ReadDir(folder)
 	for _, entry := range entries {
-		if !isSource(entry.Name()) {
+		if isKnown || !isSource(entry.Name()) {
 			continue
 		}
 		// A file with a syntax error still counts, so that the error is reported.
 		file, _ := parser.ParseFile(token.NewFileSet(), filepath.Join(folder, entry.Name()), nil, parser.SkipObjectResolution)
-		if file == nil {
-			continue
-		}
-		for _, declaration := range file.Decls {
-			if f, isFunction := declaration.(*ast.FuncDecl); isFunction && f.Name.Name == name && f.Recv == nil &&
-				f.Type.Params.NumFields() >= parameters {
-				return true
+		for index := 0; file != nil && index < len(file.Decls); index++ {
+			if f, isFunction := file.Decls[index].(*ast.FuncDecl); isFunction {
+				functions = append(functions, f)
 			}
 		}
 	}
-	return false
+	parsed[folder] = functions
+	return functions
 }
 
 func isSource(name string) bool {

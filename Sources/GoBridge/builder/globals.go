@@ -41,6 +41,6 @@ func registration(p *pkg, inits []string) string {
 			addresses += ", &" + name
 		}
 	}
-	return fmt.Sprintf("package %s\nimport _q \"quorum/sim\"\nfunc init() { _q.Register(func() { %s}, %v%s) }\n",
-		p.types.Name(), body, p.isOfStore, addresses)
+	return fmt.Sprintf("package %s\nimport _q \"quorum/sim\"\nfunc init() { _q.Register(%q, func() { %s}%s) }\n",
+		p.types.Name(), p.path, body, addresses)
 }

@@ -18,6 +18,8 @@ type rewriter struct {
 	pkg         *pkg
 	file        *file
 	replacement replacer
+	// makeRaft is nil in a program without a Raft.
+	makeRaft types.Object
 	// added has the paths of the replacements in use.
 	added []string
 	// inits has the new names of the file's init functions.
@@ -81,6 +83,9 @@ func (r *rewriter) replace(node ast.Node) (text string, isReplaced bool) {
 		if qualifier, isName := n.X.(*ast.Ident); isName {
 			if _, isPackage := r.pkg.info.Uses[qualifier].(*types.PkgName); isPackage {
 				text = r.name(n.Sel)
+			}
+			if r.makeRaft != nil && r.pkg.info.Uses[n.Sel] == r.makeRaft {
+				text = "_q.Observed(" + r.between(n.Pos(), n.End()) + ")"
 			}
 		}
 		if methods := r.pkg.methodsOf(n, r.replacement); methods != nil {

@@ -8,7 +8,9 @@ func about() []byte {
 		"writtenForMIT": true,
 		"countsClerks":  true,
 		// MIT never tests a single server, and gob writes a map in a random order.
-		"lacks": []string{"clusterOfOne", "storeSizes", "orderedSnapshots", "ownState"},
+		"lacks": []string{
+			"clusterOfOne", "storeSizes", "orderedSnapshots", "ownState", "returnsAfterCrash", "servedShards", "extrasOfLab4",
+		},
 		"words": map[string]string{
 			"solution": "solution in Go", "start": "Start()", "snapshot": "Snapshot()", "status": "GetState()",
 			"inspect": "state", "apply": "applyCh", "save": "persist()", "disk": "the persister's bytes",

@@ -12,20 +12,23 @@ type event struct {
 	Call, Index int
 	Ordinal     int
 	// From and Message are JSON. From is a number for a peer, and a name for a clerk or its server.
-	From, Message         []byte
-	Command, Data         []byte
-	Bytes                 []byte
-	SnapshotBytes         []byte
-	WantsVariables        bool
-	Snapshots             bool
-	Kind                  string
-	MaxRaftState          *int
-	Addresses             []string
-	Operation, Key, Value string
+	From, Message  []byte
+	Command, Data  []byte
+	Bytes          []byte
+	SnapshotBytes  []byte
+	WantsVariables bool
+	Snapshots      bool
+	Kind           string
+	MaxRaftState   *int
+	Group          int
+	Addresses      []string
+	// line is the whole event. Only operations are decoded from it with a library, because they are rare.
+	line []byte
 }
 
 // parse returns an event that refers to the line.
 func parse(line []byte) (e event) {
+	e.line = line
 	for in := codec.NewScanner(line); in.More(); {
 		switch string(in.Key()) {
 		case "event":
@@ -73,12 +76,8 @@ func parse(line []byte) (e event) {
 			for e.Addresses = []string{}; in.More(); {
 				e.Addresses = append(e.Addresses, string(in.Text()))
 			}
-		case "operation":
-			e.Operation = string(in.Text())
-		case "key":
-			e.Key = string(in.Text())
-		case "value":
-			e.Value = string(in.Text())
+		case "group":
+			e.Group = int(in.Integer())
 		default:
 			in.Raw()
 		}

@@ -15,10 +15,11 @@ func TestParse(t *testing.T) {
 			Addresses: []string{"a", "b"}, WantsVariables: true, Seed: 1<<53 - 1,
 		},
 		`{"from":"C1","message":{"Key":"\"}"},"id":7,"key":"é\u0000\\","value":""}`: {
-			From: []byte(`"C1"`), Message: []byte(`{"Key":"\"}"}`), ID: 7, Key: "é\x00\\",
+			From: []byte(`"C1"`), Message: []byte(`{"Key":"\"}"}`), ID: 7,
 		},
 	} {
-		if got := parse([]byte(line + "\n")); !reflect.DeepEqual(got, expected) {
+		expected.line = []byte(line + "\n")
+		if got := parse(expected.line); !reflect.DeepEqual(got, expected) {
 			t.Errorf("%s was read as %+v", line, got)
 		}
 	}

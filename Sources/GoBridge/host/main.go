@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"reflect"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -19,23 +18,18 @@ import (
 
 // A Program is what the builder knows of a solution.
 type Program struct {
-	// The functions of the store are nil if it has none, and NoStore then says why.
-	Make, StartKVServer, MakeClerk any
-	NoStore                        string
-	Folder                         string
-	KeepsStaleTicks                bool
-	// These are the fields of node.Edition.
-	CallsCondInstall, IsStrict bool
+	node.Solution
+	// Absent says for each service that the program lacks why that is so.
+	Absent          map[string]string
+	Folder          string
+	KeepsStaleTicks bool
 }
 
 // Main answers events until its input ends. With the argument "describe", it only says how it reads the solution,
 // and then writes what the builder must append to it, after a zero byte.
 func Main(p Program) {
 	sim.Folder, sim.KeepsStaleTicks = p.Folder, p.KeepsStaleTicks
-	solution := &node.Solution{
-		Make: reflect.ValueOf(p.Make), StartKVServer: reflect.ValueOf(p.StartKVServer), MakeClerk: reflect.ValueOf(p.MakeClerk),
-		Edition: node.Edition{CallsCondInstall: p.CallsCondInstall, IsStrict: p.IsStrict},
-	}
+	solution := &p.Solution
 	race.Hide()
 	// Only one goroutine runs at a time, and handing over is quickest on one thread.
 	runtime.GOMAXPROCS(1)
@@ -52,6 +46,9 @@ func Main(p Program) {
 	}
 	var layout *reading.Layout
 	if len(os.Args) == 2 && os.Args[1] == "describe" {
+		if !solution.Has("raft") {
+			return
+		}
 		sim.LimitsWholeProcess = true
 		layout = reading.Find(solution)
 		// A process may repeat the trial, so the solution cannot be tested as one that only panics there.
@@ -80,6 +77,7 @@ func Main(p Program) {
 	}
 	servers := map[int]*server{}
 	var failed []*server
+	isRegistered := map[string]bool{}
 	input := bufio.NewReaderSize(events, 1<<16)
 	for {
 		line, err := input.ReadBytes('\n')
@@ -95,15 +93,18 @@ func Main(p Program) {
 				s.release()
 			}
 			failed = nil
-			// The trial also makes gob number the types in the same order in every process. A clerk needs neither.
-			if layout == nil && e.Kind != "clerk" {
+			// The trial also makes gob number the types in the same order in every process. A client needs neither.
+			kind := node.Kinds[e.Kind]
+			if layout == nil && solution.Has("raft") && (kind == nil || kind.HasRaft) {
 				layout = reading.Load(solution)
-			} else if len(servers) == 0 {
-				registerTypes(solution)
+			}
+			if kind != nil && kind.IsClient() && solution.Has(kind.Service) && !isRegistered[kind.Server] {
+				isRegistered[kind.Server] = true
+				registerTypes(solution, node.Kinds[kind.Server], e.Addresses)
 			}
 			// The deferred calls of a crashed server ignore its locks.
 			newRaces()
-			servers[e.Handle] = &server{layout: layout, solution: solution, noStore: p.NoStore, isFirst: len(servers) == 0}
+			servers[e.Handle] = &server{layout: layout, solution: solution, absent: p.Absent, isFirst: len(servers) == 0}
 		}
 		s := servers[e.Handle]
 		if _, err := output.Write(s.step(&e)); err != nil {
@@ -115,10 +116,9 @@ func Main(p Program) {
 	}
 }
 
-// registerTypes starts a store and discards it. In MIT's tester, a clerk can rely on the types that a server has
+// registerTypes starts a server and discards it. In MIT's tester, a client can rely on the types that a server has
 // registered with gob, but in grading it has a process of its own.
-func registerTypes(solution *node.Solution) {
-	if solution.StartKVServer.IsValid() {
-		node.StartStore(sim.NewServer(0, 0), solution, 0, 3, -1, node.Disk{}, node.Nowhere{}).Kill()
-	}
+func registerTypes(solution *node.Solution, kind *node.Kind, addresses []string) {
+	setup := node.Setup{Size: 3, MaxRaftState: -1, Group: 1, Addresses: addresses}
+	node.StartKind(sim.NewServer(0, 0), solution, kind, setup, node.Nowhere{}).Kill()
 }

@@ -85,6 +85,9 @@ func (s *server) report() {
 		return
 	}
 	if !s.layout.KnowsSnapshots() && (len(s.disk.Snapshot) > 0 || m.hasSnapshot && state.Last < m.read.Last) {
+		if missing := s.layout.MissingForSnapshots(); missing != "" {
+			s.endAsNotJudged("has taken a snapshot, but the tests cannot find %s.", missing)
+		}
 		s.endAsNotJudged("has taken a snapshot, but the trial run has not shown where the log begins after one.")
 		return
 	}

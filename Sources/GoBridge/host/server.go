@@ -16,12 +16,19 @@ type server struct {
 	layout   *reading.Layout
 	cache    reading.Cache
 	solution *node.Solution
-	// noStore says why the solution has none.
-	noStore string
-	// addresses is nil unless this is a clerk.
-	addresses []string
-	size      int
-	out       effects
+	// absent is Program.Absent.
+	absent map[string]string
+	// kind is that of the event start.
+	kind    string
+	hasRaft bool
+	size    int
+	// restored stands in for a Raft that the service has not made yet.
+	restored struct {
+		state reading.State
+		log   reading.Log
+	}
+	configs configReport
+	out     effects
 	// notes are kept apart, because a recorded run must not differ in whether a step counts as idle.
 	notes effects
 	// now is the time of the current event.
@@ -38,14 +45,12 @@ type server struct {
 	contradiction *sim.Failure
 	// isFirst says that the process has not answered any event yet.
 	isFirst bool
-	// These say whether a reply to a peer leaves in this step, and whether the step saves.
-	hasReplied, hasSaved bool
+	// These say whether a reply to a peer leaves in this step, whether one to a client does, and whether the step saves.
+	hasReplied, hasAnswered, hasSaved bool
 }
 
 // quantum is the least time between the steps of a server that only polls. Its timers fire in order all the same.
 const quantum time.Duration = 10 * time.Millisecond
-
-var delayChances []float64 = []float64{1.0 / 32, 1.0 / 8, 1.0 / 3}
 
 func (s *server) step(e *event) []byte {
 	s.out.bytes, s.notes.bytes = s.out.bytes[:0], s.notes.bytes[:0]
@@ -54,7 +59,7 @@ func (s *server) step(e *event) []byte {
 		s.out.begin("done").integer("handle", e.Handle).json("variables", variables).end()
 		return s.out.bytes
 	}
-	s.now, s.hasReplied, s.hasSaved = time.Duration(e.Time)*time.Millisecond, false, false
+	s.now, s.hasReplied, s.hasAnswered, s.hasSaved = time.Duration(e.Time)*time.Millisecond, false, false, false
 	if e.Event == "start" {
 		s.start(e)
 	} else if s.contradiction != nil {
@@ -66,47 +71,11 @@ func (s *server) step(e *event) []byte {
 	if s.Failure == nil {
 		s.CheckProgress()
 	}
-	if s.Failure == nil && s.addresses == nil {
+	if s.Failure == nil && s.hasRaft {
 		s.report()
 	}
 	s.reportRaces()
 	return s.finish(e)
-}
-
-func (s *server) start(e *event) {
-	machine := sim.NewServer(s.now, e.Seed)
-	machine.DelayChance = delayChances[e.Seed%uint64(len(delayChances))]
-	// A clerk has no state that the invariants read, and a server has none until it has started.
-	machine.IsAsReported = func() bool { return true }
-	if s.wantsVariables = e.WantsVariables; s.wantsVariables {
-		machine.Note = func(text string) { s.notes.begin("log").text("text", text).json("isAside", []byte("true")).end() }
-	}
-	s.size, s.waitsForService = e.Servers, true
-	s.disk = node.Disk{State: append([]byte(nil), e.Bytes...), Snapshot: append([]byte(nil), e.SnapshotBytes...)}
-	s.reported.state = reading.State{Role: "follower", VotedFor: -1}
-	disk := node.Disk{State: e.Bytes, Snapshot: e.SnapshotBytes}
-	switch {
-	case e.Kind == "":
-		s.Node = node.Start(machine, s.solution, e.ID, e.Servers, disk, s)
-	case !s.solution.StartKVServer.IsValid():
-		s.Node = &node.Node{Server: machine}
-		s.Fail(sim.Failure{
-			Kind: sim.Misuse, Text: "is to be a key/value server, but " + s.noStore + ".",
-			Advice: "Test Lab2 or MIT3 instead.",
-		})
-	case e.Kind == "clerk":
-		// Clerks start at the same instant, and many take their ID from the clock.
-		machine.Skew = time.Duration(e.Seed % uint64(time.Second))
-		s.addresses, s.Node = e.Addresses, node.StartClerk(machine, s.solution, len(e.Addresses), e.Ordinal, s)
-		return
-	default:
-		limit := -1
-		if e.MaxRaftState != nil {
-			limit = *e.MaxRaftState
-		}
-		s.Node = node.StartStore(machine, s.solution, e.ID, e.Servers, limit, disk, s)
-	}
-	s.HasChanged, s.IsAsReported = s.hasNews, s.isAsReported
 }
 
 // release frees a server that has failed. The memory of one that has run away would count against later runs.
@@ -114,7 +83,7 @@ func (s *server) release() {
 	empty := sim.NewServer(0, 0)
 	empty.Failure = s.Failure
 	s.Kill()
-	*s = server{Node: &node.Node{Server: empty}, addresses: s.addresses, reported: mirror{state: s.reported.state}}
+	*s = server{Node: &node.Node{Server: empty}, hasRaft: s.hasRaft, reported: mirror{state: s.reported.state}}
 }
 
 func (s *server) handle(e *event) {
@@ -124,7 +93,7 @@ func (s *server) handle(e *event) {
 	}
 	if e.Event == "timer" {
 		// The tests read the state directly, so the detector would otherwise seldom see GetState.
-		if s.wake = 0; race.IsEnabled && s.addresses == nil && e.Seed%16 == 0 {
+		if s.wake = 0; race.IsEnabled && s.Raft.IsValid() && e.Seed%16 == 0 {
 			s.Status(func(int, bool) {})
 		}
 		s.Run(s.now)
@@ -137,7 +106,7 @@ func (s *server) handle(e *event) {
 	case e.Event == "command":
 		s.submit(string(e.Command))
 	case e.Event == "operation":
-		s.Operate(e.Operation, e.Key, e.Value, func(result string) { s.out.begin("return").text("value", result).end() })
+		s.operate(e)
 	case e.Event == "snapshot":
 		s.snapshot(e.Index, e.Data)
 	case e.Event == "applied":
@@ -150,7 +119,7 @@ func (s *server) handle(e *event) {
 	case e.Event == "message":
 		from, id := e.From, e.ID
 		s.Handle(e.Message, s.expectDeposition(e), func(reply []byte) {
-			s.hasReplied = s.hasReplied || from[0] != '"'
+			s.hasReplied, s.hasAnswered = s.hasReplied || from[0] != '"', s.hasAnswered || from[0] == '"'
 			s.out.begin("send").json("to", from).integer("inReplyTo", id).json("message", reply).end()
 		})
 	}
@@ -161,7 +130,12 @@ func (s *server) handle(e *event) {
 	}
 }
 
-func (s *server) read() (reading.State, reading.Log) { return s.cache.Read(s.layout, s.Node) }
+func (s *server) read() (reading.State, reading.Log) {
+	if !s.Raft.IsValid() {
+		return s.restored.state, s.restored.log
+	}
+	return s.cache.Read(s.layout, s.Node)
+}
 
 // hasNews says whether the invariants must see the server before it goes on. They would take a leader that commits
 // and steps down within one step for a follower that commits.
@@ -180,12 +154,12 @@ func (s *server) isAsReported() bool {
 		(state.Last == state.SnapshotIndex || log.Term(state.Last) == m.entry(state.Last).term)
 }
 
-func (s *server) Send(to, call int, message []byte) {
-	if s.out.begin("send"); s.addresses != nil {
-		s.out.text("to", s.addresses[to])
+func (s *server) Send(to node.Address, call int, message []byte) {
+	if s.out.begin("send"); to.Name != "" {
+		s.out.text("to", to.Name)
 	} else {
 		s.noteClaim(message)
-		s.out.integer("to", to)
+		s.out.integer("to", to.Peer)
 	}
 	s.out.integer("call", call).json("message", message).end()
 }
@@ -223,7 +197,7 @@ func (s *server) finish(e *event) []byte {
 	} else {
 		s.setTimer(len(s.out.bytes) == 0 && !s.reported.hasChanged)
 	}
-	if s.out.begin("done").integer("handle", e.Handle); s.addresses == nil {
+	if s.out.begin("done").integer("handle", e.Handle); s.hasRaft || s.kind == "" {
 		s.out.text("role", state.Role).integer("term", state.Term).integer("commitIndex", state.Commit)
 	}
 	if 0 <= state.VotedFor && state.VotedFor < s.size {
@@ -233,14 +207,17 @@ func (s *server) finish(e *event) []byte {
 		s.isFirst = false
 		s.out.json("about", about())
 	}
-	if e.Kind == "store" {
+	if kind := node.Kinds[e.Kind]; kind != nil && !kind.IsClient() {
 		s.out.json("inspectable", []byte("true"))
+	}
+	if s.Failure == nil {
+		s.reportConfigs()
 	}
 	if s.Failure == nil && (s.HasWork() || s.contradiction != nil) {
 		s.out.json("continues", []byte("true"))
 	}
-	if s.Failure == nil && s.wantsVariables && s.addresses == nil {
-		s.out.bytes = s.layout.Variables(s.out.key("variables"), s.Node)
+	if s.Failure == nil && s.wantsVariables && (s.hasRaft || s.kind == "singleServer") {
+		s.out.bytes = reading.Variables(s.out.key("variables"), s.Node)
 	}
 	s.out.end()
 	if len(s.notes.bytes) == 0 {

@@ -9,28 +9,36 @@ import (
 // In MIT's tester, all clerks share the package-level variables, so a counter there gives each its own ID. Here a clerk
 // may have a process of its own, so its counters are advanced by the number of clerks that came before it.
 
-// Nowhere ignores all that a server does.
-type Nowhere struct{}
+// countersOf returns nil for a kind that makes no clerk.
+func (s *Solution) countersOf(kind *Kind, setup Setup) map[string]int64 {
+	if len(setup.Addresses) == 0 {
+		return nil
+	} else if s.counters == nil {
+		s.counters = map[*Kind]map[string]int64{}
+	}
+	if s.counters[kind] == nil {
+		setup.Disk = Disk{}
+		s.counters[kind] = findCounters(s, kind, setup)
+	}
+	return s.counters[kind]
+}
 
-func (Nowhere) Send(int, int, []byte) {}
-func (Nowhere) Save(Disk)             {}
-func (Nowhere) Apply(Applied) bool    { return false }
-
-// findCounters makes two clerks on a spare machine. It returns the step of each package-level integer that both have
+// findCounters makes a kind twice on a spare machine. It returns the step of each package-level integer that both have
 // changed by the same amount.
-func findCounters(solution *Solution, size int) map[string]int64 {
-	n := &Node{Server: sim.NewServer(0, 0), solution: solution, outside: Nowhere{}, calls: map[int]*call{}}
+func findCounters(solution *Solution, kind *Kind, setup Setup) map[string]int64 {
+	n := newNode(sim.NewServer(0, 0), solution, setup.ID, Nowhere{})
+	n.kind = kind
 	defer n.Kill()
 	after := func(function func()) map[string]int64 {
-		n.Finish(makeClerkCall, function, func() {})
+		n.Finish(startCall, function, func() {})
 		values := map[string]int64{}
 		for key, integer := range n.Integers() {
 			values[key] = integer.Convert(reflect.TypeOf(int64(0))).Int()
 		}
 		return values
 	}
-	makeClerk := func() { solution.MakeClerk.Call([]reflect.Value{n.ends(size)}) }
-	initial, first, second := after(func() { sim.Initialise(true) }), after(makeClerk), after(makeClerk)
+	makeOne := func() { kind.make(n, setup) }
+	initial, first, second := after(func() { n.initialise(setup) }), after(makeOne), after(makeOne)
 	steps := map[string]int64{}
 	for key, value := range initial {
 		if step := first[key] - value; step != 0 && second[key]-first[key] == step {
@@ -41,12 +49,12 @@ func findCounters(solution *Solution, size int) map[string]int64 {
 }
 
 // advanceCounters acts as if so many clerks had been made before this one.
-func (n *Node) advanceCounters(earlier int) {
-	if len(n.solution.counters) == 0 {
+func (n *Node) advanceCounters(steps map[string]int64, earlier int) {
+	if len(steps) == 0 {
 		return
 	}
 	for key, integer := range n.Integers() {
-		step := n.solution.counters[key]
+		step := steps[key]
 		if step == 0 {
 			continue
 		}

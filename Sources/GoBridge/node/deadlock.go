@@ -12,7 +12,7 @@ const Patience time.Duration = time.Second
 // The names of the calls that are not handlers.
 const (
 	statusCall    string = "GetState()"
-	makeClerkCall string = "MakeClerk()"
+	startCall     string = "the start"
 	operationCall string = "an operation"
 )
 
@@ -33,7 +33,7 @@ func (n *Node) CheckProgress() {
 		return
 	}
 	patience := Patience
-	if n.Store.IsValid() {
+	if n.kind != nil && !n.kind.IsClient() {
 		// A handler may hold a lock while it waits for its commit, and give up after some seconds.
 		patience *= 10
 	}
@@ -67,7 +67,7 @@ func (n *Node) stalled(patience time.Duration, hasStuckLock bool) *sim.Goroutine
 			if call.IsBehindStuckLock || call.IsOverdue && !call.WantsLock && hasStuckLock {
 				return call.Goroutine
 			}
-		case makeClerkCall, operationCall:
+		case startCall, operationCall:
 			if call.IsBehindStuckLock {
 				return call.Goroutine
 			}

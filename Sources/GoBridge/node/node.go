@@ -1,5 +1,5 @@
-// Package node does for one server of a solution what MIT's tester does: it calls Make, carries its RPCs, holds its
-// persister, and reads its applyCh.
+// Package node does for one server or client of a solution what MIT's tester does: it starts that node, carries its
+// RPCs, holds its persister, and calls its methods or reads its applyCh.
 package node
 
 import (
@@ -12,71 +12,92 @@ import (
 	"quorum/sim"
 )
 
-// Outside receives what a server does.
+// Outside receives what a node does.
 type Outside interface {
-	Send(to, call int, message []byte)
+	Send(to Address, call int, message []byte)
 	Save(Disk)
 	// Apply returns whether the service must wait for DidConsume before it reads on.
 	Apply(Applied) bool
+	// Reach says that the tests' state machine has a new state: after a request, or after a snapshot if that is "".
+	Reach(state int64, request string)
+}
+
+// Nowhere ignores all that a node does.
+type Nowhere struct{}
+
+func (Nowhere) Send(Address, int, []byte) {}
+func (Nowhere) Save(Disk)                 {}
+func (Nowhere) Apply(Applied) bool        { return false }
+func (Nowhere) Reach(int64, string)       {}
+
+// An Address has the name of a machine, or else the number of a peer in the server's own Raft group.
+type Address struct {
+	Name string
+	Peer int
 }
 
 // Disk is what a persister holds.
 type Disk struct{ State, Snapshot []byte }
 
-// Solution has the functions by which MIT's tester reaches a solution. Those of the store may be invalid.
-type Solution struct {
-	Make, StartKVServer, MakeClerk reflect.Value
-	Edition                        Edition
-	// counters has the result of findCounters, once a clerk has started.
-	counters map[string]int64
-}
-
-// Node is one incarnation of a server or a clerk. For the race detector, its address puts the tests' calls after Make,
-// and each operation of a clerk after the previous one.
+// Node is one incarnation of a server or a client. For the race detector, its address puts the tests' calls after its
+// start, and each operation of a client after the previous one.
 type Node struct {
 	*sim.Server
 	ID int
-	// Raft, Store and clerk are what Make, StartKVServer and MakeClerk have returned, if they were called.
-	Raft, Store, clerk reflect.Value
-	solution           *Solution
-	outside            Outside
-	calls              map[int]*call
+	// Raft is valid once the node has one. Instance is the server or the client that its Kind has made.
+	Raft, Instance reflect.Value
+	// kind is nil for a Raft alone.
+	kind *Kind
+	// receivers has the values besides Raft whose methods are RPC handlers.
+	receivers []reflect.Value
+	solution  *Solution
+	outside   Outside
+	calls     map[int]*call
 	// lastCall is the number of the latest call.
 	lastCall int
 	traffic  traffic
-	// firstOperation waits until MakeClerk has returned.
-	firstOperation func()
-	service        service
+	// postponed has the requests and operations that wait until Instance has been made.
+	postponed []func()
+	service   service
+	locks     map[string]*lock
+	ordinal   int
 	// nextProbe is when CheckProgress may call GetState again.
 	nextProbe time.Duration
 }
 
+func newNode(server *sim.Server, solution *Solution, id int, outside Outside) *Node {
+	return &Node{Server: server, ID: id, solution: solution, outside: outside, calls: map[int]*call{}}
+}
+
 // Start calls the solution's Make. The goroutines that Make has started have not run yet, unless it waits for them.
 func Start(server *sim.Server, solution *Solution, id, size int, disk Disk, outside Outside) *Node {
-	n := &Node{Server: server, ID: id, solution: solution, outside: outside, calls: map[int]*call{}}
-	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, solution.Make.Type().In(3).Elem()), 0)
-	arguments := []reflect.Value{n.ends(size), reflect.ValueOf(id), n.persister(disk), applyCh}
+	n := newNode(server, solution, id, outside)
+	message := solution.function(makeRaft).Type().In(3).Elem()
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, message), 0)
 	n.startService(applyCh)
 	n.invoke("Make()", func() {
-		sim.Initialise(false)
-		n.Raft = reflect.ValueOf(solution.Make.Call(arguments)[0].Interface())
+		sim.Initialise(solution.Packages["raft"])
+		n.Raft = reflect.ValueOf(n.apply(makeRaft, n.peers(size), id, disk, applyCh).Interface())
 		race.Release(n)
 	})
 	n.service.wake()
 	return n
 }
 
-func (n *Node) ends(count int) reflect.Value {
-	ends := make([]*labrpc.ClientEnd, count)
-	for to := range ends {
-		to := to
-		ends[to] = labrpc.NewClientEnd(func(method string, args, reply any) bool { return n.call(to, method, args, reply) })
-	}
-	return reflect.ValueOf(ends)
+func (n *Node) end(to Address) *labrpc.ClientEnd {
+	return labrpc.NewClientEnd(func(method string, args, reply any) bool { return n.call(to, method, args, reply) })
 }
 
-func (n *Node) persister(disk Disk) reflect.Value {
-	persister := reflect.New(n.solution.Make.Type().In(2).Elem())
+func (n *Node) peers(count int) []*labrpc.ClientEnd {
+	ends := make([]*labrpc.ClientEnd, count)
+	for peer := range ends {
+		ends[peer] = n.end(Address{Peer: peer})
+	}
+	return ends
+}
+
+func (n *Node) persister(t reflect.Type, disk Disk) reflect.Value {
+	persister := reflect.New(t.Elem())
 	state, snapshot := bytesIn(persister, "raftstate"), bytesIn(persister, "snapshot")
 	*state, *snapshot = disk.State, disk.Snapshot
 	n.OnSave = func() { n.outside.Save(Disk{*state, *snapshot}) }

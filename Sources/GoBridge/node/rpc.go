@@ -21,7 +21,7 @@ type call struct {
 // DidSend receives the type of each request and of its reply, if it is set.
 var DidSend func(args, reply reflect.Type)
 
-func (n *Node) call(to int, method string, args, reply any) bool {
+func (n *Node) call(to Address, method string, args, reply any) bool {
 	if !sim.IsActive() {
 		return false
 	}
@@ -29,14 +29,11 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 		DidSend(reflect.TypeOf(args), reflect.TypeOf(reply))
 	}
 	service, name, _ := strings.Cut(method, ".")
-	if store := n.solution.StartKVServer; store.IsValid() && service == store.Type().Out(0).Elem().Name() {
-		// The receiver tells a request to the store by its full name.
-		n.requireHandler(store.Type().Out(0), method, name)
+	if to.Name != "" || n.receiver(service).IsValid() {
+		// The receiver tells a request to its service from one to its Raft by the full name.
 		name = method
-	} else if n.Raft.IsValid() && service == reflect.Indirect(n.Raft).Type().Name() {
-		n.requireHandler(n.Raft.Type(), method, name)
-	} else if n.Raft.IsValid() || n.clerk.IsValid() {
-		n.requireHandler(nil, method, name)
+	} else if n.Raft.IsValid() && (service != typeName(n.Raft) || handlerIndex(n.Raft.Type(), name) < 0) {
+		sim.Abort(sim.Crashed, "called \""+method+"\", which names no RPC handler,", adviceOnHandlers)
 	}
 	sent := reflect.ValueOf(args)
 	if !codec.SurvivesGob(sent) {
@@ -63,11 +60,19 @@ func (n *Node) call(to int, method string, args, reply any) bool {
 	return true
 }
 
-func (n *Node) requireHandler(receiver reflect.Type, method, name string) {
-	if receiver == nil || handlerIndex(receiver, name) < 0 {
-		sim.Abort(sim.Crashed, "called \""+method+"\", which names no RPC handler,",
-			"Is the name spelt like \"Raft.RequestVote\"? A handler is exported, takes args and *reply, and returns nothing.")
+const adviceOnHandlers string = "Is the name spelt like \"Raft.RequestVote\"? A handler is exported, takes args and " +
+	"*reply, and returns nothing."
+
+func typeName(v reflect.Value) string { return reflect.Indirect(v).Type().Name() }
+
+// receiver returns the invalid value if the node serves no type of that name besides its Raft.
+func (n *Node) receiver(service string) reflect.Value {
+	for _, receiver := range n.receivers {
+		if typeName(receiver) == service {
+			return receiver
+		}
 	}
+	return reflect.Value{}
 }
 
 type methodKey struct {
@@ -117,10 +122,20 @@ func (n *Node) EndCall(number int, reply []byte, mayDepose bool) {
 
 // Handle starts a goroutine for a request, and passes its reply to a function.
 func (n *Node) Handle(request []byte, mayDepose bool, answer func(reply []byte)) {
+	if n.kind != nil && !n.Instance.IsValid() {
+		n.postponed = append(n.postponed, func() { n.Handle(request, false, answer) })
+		return
+	}
 	name := codec.TypeOf(request)
 	receiver := n.Raft
-	if _, method, isOfStore := strings.Cut(name, "."); isOfStore {
-		receiver, name = n.Store, method
+	if service, method, isOfService := strings.Cut(name, "."); isOfService {
+		if receiver = n.receiver(service); !receiver.IsValid() || handlerIndex(receiver.Type(), method) < 0 {
+			n.Fail(sim.Failure{
+				Kind: sim.Crashed, Text: "got a call of \"" + name + "\", which names none of its RPC handlers.",
+				Advice: adviceOnHandlers,
+			})
+		}
+		name = method
 		n.traffic.commands++
 	}
 	if !receiver.IsValid() || handlerIndex(receiver.Type(), name) < 0 {

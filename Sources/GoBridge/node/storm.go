@@ -29,12 +29,13 @@ type traffic struct {
 
 // A sentRequest is equal to another that had the same contents and went to the same peer in the same window.
 type sentRequest struct {
-	to, length int
-	checksum   uint32
-	windowEnd  time.Duration
+	to        Address
+	length    int
+	checksum  uint32
+	windowEnd time.Duration
 }
 
-func (n *Node) countRequest(to int, request []byte) sentRequest {
+func (n *Node) countRequest(to Address, request []byte) sentRequest {
 	sim.CountEffect()
 	t := &n.traffic
 	if n.Time() >= t.windowEnd {
@@ -48,15 +49,15 @@ func (n *Node) countRequest(to int, request []byte) sentRequest {
 }
 
 // countAnswer stops a livelock of retries. Each heartbeat adds only one retry to it, so the limit on all requests would
-// be reached after minutes. A clerk rightly repeats its request until there is a leader.
+// be reached after minutes. A client rightly repeats its request until there is a leader.
 func (n *Node) countAnswer(request sentRequest, name string) {
 	t := &n.traffic
-	if !n.Raft.IsValid() || request.windowEnd != t.windowEnd {
+	if request.to.Name != "" || request.windowEnd != t.windowEnd {
 		return
 	}
 	t.answers[request]++
 	if most := mostRepeats + repeatsPerCommand*t.commands; t.answers[request] > most {
-		excess := fmt.Sprintf("has sent S%d the same %s over %d times within %v", request.to, name, most, stormWindow)
+		excess := fmt.Sprintf("has sent peer %d the same %s over %d times within %v", request.to.Peer, name, most, stormWindow)
 		sim.Abort(sim.Blocked, excess+" and got a reply each time, the last",
 			"Does a retry differ from the request that was rejected? Is each reply decoded into a new variable?")
 	}

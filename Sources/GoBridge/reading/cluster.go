@@ -1,6 +1,7 @@
 package reading
 
 import (
+	"strconv"
 	"time"
 
 	"quorum/node"
@@ -11,7 +12,7 @@ import (
 type cluster struct {
 	solution *node.Solution
 	servers  [3]*member
-	// clerk is nil unless the servers are stores.
+	// clerk is nil unless the servers are those of a service.
 	clerk *member
 	now   time.Duration
 	// arriving has what the network delivers at the next millisecond.
@@ -44,6 +45,27 @@ func (c *cluster) start(id int, disk node.Disk) *member {
 	m.Node = node.Start(sim.NewServer(c.now, uint64(c.now)+uint64(id)), c.solution, id, len(c.servers), disk, m)
 	c.note(m)
 	return m
+}
+
+// startService starts the servers and the clerk of a service. A server's name is its number.
+func (c *cluster) startService(server, clerk string, maxRaftState int) {
+	var names []string
+	for id := range c.servers {
+		m := &member{cluster: c, id: id}
+		c.servers[id], names = m, append(names, strconv.Itoa(id))
+		setup := node.Setup{ID: id, Size: len(c.servers), MaxRaftState: maxRaftState}
+		m.Node = node.StartKind(sim.NewServer(0, uint64(id)), c.solution, node.Kinds[server], setup, m)
+		c.note(m)
+	}
+	c.clerk = &member{cluster: c}
+	c.clerk.Node = node.StartKind(sim.NewServer(0, 7), c.solution, node.Kinds[clerk], node.Setup{Addresses: names}, c.clerk)
+}
+
+// perform runs the cluster until the clerk has the result of an operation.
+func (c *cluster) perform(operation node.Operation) (result node.Result, isDone bool) {
+	c.clerk.Operate(operation, func(r node.Result) { result, isDone = r, true })
+	isDone = c.wait(patience, func() bool { return isDone })
+	return result, isDone
 }
 
 func (c *cluster) note(m *member) {
@@ -110,11 +132,14 @@ func (m *member) deliver(act func()) {
 	})
 }
 
-func (m *member) Send(to, call int, request []byte) {
+func (m *member) Send(to node.Address, call int, request []byte) {
 	if m.hasSent = true; m.cluster.didSend != nil {
 		m.cluster.didSend(m, request)
 	}
-	receiver := m.cluster.servers[to]
+	if to.Name != "" {
+		to.Peer, _ = strconv.Atoi(to.Name)
+	}
+	receiver := m.cluster.servers[to.Peer]
 	if receiver == nil || m.isCutOff || receiver.isCutOff {
 		// A solution may try again at once, so the failure takes a while.
 		(&sim.Timer{Fire: func() { m.EndCall(call, nil, false) }}).Start(20 * time.Millisecond)
@@ -127,6 +152,8 @@ func (m *member) Send(to, call int, request []byte) {
 }
 
 func (m *member) Save(disk node.Disk) { m.disk = disk }
+
+func (m *member) Reach(int64, string) {}
 
 func (m *member) Apply(applied node.Applied) bool {
 	if applied.Index > m.applied {

@@ -39,7 +39,7 @@ func (l *Layout) Describe() string {
 	line(l.end.exists(), "last index", "%v", l.end)
 	line(l.commit.exists(), "commitIndex", "%v", l.commit)
 	line(l.snapshotIndex.exists(), "snapshot", "%v and %v", l.snapshotIndex, l.snapshotTerm)
-	line(l.log.exists() && !l.KnowsSnapshots(), "snapshot", "not found; only MIT3D and Lab3B need it")
+	line(l.log.exists() && !l.KnowsSnapshots(), "snapshot", "not found; only the tests with snapshots need it")
 	text := out.String()
 	if text != "" {
 		text = "The tests read these fields, which had the true values in a trial run:\n" + text
@@ -99,7 +99,7 @@ func (l *Layout) MissingForSnapshots() string { return l.missingForSnapshots }
 func (l *Layout) LogName() string { return l.log.name }
 
 // Variables appends a server's simple fields as an object of JSON, for reports.
-func (l *Layout) Variables(out []byte, n *node.Node) []byte {
+func Variables(out []byte, n *node.Node) []byte {
 	out = append(out, '{')
 	names := map[string]bool{"me": true, "dead": true, "kv.me": true, "kv.dead": true}
 	show := func(p path, v reflect.Value) {
@@ -114,10 +114,12 @@ func (l *Layout) Variables(out []byte, n *node.Node) []byte {
 		names[name] = true
 		out = append(append(codec.AppendText(out, name), ':'), text...)
 	}
-	walk(n.Raft, path{}, nil, show)
-	if n.Store.IsValid() {
-		walk(n.Store, path{name: "kv"}, []string{indirect(n.Raft).Type().String()}, show)
+	var enclosing []string
+	if n.Raft.IsValid() {
+		walk(n.Raft, path{}, nil, show)
+		enclosing = []string{indirect(n.Raft).Type().String()}
 	}
+	walk(n.Instance, path{name: "kv"}, enclosing, show)
 	return append(out, '}')
 }
 

@@ -11,12 +11,15 @@ import (
 
 // StoreVariables returns all of a store's variables for the event inspect, without those of its Raft.
 func StoreVariables(n *node.Node) map[string]any {
-	// StartKVServer may not have returned yet.
-	if !n.Raft.IsValid() {
-		return map[string]any{}
+	var raft reflect.Type
+	if n.Raft.IsValid() {
+		raft = indirect(n.Raft).Type()
 	}
-	fields, _ := inFull(n.Store, indirect(n.Raft).Type(), 8).(map[string]any)
-	return fields
+	// The server may not have started yet.
+	if fields, exist := inFull(n.Instance, raft, 8).(map[string]any); exist {
+		return fields
+	}
+	return map[string]any{}
 }
 
 // inFull returns nil for a value with nothing to compare, such as a channel, a lock or a time.
@@ -27,6 +30,10 @@ func inFull(v reflect.Value, raft reflect.Type, depth int) any {
 	items := []any{}
 	switch t := v.Type(); v.Kind() {
 	case reflect.Map:
+		// Such a table holds the requests that wait, and differs between servers.
+		if t.Elem().Kind() == reflect.Chan {
+			return nil
+		}
 		for row := v.MapRange(); row.Next(); {
 			items = append(items, []any{inFull(row.Key(), raft, depth-1), inFull(row.Value(), raft, depth-1)})
 		}

@@ -38,6 +38,8 @@ type Layout struct {
 
 	// Missing says what keeps the solution from being tested, and missingForSnapshots the same for tests of snapshots.
 	Missing, missingForSnapshots string
+	// HidesConfigs says that the shard controller works, but keeps its configurations where Configs cannot find them.
+	HidesConfigs bool
 	// Runaway is the failure that has ended the trial, if time or memory has run out.
 	Runaway *sim.Failure
 	// HasView says that the variables were looked for in the solution's own QuorumView.
@@ -71,9 +73,7 @@ func Find(solution *node.Solution) *Layout {
 	t := runTrial(solution)
 	node.DidSend, node.DidReuseReply, l.stop = nil, nil, t.stop
 	l.StopKind = t.stopKind()
-	if t.failure != nil && t.failure.IsMeasured {
-		l.Runaway = t.failure
-	}
+	l.noteRunaway(t.failure)
 	if len(t.fresh) < len(t.servers) {
 		return l
 	}
@@ -86,8 +86,11 @@ func Find(solution *node.Solution) *Layout {
 	l.hasDirectGetState = t.canAskForRole
 	l.findTermsOfRequests(t)
 	l.missingForSnapshots = l.findSnapshot(t)
-	if solution.StartKVServer.IsValid() && l.log.exists() && !l.hidesNoOps && !t.servers[0].CanSnapshot() {
+	if solution.Has("kvraft") && l.log.exists() && !l.hidesNoOps && !t.servers[0].CanSnapshot() {
 		l.findSnapshotOfStore(t)
+	}
+	if solution.Has("shardctrler") && l.log.exists() {
+		l.checkConfigs(solution)
 	}
 	return l
 }

@@ -2,10 +2,10 @@ package reading
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"quorum/node"
-	"quorum/sim"
 )
 
 // Before 2021, each solution had its own interface for snapshots, so only its store can make Raft take one.
@@ -35,11 +35,16 @@ func (l *Layout) findSnapshotOfStore(t *trial) {
 	if len(compacted) < 2 {
 		return
 	}
+	// With one clerk, the number of its request in the dummy entry's command grows just like the index.
+	outsideCommand := func(n number, _ observation) bool {
+		return !strings.HasPrefix(n.name, l.log.name+"[0]"+l.entryCommand.name+".")
+	}
 	isUnset := func(n number, o observation) bool {
 		value, exists := o.values[n.name].(int)
 		return !exists || value+n.offset <= 0
 	}
 	indexes := narrow(t.numbers(compacted, func(o observation) int { return o.snapshot }, 0, -1, 1), whole, isUnset)
+	indexes = narrow(indexes, compacted[:1], outsideCommand)
 	terms := narrow(t.numbers(compacted, func(o observation) int { return o.term }, 0), whole, isUnset)
 	if len(indexes) > 0 && len(terms) > 0 {
 		l.firstAfterSnapshot, l.snapshotIndex, l.snapshotTerm = gap, l.nearestToLog(indexes), l.nearestToLog(terms)
@@ -54,28 +59,18 @@ func (l *Layout) runStore(earlier *trial, maxRaftState, puts int) (all []observa
 	t := &trial{paths: earlier.paths, order: earlier.order}
 	t.solution, t.didRun = earlier.solution, func(*member) {}
 	defer func() {
-		if t.end(); t.failure != nil && t.failure.IsMeasured {
-			l.Runaway = t.failure
-		}
+		t.end()
+		l.noteRunaway(t.failure)
 		earlier.order = t.order
 	}()
-	for id := range t.servers {
-		m := &member{cluster: &t.cluster, id: id}
-		t.servers[id] = m
-		m.Node = node.StartStore(sim.NewServer(0, uint64(id)), t.solution, id, len(t.servers), maxRaftState, node.Disk{}, m)
-		t.note(m)
-	}
-	t.clerk = &member{cluster: &t.cluster}
-	t.clerk.Node = node.StartClerk(sim.NewServer(0, 7), t.solution, len(t.servers), 0, t.clerk)
+	t.startService("store", "clerk", maxRaftState)
 	leader := t.leader()
 	if leader == nil {
 		return nil
 	}
 	term := t.observe(leader).term
 	for count := 1; count <= puts; count++ {
-		isDone := false
-		t.clerk.Operate("put", "key", fmt.Sprint("value ", count), func(string) { isDone = true })
-		if !t.wait(patience, func() bool { return isDone }) {
+		if _, isDone := t.perform(node.Operation{Operation: "put", Key: "key", Value: fmt.Sprint("value ", count)}); !isDone {
 			return nil
 		}
 		// Many stores look at the size of the log only now and then.

@@ -33,7 +33,7 @@ type Failure struct {
 	IsMeasured bool
 }
 
-// Folder holds Raft's package, or the packages of Raft and of the store. Reports name files relative to it.
+// Folder holds Raft's package, or the packages of all services. Reports name files relative to it.
 var Folder string
 
 // Fail ends the server, unless it has failed already.

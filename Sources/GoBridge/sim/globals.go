@@ -8,33 +8,25 @@ import (
 // Each server has its own value of every package-level variable. The values are swapped when the server changes.
 var (
 	variables    []reflect.Value
-	initialisers []initialiser
+	initialisers map[string]func() = map[string]func(){}
 )
 
-type initialiser struct {
-	run func()
-	// isOfStore says that Raft does not import the package.
-	isOfStore bool
-}
-
 // Register declares a package's variables by their addresses, and the function that initialises them again.
-func Register(initialise func(), isOfStore bool, addresses ...any) {
-	initialisers = append(initialisers, initialiser{initialise, isOfStore})
+func Register(path string, initialise func(), addresses ...any) {
+	initialisers[path] = initialise
 	for _, address := range addresses {
 		variables = append(variables, reflect.ValueOf(address).Elem())
 	}
 }
 
-// Initialise does for the caller's server what Go does when a process starts. A Raft alone makes the same runs,
-// whether or not the program has a store.
-func Initialise(withStore bool) {
+// Initialise does for the caller's server what Go does when a process with these packages starts. So a service
+// makes the same runs, whichever others the program has.
+func Initialise(packages []string) {
 	// Defining a flag twice would panic.
 	flag.CommandLine = flag.NewFlagSet("raft", flag.ContinueOnError)
 	current.isInitialising = true
-	for _, initialiser := range initialisers {
-		if withStore || !initialiser.isOfStore {
-			initialiser.run()
-		}
+	for _, path := range packages {
+		initialisers[path]()
 	}
 	current.isInitialising = false
 }

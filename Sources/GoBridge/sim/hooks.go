@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"reflect"
 	"strings"
 	"unsafe"
 
@@ -61,4 +62,20 @@ func DidSave() {
 		CountEffect()
 		current.OnSave()
 	}
+}
+
+// Observed wraps Raft's Make, because a service may use its Raft long before the tests get hold of that service.
+func Observed[F any](function F) F {
+	original := reflect.ValueOf(function)
+	call := original.Call
+	if original.Type().IsVariadic() {
+		call = original.CallSlice
+	}
+	return reflect.MakeFunc(original.Type(), func(arguments []reflect.Value) []reflect.Value {
+		results := call(arguments)
+		if IsActive() && current.OnMake != nil {
+			current.OnMake(results[0])
+		}
+		return results
+	}).Interface().(F)
 }

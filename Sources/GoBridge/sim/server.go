@@ -19,6 +19,8 @@ type Server struct {
 	Note func(string)
 	// OnSave is called when a Persister has saved something.
 	OnSave func()
+	// OnMake receives the result of each call that a service makes to Raft's Make.
+	OnMake func(reflect.Value)
 	// HasChanged says whether the tests must see the server's state before it changes again.
 	HasChanged func() bool
 	// IsAsReported says whether the state is as the tests last saw it, so that no change can be under way.

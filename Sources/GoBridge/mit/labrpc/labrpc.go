@@ -1,4 +1,4 @@
-// Package labrpc stands in for MIT's package of that name, as far as a Raft uses it.
+// Package labrpc stands in for MIT's package of that name, as far as a solution uses it.
 package labrpc
 
 import (
@@ -49,6 +49,19 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 	sim.BeforeEncode()
 	encode(args)
 	return e.call(method, args, reply)
+}
+
+// Clnt is the type of that name in MIT's package tester1.
+type Clnt struct {
+	end func(server string) *ClientEnd
+}
+
+// NewClnt returns a client that gets its ends from a function.
+func NewClnt(end func(server string) *ClientEnd) *Clnt { return &Clnt{end} }
+
+// Call is that of the named server's end.
+func (c *Clnt) Call(server, method string, args, reply any) bool {
+	return c.end(server).Call(method, args, reply)
 }
 
 // WillDecodeReply is called within Call. The detector must see this write before those of the bridge.

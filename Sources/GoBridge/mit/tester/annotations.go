@@ -1,5 +1,5 @@
-// Package tester stands in for the annotations of MIT's package tester1, and turns them into lines of the reports.
-// The builder adds the solution's own Persister to it.
+// Package tester stands in for the network and the annotations of MIT's package tester1. Annotations become lines of
+// the reports. The builder adds the solution's own Persister, and whatever else the solution needs from that package.
 package tester
 
 import "quorum/sim"

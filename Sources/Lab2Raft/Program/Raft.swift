@@ -19,6 +19,9 @@ public actor Raft: RaftPeer {
         adapter = Adapter(on: node, peers: peers, me: me, service: service) { _ in }
     }
 
+    /// That of the server's latest step.
+    package nonisolated var commitIndex: Int { adapter.state.commitIndex }
+
     /// Does nothing, because the server's timers and messages drive it.
     public func run() {}
 

@@ -15,12 +15,9 @@ final class StoreAdapter: HostedService, @unchecked Sendable {
     init(on node: Node, maxRaftState: Int?) {
         platform = node.platform as! SimulatedPlatform
         self.maxRaftState = maxRaftState
-        if ProgramTraits.current.lacks.contains(.orderedSnapshots) { platform.world.network.digestsOnlyLengths = true }
     }
 
-    var fieldsOfStart: [JSON.Field] {
-        [("kind", .text("store")), ("maxRaftState", maxRaftState.map(JSON.integer) ?? .null)]
-    }
+    var fieldsOfStart: [JSON.Field] { PlainService.fields("store", maxRaftState: maxRaftState) }
 
     /// Measuring encodes the whole log, which is short only if there are snapshots.
     var commonFields: [JSON.Field] {
@@ -28,7 +25,7 @@ final class StoreAdapter: HostedService, @unchecked Sendable {
     }
 
     func finishStep(_ done: Effect) throws(ProgramFault) {
-        guard !ProgramTraits.current.lacks.contains(.storeSizes) else { return }
+        guard !Limitation.storeSizes.applies else { return }
         // Such a program can go on with the tests that need only Raft.
         guard done.has("store") else { return platform.world.fail(missingStore) }
         let form: String = "an object with the counts \"duplicateTableEntries\" and \"waitingRequests\""

@@ -14,6 +14,9 @@ extension Beginning {
 extension ShardCluster {
     /// The parts of the lab that the student has started to implement, inferred from their effects in this run.
     package var begun: Set<Beginning> {
-        master.begun.union(groupNumbers.contains { reached(by: $0) > 0 } ? [.migration] : [])
+        let hasBegun: Bool = groupNumbers.contains { group in
+            reached(by: group) > 0 || !showsShards && raftRules[group]?.commitCount ?? 0 > 1
+        }
+        return master.begun.union(hasBegun ? [.migration] : [])
     }
 }

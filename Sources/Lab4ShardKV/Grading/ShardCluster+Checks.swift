@@ -178,7 +178,7 @@ extension ShardCluster {
                 \(world.names[waiting.machineNumber]) has waited \(Int((world.now - waiting.since) / .seconds(1))) s \
                 for an answer about key '\(waiting.input.key)' of shard \(shard), which belongs to \
                 \(owner == ShardConfig.nobody ? "no group" : "group \(owner)"). In the last 20 s, no group has applied \
-                a configuration or received a shard. \(situation)
+                a configuration\(showsShards ? " or received a shard" : ""). \(situation)
                 """,
             question: question(about: shard, of: owner, isAnyGroupBehind: isBehind))
         // The relevant events are those around the time when progress stopped.
@@ -191,6 +191,12 @@ extension ShardCluster {
         let states: [ShardKVState] = groups[owner] == nil ? [] : states(in: owner).map(\.state)
         guard !states.isEmpty else {
             return "No running server owns the shard. Did every join, leave and move take effect?"
+        }
+        guard showsShards else {
+            return """
+                What is the group that is furthest behind waiting for? Is a hand-over retried until it succeeds? Does \
+                a new leader commit a command of its own? Did a group delete a shard before it had arrived?
+                """
         }
         let latest: Int = master.configurations.log.latest.number
         let serving: Int = states.count { $0.configuration.number == latest && $0.serves.contains(shard) }
@@ -295,7 +301,7 @@ extension ShardCluster {
     /// these reports.
     private func expectServedShardsReported() async throws {
         // Without the invariants, no configuration has been recorded.
-        guard master.configurations.areChecked else { return }
+        guard master.configurations.areChecked, showsShards else { return }
         let latest = master.configurations.log.latest
         var silent: (group: Int, shard: Int)?
         let polls = 100
@@ -339,7 +345,9 @@ extension ShardCluster {
         let latest = master.configurations.log.latest
         let groups = groupNumbers.map { group in
             let states: [(server: Int, words: String)] = states(in: group).map {
-                ($0, "in configuration \($1.configuration.number), serving \(list($1.serves.sorted()))")
+                let number: Int = $1.configuration.number
+                let estimate: String = number == 0 ? "running" : "aware of configuration \(number)"
+                return ($0, showsShards ? "in configuration \(number), serving \(list($1.serves.sorted()))" : estimate)
             }
             let distinct: [String] = states.map(\.words).uniqued()
             guard distinct.count > 1 else { return "Group \(group) is \(distinct.first ?? "down")." }

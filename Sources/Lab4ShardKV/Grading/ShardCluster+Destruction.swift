@@ -13,7 +13,9 @@ import Linearizability
 extension ShardCluster {
     /// Learns whether this solution keeps a shard that it has set aside where reflection can read it.
     func noteDeparture(of shard: Int, from server: Int, in group: Int) {
-        guard !showsDepartures, departuresSeen < 3, let write = lastingWrites(to: shard).first else { return }
+        guard showsShards, !showsDepartures, departuresSeen < 3, let write = lastingWrites(to: shard).first else {
+            return
+        }
         departuresSeen += 1
         showsDepartures = holds(write.value, on: server, in: group) == true
     }

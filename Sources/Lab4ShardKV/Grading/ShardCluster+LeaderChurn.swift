@@ -57,7 +57,9 @@ extension ShardCluster {
                 reached(by: owner) == latest.number && reports(owner, of: shard)
             }
         }
-        guard !haveEnded else { return }
+        if haveEnded { return }
+        // The estimate may be wrong, but a client's wait is certain.
+        if !showsShards, try await answersForAllShards(within: .seconds(5)) { return }
         var failure = LabFailure(
             .unanswered, nodes: self[group].numbers,
             message: """

@@ -97,10 +97,15 @@ extension ShardCluster {
         }
         // MIT's own clerk takes a leader's word that its group lacks a shard.
         demand.mayRefuse = { [self] leader in
-            groupNumbers.map { self[$0] }.contains { group in
+            groupNumbers.contains { number in
+                let group: ReplicaGroup<Server> = self[number]
                 guard let server = group.numbers.firstIndex(of: leader) else { return false }
                 func shards(of server: Int) -> Set<Int> { Set(group.look(at: server) { $0.inspect().serves } ?? []) }
-                return group.runningServers.contains { !shards(of: $0).isSubset(of: shards(of: server)) }
+                func commits(of server: Int) -> Int { raftRules[number]?.lastSeen(server).commitIndex ?? 0 }
+                return group.runningServers.contains {
+                    showsShards
+                        ? !shards(of: $0).isSubset(of: shards(of: server)) : commits(of: $0) > commits(of: server)
+                }
             }
         }
         return demand

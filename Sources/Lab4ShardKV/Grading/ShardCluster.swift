@@ -67,6 +67,9 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     /// Called every second with the machine of the client that has waited longest, and how long it has waited.
     package var didWait: ((_ client: Int, _ duration: Duration) -> Void)?
 
+    /// False if the servers' configurations and shards are only estimates, on which no finding may rest.
+    package var showsShards: Bool { !rules.isEstimate }
+
     /// The number of the first group. The others follow consecutively.
     static var firstGroup: Int { 100 }
 
@@ -115,6 +118,7 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
             """
         administrator = master.prepareAdministrator()
         world.recorder?.evidenceSources.append { [weak self] in self?.addingMigrations(to: $0) ?? $0 }
+        master.configurations.groupsHaveData = true
         master.checkTargetsOfMoves { [weak self] in self?.check(groups: [$0], in: "move(shard:to:)") }
     }
 
@@ -124,7 +128,9 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
         for group in groupNumbers {
             raftRules[group] = self[group].followRaftRules { $0.inspect() }
             self[group].recordState { [weak self] server in
-                guard let state = self?[group].look(at: server, { $0.inspect() }) else { return nil }
+                guard self?.showsShards == true, let state = self?[group].look(at: server, { $0.inspect() }) else {
+                    return nil
+                }
                 return [
                     ("configuration", .number(state.configuration.number)),
                     ("serves", .list(state.serves.sorted().map(RecordValue.number))),
@@ -255,12 +261,21 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     /// takes longer than the limit.
     public func waitForShards(within limit: Duration = .seconds(30)) async throws {
         let latest: ShardConfig = try await administrator.query()
+        let question: String =
+            "Does a group keep asking for the next configuration, and retry a transfer until it succeeds?"
         func missingShards() -> [Int] {
             latest.shards.indices.filter { shard in
                 guard let owner = groups[latest.shards[shard]] else { return false }
                 let states: [ShardKVState] = (0..<owner.size).compactMap { owner.look(at: $0) { $0.inspect() } }
                 return !states.contains { $0.configuration.number >= latest.number && $0.serves.contains(shard) }
             }
+        }
+        guard showsShards else {
+            guard !latest.groups.isEmpty, try await !answersForAllShards(within: limit) else { return }
+            throw LabFailure(
+                .unanswered, nodes: machines(of: groupNumbers),
+                message: "a new client could not read a key of each shard within \(limit.inSeconds) s. \(situation)",
+                question: question)
         }
         try await world.wait(within: limit) { missingShards().isEmpty }
         guard let shard = missingShards().first else { return }
@@ -270,7 +285,16 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
                 after \(limit.inSeconds) s, no running server of group \(latest.shards[shard]) serves shard \(shard) \
                 in configuration \(latest.number) or a later one. \(situation)
                 """,
-            question: "Does a group keep asking for the next configuration, and retry a transfer until it succeeds?")
+            question: question)
+    }
+
+    /// Shows from outside that all shards are served.
+    package func answersForAllShards(within limit: Duration) async throws -> Bool {
+        let client: KVClient<Clerk> = makeClient()
+        defer { client.leave() }
+        return try await world.ends(within: limit) {
+            for key in 0..<ShardConfig.shardCount { try await client.get("\(key)") }
+        }
     }
 
     /// The server names of these groups, in the form that a join takes.

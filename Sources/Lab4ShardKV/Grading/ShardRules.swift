@@ -1,5 +1,6 @@
 import Diagnosis
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import Lab3KVRaftGrading
 import Lab4ShardMasterGrading
@@ -19,6 +20,8 @@ struct ShardRules: Sendable {
     /// Whether a group must serve the shards that it keeps without interruption (challenge 2).
     var demandsService = false
     var checks: SafetyChecks = .all
+    /// Whether the states are estimates. They then only time the faults, and support no finding.
+    let isEstimate: Bool = Limitation.servedShards.applies
     private var lastObserved: [Int: ObservedState] = [:]
     /// The newest configuration number observed on any server of a group.
     private var reached: [Int: Int] = [:]
@@ -66,7 +69,7 @@ struct ShardRules: Sendable {
         noteSender(server, of: group, in: current.number)
         guard current != former else { return [] }
         try checkConfiguration(state.configuration, server, name, group, &configurations)
-        for shard in state.serves {
+        for shard in state.serves where !isEstimate {
             do {
                 try checkOwner(of: shard, in: state.configuration, server, name, group)
                 try checkFormerOwner(of: shard, in: state.configuration, server, name, group, configurations)
@@ -74,7 +77,7 @@ struct ShardRules: Sendable {
                 try checks.raise(error)
             }
         }
-        if demandsService, let former, former.number < current.number {
+        if demandsService, !isEstimate, let former, former.number < current.number {
             checkService(from: former, to: current, server, name, group, configurations)
         }
         // Skip a server that is behind its group, such as one that replays its log after a restart.
@@ -93,11 +96,11 @@ struct ShardRules: Sendable {
         _ config: ShardConfig, _ server: Int, _ name: String, _ group: Int, _ configurations: inout ConfigurationLog
     ) throws(LabFailure) {
         // Before its first configuration, a server does not even know the number of shards.
-        if config.number > 0 {
+        if config.number > 0, !isEstimate {
             try configurations.record(config, seenAt: [server], by: name)
         }
         let before = reached(by: group)
-        if config.number > before + 1 {
+        if config.number > before + 1, !isEstimate {
             findings.append(
                 LabFailure(
                     .configurationSkipped, nodes: [server], index: config.number,

@@ -13,7 +13,8 @@ extension ShardCluster {
         // Without the invariants, nothing observes the servers.
         guard isChecked else { return true }
         return switch work {
-        case .migration: rules.hasMovedShard
+        // A run that has passed has read every shard after its moves.
+        case .migration: showsShards ? rules.hasMovedShard : hasReassignedShard
         case .deletion: hasMetSizeLimit
         case .snapshot: hasTakenSnapshot
         default: true

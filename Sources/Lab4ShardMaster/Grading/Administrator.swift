@@ -35,21 +35,30 @@ public final class Administrator<Clerk: ShardMasterClerk>: @unchecked Sendable {
     /// Adds groups.
     /// - Parameter groups: the groups, with the names of their servers.
     public func join(_ groups: [Int: [String]]) async throws {
-        try await request(.join(groups)) { try await $0.join(groups) }
+        try await send(.join(groups))
     }
 
     /// Removes groups.
     public func leave(_ groups: [Int]) async throws {
-        try await request(.leave(groups)) { try await $0.leave(groups) }
+        try await send(.leave(groups))
     }
 
     /// Assigns a shard to a group.
     public func move(shard: Int, to group: Int) async throws {
         configurations.willMove?(group)
-        try await request(.move(shard: shard, group: group)) { try await $0.move(shard: shard, to: group) }
+        try await send(.move(shard: shard, group: group))
     }
 
-    private func request(_ request: ShardRequest, _ ask: (Clerk) async throws -> Void) async throws {
+    private func send(_ wanted: ShardRequest) async throws {
+        // The query takes the time of the request.
+        guard let request = configurations.definedPart(of: wanted) else { return _ = try await query() }
+        func ask(_ clerk: Clerk) async throws {
+            switch request {
+            case .join(let groups): try await clerk.join(groups)
+            case .leave(let groups): try await clerk.leave(groups)
+            case .move(let shard, let group): try await clerk.move(shard: shard, to: group)
+            }
+        }
         configurations.administrator(machineNumber, didSend: "the \(request.descriptionWithServers)")
         defer { configurations.administratorDidStopWaiting(machineNumber) }
         guard configurations.areChecked else {

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import Lab3KVRaftGrading
 import LabKit
@@ -32,6 +33,9 @@ package struct ConfigurationLog: Sendable {
 
     /// The latest configuration observed so far.
     package var latest: ShardConfig { known[known.keys.max()!]! }
+
+    /// The requests that have not returned.
+    var pending: [ShardRequest] { Array(outstanding.values) + executed.values }
 
     /// Returns and clears the non-fatal findings.
     mutating func takeFindings() -> [LabFailure] {
@@ -197,13 +201,15 @@ package struct ConfigurationLog: Sendable {
                 \(source()) shows configuration \(config.number) with \(config.shards.count) shards instead of \
                 \(count).
                 """,
-            question: """
-                Does every configuration use the number of shards that was passed to init, instead of a constant?
-                """
+            question: Limitation.extrasOfLab4.applies
+                ? "Is NShards still 10?"
+                : "Does every configuration use the number of shards that was passed to init, instead of a constant?"
         ).citing("4A.4")
     }
 
     private mutating func checkOwners(of config: ShardConfig, _ nodes: [Int]) {
+        // MIT does not say who owns a shard while there are no groups.
+        if config.groups.isEmpty, Limitation.extrasOfLab4.applies { return }
         let orphan = config.shards.indices.first { shard in
             let owner = config.shards[shard]
             return config.groups.isEmpty ? owner != ShardConfig.nobody : config.groups[owner] == nil

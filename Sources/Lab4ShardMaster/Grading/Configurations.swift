@@ -16,6 +16,10 @@ package final class Configurations: @unchecked Sendable {
     private unowned let world: World
     /// Receives the target of each move before it is sent.
     var willMove: ((_ group: Int) -> Void)?
+    /// Whether the groups are real, so that the last one could not leave without its data.
+    package var groupsHaveData: Bool = false
+
+    var isAboutUndefinedRequests: Bool { world.findings.circumstances.contains(.undefinedAtMIT) }
 
     init(shards: Int, world: World) {
         log = ConfigurationLog(shards: shards)

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import Lab3KVRaftGrading
 import LabKit
@@ -41,6 +42,8 @@ public final class MasterCluster<Master: ShardMasterServer, Clerk: ShardMasterCl
     package init(size: Int, shards: Int, world: World, letter: String = "M", administratorsLetter: String = "A") {
         self.administratorsLetter = administratorsLetter
         self.world = world
+        // At MIT, the number is a constant.
+        let shards: Int = Limitation.extrasOfLab4.applies ? ShardConfig.shardCount : shards
         configurations = Configurations(shards: shards, world: world)
         servers = ReplicaGroup(names: (0..<size).map { "\(letter)\($0)" }, world: world) { node, peers, me, _ in
             Master(node: node, peers: peers, me: me, shards: shards)

@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import Lab3KVRaftGrading
 import LabKit
@@ -104,9 +105,27 @@ struct RebalancingCheck<Master: ShardMasterServer> {
 
 extension MasterCluster {
     /// Checks the shard master's `rebalanced` on many random assignments.
-    package func tryRebalancing(divisions count: Int) throws {
+    package func tryRebalancing(divisions count: Int) async throws {
+        guard !Limitation.extrasOfLab4.applies else { return try await rebalance(times: count / 4) }
         var check = RebalancingCheck<Master>(world: world)
         defer { hasRebalanced = check.hasMovedAShard }
         try check.run(divisions: count)
+    }
+
+    /// MIT's lab has no `rebalanced`, so random requests make the assignments, and the invariants check them.
+    private func rebalance(times: Int) async throws {
+        let administrator: Administrator<Clerk> = makeAdministrator()
+        for _ in 0..<times {
+            let present: [Int] = configurations.log.latest.groups.keys.sorted().shuffled(using: &world.random)
+            if let group = present.first, world.random.chance(0.3) {
+                try await administrator.move(shard: world.random(below: ShardConfig.shardCount), to: group)
+            }
+            let count: Int = 1 + world.random(below: 3)
+            if present.count > world.random(below: 12) {
+                try await administrator.leave(Array(present.prefix(count)))
+            } else {
+                try await administrator.join(names((0..<count).map { _ in 1 + world.random(below: 40) }.uniqued()))
+            }
+        }
     }
 }

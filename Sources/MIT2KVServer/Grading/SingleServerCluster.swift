@@ -1,5 +1,6 @@
 import Harness
 import KeyValueClients
+import KitSupport
 import Linearizability
 import MITKit
 
@@ -32,7 +33,7 @@ public final class SingleServerCluster<Server: VersionedServer, Clerk: Versioned
             Does a get keep trying until it has a reply, and return exactly that reply? \
             Does the clerk return maybe, and not ok or wrongVersion, when a put that it has sent again is rejected for \
             its version? Does every copy carry the caller's version? Does the server compare the version and store the \
-            value without an await in between?
+            value without an \(word: .suspension) in between?
             """
     }
 

@@ -1,5 +1,6 @@
 import Harness
 import KeyValueClients
+import KitSupport
 import Lab2RaftGrading
 import MIT2KVServerGrading
 import MITKit
@@ -80,6 +81,7 @@ extension ShardedStoreCluster {
             ).citing(Rubric.storeRecovers)
         }
         try clients.expectNoAbandonedPut()
+        guard !Limitation.servedShards.applies else { return }
         // Servers are inspected whenever they reply, so by now some group must have reported serving each shard.
         let served: Set<Int> = Set(activeGroups.flatMap(owners.shards))
         guard let shard = (0..<ShardMap.shardCount).first(where: { !served.contains($0) }) else { return }
@@ -141,8 +143,9 @@ extension ShardedStoreCluster {
             let served = owners.shards(of: group)
             guard !owned.isEmpty || !served.isEmpty else { return nil }
             let down: String = self[group].runningServers.isEmpty ? ", which is down," : ""
-            let service: String = served == owned ? "and serves the same" : "but serves \(shardList(served))"
-            return "Group \(group)\(down) owns \(shardList(owned)) in it \(service)."
+            let service: String = served == owned ? " and serves the same" : " but serves \(shardList(served))"
+            return
+                "Group \(group)\(down) owns \(shardList(owned)) in it\(Limitation.servedShards.applies ? "" : service)."
         }
         let proposals: [String] = history.successors.map { next in
             """

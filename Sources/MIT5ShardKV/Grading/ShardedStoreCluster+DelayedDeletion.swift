@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import MIT2KVServerGrading
 import MITKit
 
@@ -36,8 +37,12 @@ extension ShardedStoreCluster {
         try await world.wait(within: .seconds(5)) { installations.count > 0 && !owners.shards(of: 1).contains(shard) }
         let deletions: MessageRule = holdRequests(to: 1)
         installations.end()
-        try await world.wait(within: .seconds(10)) { owners.shards(of: 2).contains(shard) }
-        isDelayed.reach(if: owners.shards(of: 2).contains(shard))
+        // Seen from outside, the shard has arrived when the controller turns back to the old owner.
+        func hasArrived() -> Bool {
+            Limitation.servedShards.applies ? deletions.count > 0 : owners.shards(of: 2).contains(shard)
+        }
+        try await world.wait(within: .seconds(10), until: hasArrived)
+        isDelayed.reach(if: hasArrived())
 
         // A correct service may make either client wait until the change is complete.
         let write: Flag = inBackground { try await writer.putAtLeastOnce(key, "new", version: version) }

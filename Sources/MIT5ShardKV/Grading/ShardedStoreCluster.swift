@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import MIT2KVServerGrading
 import MITKit
@@ -110,6 +111,7 @@ public final class ShardedStoreCluster<
             RaftProbe(server.raft, on: platform, in: world) { world.visit(server, on: platform) { $0.inspect() } }
         }
         servers.recordState { [unowned servers] server in
+            guard !Limitation.servedShards.applies else { return nil }
             let serves: [Int]? = servers.look(at: server) { $0.inspect().serves.sorted() }
             return serves.map { [("serves", .list($0.map(RecordValue.number)))] }
         }

@@ -1,4 +1,5 @@
 import Foundation
+import GradePolicy
 
 /// What a command is to test, as `--program`, `--go` or `LAB_PROGRAM` names it.
 package enum ChosenSolution: Sendable {
@@ -44,6 +45,12 @@ package enum ChosenSolution: Sendable {
     package var isProgram: Bool { if case .swift = self { false } else { true } }
 
     package var go: GoSolution? { if case .go(let solution) = self { solution } else { nil } }
+
+    /// False for a lab, a part or a test that only another kind of solution can take.
+    package func canSolve(_ name: String) -> Bool {
+        guard isProgram, let lab = LabName.lab(of: TestName(name).coursePart) else { return true }
+        return TestedProgram.labs(isMITsGo: go != nil).contains(lab)
+    }
 
     /// Passes the choice on to the builds and the graders that this process starts.
     package func export() {

@@ -30,9 +30,9 @@ package struct GoBuild {
 
     /// - Returns: the command that starts the program, which is in the user's cache.
     /// - Throws: `CommandError` with the builder's message and status.
-    package func run(store: GoSolution.Store) throws -> String {
+    package func run(for parts: [String]) throws -> String {
         let (status, output): (Int32, String) = try Self.run(
-            [builder] + arguments(for: store), saying: "building your code, and trying it out")
+            [builder] + arguments(for: parts), saying: "building your code, and trying it out")
         var lines: [String] = output.components(separatedBy: "\n").dropLast().map {
             // A compiler's message can quote any bytes of the solution.
             $0.replacing("\t", with: "    ").replacing(/\p{Cc}/, with: "?")
@@ -50,13 +50,23 @@ package struct GoBuild {
         return "exec " + String(program).shellQuoted
     }
 
-    /// The shell command that builds the same program with Go's race detector, and prints its path.
-    package func commandForRaces(store: GoSolution.Store) -> String {
-        "exec " + ([builder, "--race"] + arguments(for: store)).map(\.shellQuoted).joined(separator: " ")
+    /// Finds the edition of MIT's labs, and those that have been begun.
+    /// - Throws: `CommandError` with the builder's message.
+    package func survey() throws -> MITCourse {
+        let (status, output): (Int32, String) = try Shell.run([builder, "--survey", solution.folder])
+        guard status == 0, let course = MITCourse(output) else {
+            throw CommandError(String(output.dropLast()).replacing(/[^\n\P{Cc}]/, with: "?"), status: 2)
+        }
+        return course
     }
 
-    private func arguments(for store: GoSolution.Store) -> [String] {
-        [Self.cache, "\(store)", solution.folder] + [solution.view].compactMap(\.self)
+    /// The shell command that builds the same program with Go's race detector, and prints its path.
+    package func commandForRaces(for parts: [String]) -> String {
+        "exec " + ([builder, "--race"] + arguments(for: parts)).map(\.shellQuoted).joined(separator: " ")
+    }
+
+    private func arguments(for parts: [String]) -> [String] {
+        [Self.cache, GoSolution.argument(for: parts), solution.folder] + [solution.view].compactMap(\.self)
     }
 
     /// Compiles the builder, unless it is up to date.
@@ -90,7 +100,7 @@ package struct GoBuild {
     /// Whether the builder starts, and refuses a solution that is no folder.
     private static func isIntact(_ builder: String) throws -> Bool {
         guard access(builder, X_OK) == 0 else { return false }
-        let (status, output): (Int32, String) = try Shell.run([builder, cache, "unused", "/dev/null"])
+        let (status, output): (Int32, String) = try Shell.run([builder, "--survey", "/dev/null"])
         return status == 2 && output.contains("/dev/null")
     }
 

@@ -14,7 +14,7 @@ cp -R "$prefix/share/quorum/." "$package"
 options=(--package-path "$package" --build-system native --manifest-cache none)
 # shellcheck disable=SC2016 # The dynamic loader expands it.
 LAB_PROGRAM=any LAB_ONLY='' LAB_SOLUTION='' LAB_GUEST='' LAB_TOOL='' LAB_SERVE='' LAB_PLAY='' QUORUM_ASIDE='' \
-    swift build --build-tests "${options[@]}" -Xlinker -rpath -Xlinker '$ORIGIN/../../lib/quorum' \
+    QUORUM_LATER_LABS=1 swift build --build-tests "${options[@]}" -Xlinker -rpath -Xlinker '$ORIGIN/../../lib/quorum' \
     -Xswiftc -no-toolchain-stdlib-rpath >&2
 
 # The symbol table stays, because the simulator reads it.

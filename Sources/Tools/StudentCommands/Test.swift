@@ -6,7 +6,7 @@ import GradePolicy
 /// - Returns: only if it fails to replace this process with the tests.
 func test(_ arguments: inout Arguments) throws -> Int32 {
     let words: [String] = try arguments.rest()
-    guard words.count == 1 else {
+    guard words.count == 1 || words.isEmpty && ChosenSolution.current.go != nil else {
         throw CommandError(
             "name one lab, part or test, such as Lab2A. Put the command in quotes: --program 'python3 raft.py'.",
             status: 2)
@@ -17,20 +17,37 @@ func test(_ arguments: inout Arguments) throws -> Int32 {
                 + "--go 6.5840/src/raft. For code in Swift, run swift test.",
             status: 2)
     }
-    let name: String = words[0]
-    let isPattern: Bool = name.contains(where: "[(|*$".contains)
-    let solution = try PreparedSolution(for: isPattern ? nil : name, graders: nil, ProgressNote()) { bundle in
-        guard isPattern || LabName(name) != nil else { return [try TestLookup.find(name, in: bundle)] }
-        let tests: [String] = try Grader(bundle: bundle).listedTests().filter {
-            $0.range(of: name, options: .regularExpression) != nil
-        }
-        guard !tests.isEmpty else { throw CommandError("no test matches \(name). Try Lab2A.", status: 2) }
-        return tests
-    }
+    let solution: PreparedSolution = try words.first.map(prepare) ?? prepareRepository()
     let bundle: String = solution.bundle
     setenv("QUORUM_CHECKS_OUTPUT", "1", 1)
     setenv(CommandSetup.firstPassVariable, "1", 1)
     if let command = solution.raceBuild { setenv(GoSolution.raceBuildVariable, command, 1) }
     execv(bundle, [strdup(bundle), strdup(solution.tests.joined(separator: ",")), nil])
     throw CommandError("\(bundle) cannot be started: \(String(cString: strerror(errno))).")
+}
+
+private func prepare(_ name: String) throws -> PreparedSolution {
+    let isPattern: Bool = name.contains(where: "[(|*$".contains)
+    return try PreparedSolution(for: isPattern ? nil : name, graders: nil, ProgressNote()) { bundle in
+        guard isPattern || LabName(name) != nil else { return [try TestLookup.find(name, in: bundle)] }
+        let tests: [String] = try Grader(bundle: bundle).listedTests().filter {
+            ChosenSolution.current.canSolve($0) && $0.range(of: name, options: .regularExpression) != nil
+        }
+        guard !tests.isEmpty else { throw CommandError("no test matches \(name). Try Lab2A.", status: 2) }
+        return tests
+    }
+}
+
+/// Selects the labs that a repository in Go has begun.
+private func prepareRepository() throws -> PreparedSolution {
+    guard let course = try ChosenSolution.current.go?.survey(), course.labs.contains(where: { !$0.parts.isEmpty })
+    else {
+        throw CommandError(
+            "this repository has begun none of the labs that can be tested. To test MIT's skeleton all the same, name "
+                + "a part, such as Lab2A for Raft.", status: 2)
+    }
+    setenv(MITCourse.variable, course.text, 1)
+    return try PreparedSolution(for: nil, graders: nil, ProgressNote()) {
+        try Grader(bundle: $0).listedTests().filter(course.includes)
+    }
 }

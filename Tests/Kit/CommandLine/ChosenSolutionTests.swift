@@ -35,11 +35,12 @@ final class ChosenSolutionTests: XCTestCase {
         }
     }
 
-    func testTheSelectedTestsDecideWhetherTheStoreIsBuilt() {
-        let (raft, store) = ("MIT3DTests.SnapshotTests/testSnapshotBasic", "Lab3ATests.KeyValueTests/testBasic")
-        XCTAssertEqual(GoSolution.Store(for: [raft], named: "MIT3D"), .unused)
-        XCTAssertEqual(GoSolution.Store(for: [raft, store], named: nil), .ifPossible)
-        XCTAssertEqual(GoSolution.Store(for: [store], named: "Lab3A"), .required)
-        XCTAssertEqual(GoSolution.Store(for: [store], named: "testBasic"), .ifPossible)
+    func testTheSelectedTestsDecideWhichServicesAreBuilt() {
+        let (raft, store) = ("Lab2ATests.ElectionTests/testReElection", "Lab3BTests.SnapshotTests/testSnapshotBasic")
+        XCTAssertEqual(GoSolution.parts(for: [raft], named: "Lab2A"), ["Lab2A"])
+        XCTAssertEqual(GoSolution.parts(for: [store], named: "Lab3B"), ["Lab3B"])
+        // This test may need only Raft, so a missing store is no error.
+        XCTAssertEqual(GoSolution.parts(for: [store], named: "testSnapshotBasic"), ["Lab3B", "MIT3D"])
+        XCTAssertEqual(GoSolution.parts(for: [raft, "HiddenTests.Exam/testAll"], named: nil), [])
     }
 }

@@ -109,7 +109,7 @@ extension AdverseShardKVTests {
                     isAnswered.isSet = true
                 }()
                 try await cluster.sleep(for: .milliseconds(100))
-                if areUnowned, isAnswered.isSet { throw cluster.unownedShardFailure() }
+                if areUnowned, cluster.showsShards, isAnswered.isSet { throw cluster.unownedShardFailure() }
                 noOwner.reach(if: areUnowned)
 
                 // All servers restart, and a new client begins a get too.
@@ -281,6 +281,12 @@ extension AdverseShardKVTests {
                     guard let cluster, arrived == shard, group == newOwner else { return }
                     cluster.setLinks(
                         from: cluster.machines(of: [newOwner]), to: cluster.machines(of: [oldOwner]), areUp: false)
+                    // An estimate may come before the hand-over, which then needs these links.
+                    guard !cluster.showsShards else { return }
+                    cluster.world.after(.seconds(3)) {
+                        cluster.setLinks(
+                            from: cluster.machines(of: [newOwner]), to: cluster.machines(of: [oldOwner]), areUp: true)
+                    }
                 }
                 defer { cluster.didArrive = nil }
 
@@ -375,6 +381,8 @@ extension ShardCluster {
         world.enforces(limit, .unanswered)
         try await world.wait(within: limit) { behind() == nil }
         guard let group = behind() else { return }
+        // The estimate may be wrong, but a client's wait is certain.
+        if !showsShards, try await answersForAllShards(within: .seconds(5)) { return }
         throw LabFailure(
             .unanswered, nodes: machines(of: [group]) + [master.servers.numbers[server]],
             message: """

@@ -304,7 +304,7 @@ extension ShardCluster {
         let key = (0..<10).first { shard(of: $0) == 0 } ?? 0
         // Wait until the old owner has applied the new configuration.
         let start = world.now
-        try await world.wait(within: .seconds(3), lookingEvery: .milliseconds(10)) {
+        try await world.wait(within: showsShards ? .seconds(3) : .seconds(1), lookingEvery: .milliseconds(10)) {
             reached(by: 100) >= master.latestNumber
         }
         try await client.append("\(key)", " moved")
@@ -336,6 +336,10 @@ extension ShardCluster {
         defer { didArrive = nil }
         self[100].startAll()
         // If the shard never arrives, the check for stuck clients ends the run.
+        guard showsShards else {
+            for answer in waiting { try await answer.value }
+            return
+        }
         while !isServed.isSet { try await sleep(for: .milliseconds(20)) }
         let limit = Duration.seconds(2)
         world.enforces(limit, .tooSlow)

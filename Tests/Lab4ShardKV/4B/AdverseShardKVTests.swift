@@ -217,7 +217,7 @@ extension ShardCluster {
                 did not serve shards \(list) after \((world.now - start).inSeconds) s. \(situation)
                 """,
             question: """
-                Does each push or pull of a shard run in its own task? Does a call to another group have a timeout, \
+                Does each push or pull of a shard run concurrently? Does a call to another group have a timeout, \
                 after which the next server is tried?
                 """)
     }

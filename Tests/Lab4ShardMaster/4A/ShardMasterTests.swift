@@ -73,7 +73,7 @@ final class ShardMasterTests: LabTestCase {
     /// `rebalanced` is called on 200 random assignments. Its result must be even, move as few shards as possible, and
     /// not depend on dictionary order.
     func testMinimalTransfers() {
-        shardMaster(ShardMaster.self, Clerk.self, points: 5) { try $0.tryRebalancing(divisions: 200) }
+        shardMaster(ShardMaster.self, Clerk.self, points: 5) { try await $0.tryRebalancing(divisions: 200) }
     }
 
     /// The leader crashes repeatedly, and each new leader must return the same configuration as its predecessor.

@@ -6,8 +6,9 @@ cd "$(dirname "$0")/../../.."
 export PYTHONDONTWRITEBYTECODE=1 LAB_SEEDS=1 LAB_PROGRAM='python3 Labs/Python/raft.py'
 swift_test=(swift test --build-system native --manifest-cache none --scratch-path .build/reference)
 
-build_spare LAB_PROGRAM="$LAB_PROGRAM"
+build_spare LAB_PROGRAM="$LAB_PROGRAM" QUORUM_LATER_LABS=1
 cp .build/reference/debug/QuorumPackageTests.xctest "$work/tests"
+build_spare LAB_PROGRAM="$LAB_PROGRAM"
 if command -v python3 >/dev/null; then
     LAB_STEP=1 expect 1 'begin here (Lab 2A)' "${swift_test[@]}" --skip-build --filter Lab2A
 fi

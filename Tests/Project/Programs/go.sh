@@ -414,12 +414,12 @@ expect 3 "mine/src/raft1/$(line 'rf.lastApplied += ')" labs test Lab2A --go mine
 # The arguments are checked before the code is built.
 expect 2 "there is no test" labs test InitialElektion --go mine
 expect 2 "is not a number of seeds" labs soak Lab2A --seeds many --go mine
-# The tests leave out config.go, which is their limit only if the code needs a name from it.
+# The tests leave out config.go, which is their limit only if the code needs a name from it that uses package testing.
 copy 2021
-printf 'package raft\nimport "testing"\nvar _ testing.T\nconst quorumSize = 3\n' >mine/src/raft/config.go
-echo 'var _ = quorumSize' >>"$file"
+printf 'package raft\nimport "testing"\nvar quorumSize testing.T\n' >mine/src/raft/config.go
+echo 'var _ = &quorumSize' >>"$file"
 expect 2 "move what your code needs" labs test Lab2A --go mine
-change '_ = quorumSize' '_ = quorumSise'
+change '_ = &quorumSize' '_ = &quorumSise'
 expect 3 "does not compile" labs test Lab2A --go mine
 copy 2021
 change '"context"' '"context"; _ "os/exec"'

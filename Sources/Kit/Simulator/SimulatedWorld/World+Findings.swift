@@ -13,6 +13,8 @@ package struct Circumstances: OptionSet, Sendable {
     package static let underAdversary: Circumstances = Circumstances(rawValue: 2)
     /// The scenario has returned, and the cluster must recover.
     package static let inRecovery: Circumstances = Circumstances(rawValue: 4)
+    /// The solution follows MIT's lab, and the test is about requests that MIT leaves undefined.
+    package static let undefinedAtMIT: Circumstances = Circumstances(rawValue: 8)
 }
 
 /// The effect of a finding on its run and its test.

@@ -58,7 +58,7 @@ package struct SuggestedCommand {
         // Only `labs` can test a program where there is no toolchain.
         guard setup.testedProgram == nil else {
             program = "swift run"
-            arguments = ["labs", "test", filter ?? TestedProgram.labs[0]]
+            arguments = ["labs", "test", filter ?? TestedProgram.labs[0]].filter { !$0.isEmpty }
             return
         }
         program = "swift test"

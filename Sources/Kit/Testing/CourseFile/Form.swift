@@ -99,6 +99,19 @@ package enum Form: Equatable, Sendable {
     /// Nil for Swift, which the whole release is about.
     package var guide: Guide? { row.guide }
 
+    /// Whether a lab or a part, such as `Lab4B`, can be written in this form.
+    package func canSolve(_ part: String) -> Bool {
+        self == .swift || TestedProgram.labs(isMITsGo: isMITsGo).contains(where: part.hasPrefix)
+    }
+
+    /// The labs that a program in this form can solve, as in `Lab2, Lab3 and MIT3`.
+    package var labsInWords: String {
+        let labs: [String] = TestedProgram.labs(isMITsGo: isMITsGo).sorted()
+        return labs.dropLast().joined(separator: ", ") + " and " + (labs.last ?? "")
+    }
+
+    package var isMITsGo: Bool { if case .mitGo = self { true } else { false } }
+
     /// Nil for a form of the kit's own.
     package var custom: Custom? { if case .custom(let own) = self { own } else { nil } }
 }

@@ -92,11 +92,10 @@ struct FormSettings {
             if !forms.contains(form) { forms.append(form) }
         }
         guard !forms.isEmpty else { throw Mistake(line: line, text: "'forms' names no form. Add one, such as swift.") }
-        guard forms.contains(.swift) || labs?.allSatisfy({ TestedProgram.labs.contains(where: $0.hasPrefix) }) == true
-        else {
+        guard forms.contains(.swift) || labs?.allSatisfy({ lab in forms.contains { $0.canSolve(lab) } }) == true else {
+            let solvable: String = (forms.first(where: \.isMITsGo) ?? forms[0]).labsInWords
             throw Mistake(
-                line: line,
-                text: "a program can solve only \(TestedProgram.labsInWords). Add swift, or list only those in 'labs'.")
+                line: line, text: "a program can solve only \(solvable). Add swift, or list only those in 'labs'.")
         }
         return forms
     }

@@ -5,9 +5,6 @@ package struct GoSolution: Sendable {
     /// Holds the shell command that builds the program with Go's race detector. Only `labs test` sets it.
     package static let raceBuildVariable: String = "QUORUM_GO_RACE_BUILD"
 
-    /// Whether the program includes the package `kvraft`. The builder takes these names.
-    package enum Store: Sendable { case unused, ifPossible, required }
-
     /// The user's own settings must not change a build, and nothing is downloaded. With `-trimpath`, Go's cache serves
     /// the same packages in any folder.
     package static let buildEnvironment: [String: String] = [
@@ -44,6 +41,11 @@ package struct GoSolution: Sendable {
 
     /// Passes the choice on to the tests.
     package var environment: [String: String] { [Self.folderVariable: folder, Self.viewVariable: view ?? ""] }
+
+    /// Tells the builder which parts will be tested. If none is named, it builds all that the solution has.
+    package static func argument(for parts: [String]) -> String {
+        parts.isEmpty ? "ifPossible" : parts.joined(separator: ",")
+    }
 
     /// The options of `labs` that make this choice.
     package var options: [String] { ["--go", folder] + (view.map { ["--inspect", $0] } ?? []) }

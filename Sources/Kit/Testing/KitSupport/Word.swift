@@ -57,7 +57,7 @@ extension DefaultStringInterpolation {
 
     /// A further question, whether the solution reports `value`. It is left out if the tests read the state themselves.
     package mutating func appendInterpolation(askIfReported value: String) {
-        if !ProgramTraits.current.lacks.contains(.ownState) {
+        if !Limitation.ownState.applies {
             appendLiteral(" Does \(word: .inspect) report \(value)?")
         }
     }

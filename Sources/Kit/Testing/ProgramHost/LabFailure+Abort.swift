@@ -7,7 +7,7 @@ extension LabFailure {
     /// - Parameter contradictions: see `EffectHandler`.
     init(abort effect: Effect, of machine: Machine, contradictions: [Kind]) throws(ProgramFault) {
         // Only a reading from outside can be in doubt, or differ from what the solution itself returns.
-        let isRead: Bool = ProgramTraits.current.lacks.contains(.ownState)
+        let isRead: Bool = Limitation.ownState.applies
         let kinds: [Kind] = [.crashed, .blocked, .misuse] + (isRead ? [.notJudged] + contradictions : [])
         let kind: Kind = try effect.get("kind", as: "crashed, blocked or misuse") { value in
             kinds.first { $0.rawValue == value.text }

@@ -29,7 +29,7 @@ extension KVCluster {
                 \(occasion), and \(world.names[waiting.machineNumber]) has waited since \
                 \(waiting.since.seconds.formatted(.number.precision(.fractionLength(3)))) s for an answer to \
                 \(waiting.call). \(servers.situation)\
-                \(ProgramTraits.current.lacks.contains(.storeSizes) ? "" : requests)
+                \(Limitation.storeSizes.applies ? "" : requests)
                 """,
             question: raftAdvice ?? """
                 If the request is waiting in a server, does the wait end when its entry is executed, when another \

@@ -117,7 +117,7 @@ public final class KVCluster<Server: KeyValueServer, Clerk: KeyValueClerk>: @unc
 
     /// Returns the size of a server's bookkeeping, or nil if the server is not running, or cannot show that.
     public func inspect(_ server: Int) -> KeyValueServerState? {
-        guard servers.group.has(server), !ProgramTraits.current.lacks.contains(.storeSizes) else { return nil }
+        guard servers.group.has(server), !Limitation.storeSizes.applies else { return nil }
         guard let running = servers.group.running[server], let whole = running.replica.whole as? Server else {
             return nil
         }

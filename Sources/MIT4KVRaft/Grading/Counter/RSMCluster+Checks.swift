@@ -1,4 +1,5 @@
 import Harness
+import KitSupport
 import Lab2RaftGrading
 import MITKit
 import Simulation
@@ -133,7 +134,7 @@ extension RSMCluster {
                 """,
             question: """
                 Does a call end when its server's term changes, even if nothing is committed at its index? Does it end \
-                when a later call gets the same index, and when a crash cancels its task?
+                when a later call gets the same index\(inSwift: ", and when a crash cancels its task")?
                 """)
     }
 

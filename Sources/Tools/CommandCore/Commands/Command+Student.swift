@@ -5,11 +5,13 @@ extension Command {
 
     private static let test: Command = Command(
         name: "test", tool: .student, summary: "Test a Raft or a store in any language",
-        forms: ["LAB --program COMMAND", "TEST --program COMMAND", "LAB --go DIR"],
+        forms: ["LAB --program COMMAND", "TEST --program COMMAND", "[LAB] --go DIR"],
         details: """
-            Runs the tests of Lab2, Lab3 or MIT3, of one part, or one test, against a program that sh starts, or \
-            against a solution of MIT's labs in Go. LAB can also be a regular expression. An installed labs needs no \
-            Swift for this. See Sources/Docs/programs.md and Sources/Docs/go.md.
+            Runs the tests of a lab, of one part, or one test, against a program that sh starts, or against a \
+            solution of MIT's labs in Go. A program can take Lab2, Lab3 and MIT3, and MIT's Go also Lab4, MIT2, MIT4 \
+            and MIT5. LAB can be a regular expression. With --go and no lab, the command tests all labs that the \
+            repository has begun. An installed labs needs no Swift for this. See Sources/Docs/programs.md and \
+            Sources/Docs/go.md.
             Seed 1 of every test runs first. If it shows unsafe behaviour, a stall or a crash, the command ends with \
             the report and a score for one seed. Otherwise the other seeds follow. If you set LAB_SEEDS, they follow \
             in either case.

@@ -20,8 +20,13 @@ enum GradersBuild {
 
     /// The variables that such a build adds to the user's.
     static func environment(for name: String?, with variables: [String: String] = [:]) -> [String: String] {
-        // Few enough labs accept a program to build them all.
-        guard !ChosenSolution.current.isProgram else { return ["LAB_ONLY": ""] }
+        if ChosenSolution.current.isProgram {
+            // Few enough labs have a starter to build them all.
+            let labs: [String] = name.map(LabSelection.parts)?.compactMap(LabName.lab) ?? []
+            let isEnough: Bool =
+                ChosenSolution.current.go == nil || !labs.isEmpty && labs.allSatisfy(TestedProgram.labs.contains)
+            return ["LAB_ONLY": ""].merging(isEnough ? [:] : LaterLabs.request) { $1 }
+        }
         let only: String = LabSelection.only
         let isLaunchedFromBuild: Bool = LaunchVariable.scratch.value != nil
         var environment: [String: String] = LabSelection.request(for: name).merging(variables) { $1 }

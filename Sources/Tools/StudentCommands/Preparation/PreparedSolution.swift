@@ -25,11 +25,11 @@ struct PreparedSolution {
         // A missing folder or a missing Go is reported before the graders' build, which can take minutes.
         let goBuild: GoBuild? = try ChosenSolution.current.go.map { try GoBuild($0, kit: Kit.root) }
         bundle = try graders ?? GradersBuild.bundle(for: name, with: variables, note)
-        tests = try select(bundle)
+        tests = try select(bundle).filter(ChosenSolution.current.canSolve)
         note.end()
-        let store = GoSolution.Store(for: tests, named: name)
-        raceBuild = goBuild?.commandForRaces(store: store)
-        if let goBuild { setenv(TestedProgram.variable, try goBuild.run(store: store), 1) }
+        let parts: [String] = GoSolution.parts(for: tests, named: name)
+        raceBuild = goBuild?.commandForRaces(for: parts)
+        if let goBuild { setenv(TestedProgram.variable, try goBuild.run(for: parts), 1) }
     }
 
     /// Prepares for the one test that a name means.
@@ -45,11 +45,16 @@ struct PreparedSolution {
     }
 }
 
-extension GoSolution.Store {
-    /// What these tests need, so that an unfinished store neither stops nor slows the tests of Raft.
-    /// - Parameter name: as the user typed it. A single test of Lab 3 may need only Raft.
-    init(for tests: [String], named name: String?) {
-        let hasLab3: Bool = tests.contains { LabName.lab(of: TestName($0).coursePart) == "Lab3" }
-        self = !hasLab3 ? .unused : name.flatMap { LabName($0) }?.lab == "Lab3" ? .required : .ifPossible
+extension GoSolution {
+    /// What these tests need, so that an unfinished lab neither stops nor slows the tests of another.
+    /// - Parameter name: as the user typed it. A single test of Lab3B may need only Raft.
+    static func parts(for tests: [String], named name: String?) -> [String] {
+        let parts: [String] = tests.map { TestName($0).coursePart }
+        // A hidden test that belongs to no part may use any lab.
+        guard parts.allSatisfy({ LabName($0) != nil }) else { return [] }
+        return Set(parts + (name.flatMap { LabName($0) } == nil && parts.contains("Lab3B") ? ["MIT3D"] : [])).sorted()
     }
+
+    /// The edition of MIT's labs, and those that have been begun.
+    func survey() throws -> MITCourse { try GoBuild(self, kit: Kit.root).survey() }
 }

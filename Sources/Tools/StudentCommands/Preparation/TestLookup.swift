@@ -6,12 +6,13 @@ import GradePolicy
 enum TestLookup {
     /// Rejects a name that cannot be a test, before a build that takes minutes.
     static func check(_ name: String) throws {
-        if ChosenSolution.current.isProgram, case let labs = LabSelection.parts(of: name).compactMap(LabName.lab),
-            let lab = labs.first,
-            !labs.contains(where: TestedProgram.labs.contains)
-        {
-            throw CommandError(
-                "a program can solve only \(TestedProgram.labsInWords), and not \(lab). Try Lab2A.", status: 2)
+        let labs: [String] =
+            ChosenSolution.current.isProgram ? LabSelection.parts(of: name).compactMap(LabName.lab) : []
+        if let lab = labs.first, !labs.contains(where: ChosenSolution.current.canSolve) {
+            let message: String =
+                try ChosenSolution.current.go.map { "\(lab) cannot test Go. \(try $0.survey().names)" }
+                ?? "a program can solve only \(Form.python.labsInWords), and not \(lab). Try Lab2A."
+            throw CommandError(message, status: 2)
         }
         if LabName(name) != nil {
             try Kit.check(lab: name)
@@ -29,16 +30,25 @@ enum TestLookup {
         if name.contains("/"), (try? Grader(bundle: bundle, lab: name).listedTests())?.contains(name) == true {
             return name
         }
-        let tests = try Grader(bundle: bundle).listedTests()
+        let tests = try Grader(bundle: bundle).listedTests().filter(ChosenSolution.current.canSolve)
         if tests.contains(name) { return name }
         let exact = tests.filter { $0.hasSuffix("/" + name) }
         var found = exact.isEmpty ? tests.filter { $0.localizedCaseInsensitiveContains(name) } : exact
+        // Each edition of MIT's labs has its own services, and several of them have a test of the same name.
+        if let go = ChosenSolution.current.go, found.count > 1, case let course = try go.survey() {
+            let possible: [String] = found.filter { test in
+                course.includes(test: test) || ["Lab2", "MIT3"].contains(where: test.hasPrefix)
+            }
+            if !possible.isEmpty { found = possible }
+        }
         // The 6.5840 track shares test names with the standard labs, so prefer the track that the course uses.
         let preferred = found.filter { LabName.isOnTrack($0) == Course.current.hasTrack }
         if !preferred.isEmpty { found = preferred }
-        // Every program has a Raft, but not every one has a store.
-        let ofRaft: [String] = exact.filter { $0.hasPrefix("Lab2") && found.contains($0) }
-        if ChosenSolution.current.isProgram, !ofRaft.isEmpty { found = ofRaft }
+        // Every program has a Raft, but not every one has a store, and even fewer have a sharded one.
+        for lab in ["Lab2", "Lab3"] where ChosenSolution.current.isProgram {
+            let ofLab: [String] = exact.filter { $0.hasPrefix(lab) && found.contains($0) }
+            if !ofLab.isEmpty { found = ofLab }
+        }
         guard !found.isEmpty else { throw noTest(name, among: tests) }
         guard found.count == 1 else {
             let names = found.prefix(8).joined(separator: ", ")

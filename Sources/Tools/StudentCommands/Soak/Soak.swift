@@ -77,9 +77,11 @@ struct SoakOptions {
     /// The tests that `name` selects.
     func tests(in bundle: String) throws -> [String] {
         if let name, LabName(name) == nil { return [try TestLookup.find(name, in: bundle)] }
-        // `labs test` leaves these out too, because MIT never tests a single server.
-        let lacks: Set<Limitation> = ChosenSolution.current.go == nil ? [] : [.clusterOfOne]
-        return try Grader(bundle: bundle, lab: name).tests().filter { !lacks.leavesOut(test: $0) }
+        let tests: [String] = try Grader(bundle: bundle, lab: name).tests()
+        guard let go = ChosenSolution.current.go else { return tests }
+        // `labs test` leaves the same tests out.
+        let course: MITCourse? = name == nil ? try go.survey() : nil
+        return tests.filter { !Limitation.ofMITsGo.leavesOut(test: $0) && course?.includes(test: $0) != false }
     }
 
     /// Every test gets some seeds before any gets many, so an interrupted soak covers them all. Each round has nine

@@ -34,12 +34,14 @@ struct WatchedProgram {
     }
 
     private static func files(of go: GoSolution) -> [String] {
-        // Raft and the store are packages side by side, and the user may have named either.
-        let isPackage: Bool = ["raft.go", "client.go"].contains {
-            FileManager.default.fileExists(atPath: "\(go.folder)/\($0)")
-        }
-        let folder: String = go.folder + (isPackage ? "/.." : "")
-        return WatchedFiles.files(below: folder, ofTypes: ["go", "mod"], depth: isPackage ? 1 : 4)
+        // Raft and the services are packages side by side, or one level further down. The user may have named any.
+        let levels: Int = ["/", "/../"].prefix { above in
+            ["raft.go", "client.go", "rsm.go", "lock.go", "shardctrler.go"].contains {
+                FileManager.default.fileExists(atPath: go.folder + above + $0)
+            }
+        }.count
+        let folder: String = go.folder + String(repeating: "/..", count: levels)
+        return WatchedFiles.files(below: folder, ofTypes: ["go", "mod"], depth: levels > 0 ? 3 : 5)
             + [go.view].compactMap(\.self)
     }
 

@@ -1,3 +1,4 @@
+import KitSupport
 import RunRecord
 import SimulatedWorld
 
@@ -214,7 +215,9 @@ package final class RunHistory: TraceListener {
     private func sample(_ server: ServerHistory, isInterrupted: Bool) {
         guard world.machine(server.machine)?.isPaused == false, let service = world.service(on: server.machine),
             let (raft, inspect) = inspectors[server.machine]?(),
-            let state = sampler.state(of: service, without: raft, inspected: inspect())
+            // What is read from outside a program is no variable of its own.
+            let state = sampler.state(
+                of: service, without: raft, inspected: Limitation.ownState.applies ? () : inspect())
         else { return }
         server.samples.append(Sample(of: server, at: world.now, state: state, isInterrupted: isInterrupted))
         server.group.sampledIndexes.insert(server.status.index)

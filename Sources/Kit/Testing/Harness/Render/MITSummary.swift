@@ -28,6 +28,7 @@ struct MITSummary {
     private static func group(of citation: Citation, in entry: Gradebook.Entry) -> Group {
         if citation.severity == .safety { return .unsafe }
         if ["misuse", "nondeterminism"].contains(citation.kind) { return .misuse }
+        if MITsLab4.lacks(requirement: citation.requirement, isTestOfMIT: entry.isMITs) { return .beyondMIT }
         return !citation.severity.isSlip ? .stalls : entry.isMITs ? .slipsOfMIT : .beyondMIT
     }
 }

@@ -39,6 +39,7 @@ struct Summary {
     /// Nil unless this is the terminal's form, whose list of tests already shows each failure and warning.
     var style: TerminalStyle?
     var traits: ProgramTraits = .current
+    var mitCourse: MITCourse? = .current
     /// Nil if nobody has looked for data races.
     var races: RacePass?
 
@@ -72,7 +73,7 @@ struct Summary {
         let heading: String =
             "Score\(isOver ? "" : " so far"), with \(counted(seeds, "seed")) for each test "
             + "(profile \(profile.rawValue))"
-            + (owner.map { ", of the \($0)" } ?? "")
+            + (mitCourse.map { ", in MIT's labs of \($0.years)" } ?? owner.map { ", of the \($0)" } ?? "")
         let score: [(line: String, isEssential: Bool)] = score(around: focus?.part)
         let next: [String] =
             otherAccident + buildAdvice + (isOver ? turnToOwnCode ?? staticCheck + nextStep : [])
@@ -227,9 +228,11 @@ struct Summary {
     private func score(around part: String?, listsLosses: Bool = true) -> [(line: String, isEssential: Bool)] {
         let totals: Totals = totals
         func line(of sum: Totals.Sum) -> String { sum.line(mentionsCap: style == nil) }
-        var lines: [(String?, Bool)] = totals.parts.map { (line(of: $0), totals.parts.count <= 3 || $0.name == part) }
+        var lines: [(String?, Bool)] =
+            mitCourse?.table(of: totals).map { ($0, true) }
+            ?? totals.parts.map { (line(of: $0), totals.parts.count <= 3 || $0.name == part) }
         lines += [
-            (totals.parts.count > 1 ? line(of: totals.total) : nil, true),
+            (totals.parts.count > 1 && mitCourse == nil ? line(of: totals.total) : nil, true),
             (style == nil || part == nil ? totals.mit?.line : nil, false),
         ]
         lines +=
@@ -348,12 +351,16 @@ struct Summary {
         let isElective = course.labs == nil && ran.last.map(LabName.isElective) == true
         let parts = isElective ? all.filter(LabName.isElective) : course.parts(of: all, on: track)
         guard let last = ran.last.flatMap(parts.firstIndex), last + 1 < parts.count else { return nil }
-        if TestedProgram.command != nil, !TestedProgram.labs.contains(where: parts[last + 1].hasPrefix) { return nil }
+        let solvable: [String] = TestedProgram.labs(isMITsGo: traits.isWrittenForMIT)
+        if TestedProgram.command != nil, mitCourse != nil || !solvable.contains(where: parts[last + 1].hasPrefix) {
+            return nil
+        }
         return ("run the next part", SuggestedCommand(filter: parts[last + 1]))
     }
 
-    /// A filter for all of these parts: `Lab2` for `Lab2A` and `Lab2B`.
+    /// A filter for all of these parts: `Lab2` for `Lab2A` and `Lab2B`. It is empty for a whole repository in Go.
     private func common(_ parts: [String]) -> String {
+        guard mitCourse == nil else { return "" }
         let prefix = parts.dropFirst().reduce(parts[0]) { $0.commonPrefix(with: $1) }
         if prefix.isEmpty, parts.allSatisfy({ LabName($0) != nil }) { return "(Lab|MIT)[0-9]" }
         return LabName.Track(rawValue: prefix) == nil ? prefix : "\(prefix)[0-9]"

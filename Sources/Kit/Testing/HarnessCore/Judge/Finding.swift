@@ -11,11 +11,11 @@ package struct Finding: Sendable {
         self.citation = citation
     }
 
-    init(_ failure: LabFailure, breaking requirement: Requirement?) {
+    init(_ failure: LabFailure, breaking requirement: Requirement?, as severity: Severity? = nil) {
         self.init(
             failure,
             Citation(
-                kind: failure.kind.rawValue, severity: failure.severity, requirement: requirement?.number,
+                kind: failure.kind.rawValue, severity: severity ?? failure.severity, requirement: requirement?.number,
                 sentence: requirement?.sentence))
     }
 

@@ -1,3 +1,5 @@
+import KitSupport
+
 /// Decides which findings of a run end it, which one fails the test, and which are only warnings.
 package struct Judge: Sendable {
     /// Ends a run at its first finding. Measurements and the kit's own tests use it.
@@ -139,7 +141,11 @@ package struct Judge: Sendable {
         let requirement =
             named.flatMap { number in rubric.allRequirements.first { $0.number == number } }
             ?? rubric.requirement(brokenBy: failure.kind.rawValue, in: test, isInvariantViolation: failure.isOfRule)
-        return Finding(failure, breaking: requirement)
+        // Raft's precursors are mistakes whatever the requests are.
+        let isOnlyOurs: Bool =
+            MITsLab4.leavesUndefined(test: name) && !failure.kind.isPrecursor
+            || failure.severity == .liveness && MITsLab4.lacks(requirement: requirement?.number, isTestOfMIT: isMITs)
+        return Finding(failure, breaking: requirement, as: isOnlyOurs ? .convention : failure.severity)
     }
 }
 

@@ -103,6 +103,7 @@ package struct Scenario<Subject: Cluster>: Sendable {
     package func simulate(in world: World) -> (Subject, failure: Finding?, warnings: [Finding]) {
         world.findings.ruling = judge.rememberingRulings()
         world.findings.keepsExpectations = keepsExpectations
+        if MITsLab4.leavesUndefined(test: judge.name) { world.findings.circumstances.insert(.undefinedAtMIT) }
         world.simulator.didFail = context.didFail
         CurrentRun.world = world
         defer { CurrentRun.world = nil }

@@ -1,0 +1,43 @@
+/// One edition of MIT's labs, as far as a repository in Go has begun it.
+package struct MITCourse: Sendable {
+    package struct Lab: Sendable {
+        /// Has MIT's own number, as in `Lab 4, kvraft`.
+        package let title: String
+        /// Its name in Quorum; empty if it stays with MIT's tester.
+        package let name: String
+        /// The parts that test what has been begun.
+        package let parts: [String]
+    }
+
+    /// Holds `text` while `labs test` tests a whole repository.
+    package static let variable: String = "QUORUM_MIT_COURSE"
+
+    /// Such as `2021 to 2023`.
+    package let years: String
+    package let labs: [Lab]
+    package let text: String
+
+    /// Reads what Sources/GoBridge/builder/survey.go prints.
+    package init?(_ text: String) {
+        let rows: [[String]] = text.split(separator: "\n").map {
+            $0.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
+        }
+        guard let years = rows.first?.first, rows.count > 1, rows.dropFirst().allSatisfy({ $0.count == 3 }) else {
+            return nil
+        }
+        self.text = text
+        self.years = years
+        labs = rows.dropFirst().map {
+            Lab(title: $0[0], name: $0[1], parts: $0[2].split(separator: ",").map(String.init))
+        }
+    }
+
+    /// Whether a test, as `Target.Class/method`, is for a part that has been begun.
+    package func includes(test: String) -> Bool { labs.flatMap(\.parts).contains(where: test.hasPrefix) }
+
+    /// Tells a user what to call each lab.
+    package var names: String {
+        let clauses: [String] = labs.filter { !$0.name.isEmpty }.map { "\($0.name) (its \($0.title))" }
+        return "This looks like MIT's edition of \(years). Write \(clauses.joined(separator: ", ")), or name no lab."
+    }
+}

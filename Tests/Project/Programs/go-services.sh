@@ -1,0 +1,97 @@
+#!/usr/bin/env bash
+# `labs --go` tests the services of MIT's labs, and whole repositories. The designs in the folder Go are correct.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+. Tests/Project/Programs/go-setup.sh
+export LAB_RACES=0
+use_current_go || true
+
+# --- A whole repository
+
+copy 2025
+expect 0 "in MIT's labs of 2025" labs test --go mine
+says "Lab 1, MapReduce stays with MIT's own tester Lab 2, kvsrv1 MIT2: 100 of 100 points, 12 of 12 tests"
+says "Lab 4, kvraft1 MIT4: 97 of 97 points, 32 of 32 tests Lab 5, shardkv1 MIT5: 100 of 100 points, 27 of 27 tests"
+says "which shards a group serves (MIT5A.5, MIT5A.12)"
+says "Left out: testShutdown"
+expect 2 "MIT4 (its Lab 4, kvraft1), MIT5 (its Lab 5, shardkv1)" labs test Lab4 --go mine
+expect 2 "Lab5 cannot test Go. This looks like MIT's edition of 2025." labs test Lab5 --go mine
+
+# The first lab needs no Raft. A lab that is still the skeleton is not tested, and a report ends the command.
+rm -r mine/src/{raft1,shardkv1}
+file=mine/src/kvsrv1/lock/lock.go
+sed -i '/^func (lk \*Lock) Acquire/,/^}/c func (lk *Lock) Acquire() {}\nvar _, _ = time.Second, rpc.OK' "$file"
+file=mine/src/kvsrv1/client.go
+change 'return rpc.ErrMaybe' ''
+expect 1 "What is wrong in testUnreliableNet" labs test --go mine/src/kvsrv1/lock
+says "Lab 2, kvsrv1 MIT2A: "
+says "Lab 3, Raft not begun Lab 4, kvraft1 not begun"
+
+# --- The forms of 2026, IDs from a counter or from a common module, and a line of a panic
+
+copy 2025
+file=mine/src/kvsrv1/server.go
+change 'StartKVServer(' 'StartKVServer(_ *tester.TesterClnt, '
+sed -i 's/\[\]tester.IService/[]any/' mine/src/kv*1/server.go
+file=mine/src/kvraft1/rsm/rsm.go
+change 'applyCh := make' 'maxraftstate = tester.MaxRaftState; applyCh := make'
+change '"math/rand"' '"github.com/google/uuid"'
+change 'rand.Int63()' 'int64(uuid.New().ID())'
+file=mine/src/kvsrv1/lock/lock.go
+change 'kvtest.RandValue(10)' 'time.Duration(atomic.AddInt64(&locks, 1)).String()'
+change '"time"' '"sync/atomic"; "time"'
+echo 'var locks int64' >>"$file"
+expect 0 "3 of 3 tests" labs test 'testManyClientsReliable|MIT4C.*(testSnapshot|testSnapshotSize)$' --go mine
+file=mine/src/kvraft1/client.go
+change '"KVServer.Get"' '"KVServer.get"'
+fails crashed MIT4BTests.StoreTests/testBasic 1
+says 'got a call of "KVServer.get", which names none of its RPC handlers'
+change 'servers []string) kvtest' 'servers []string, _ int) kvtest'
+expect 2 "need func MakeClerk(*Clnt, []string)" labs test MIT4B --go mine
+expect 0 "1 of 1" labs test testRestartReplay --go mine
+
+# A service's races are found too.
+if command -v gcc >/dev/null; then
+    copy 2025
+    file=mine/src/kvsrv1/server.go
+    change $'kv.mu.Lock()\n\tdefer kv.mu.Unlock()\n\t*reply = kv.table.Get' '*reply = kv.table.Get'
+    LAB_RACES=1 expect 0 "races with the read at kvsrv1/server.go" labs test testPutConcurrentReliable --go mine
+fi
+
+# --- The sharded store up to 2024
+
+copy 2021
+expect 0 "270 of 270" labs test Lab4 --go mine/src/shardkv
+says "(4B.3, 4B.4, 4B.22, 4B.24)"
+says "Left out: testAnotherNumberOfShards, testManyAdministrators, testManyClientsComeAndGo"
+says "Lab 4 demands more than MIT"
+mkdir mine/src/kvsrv
+expect 2 "edition of 2024. Write Lab2 (its Lab 3, Raft), Lab3 (its Lab 4, kvraft)" labs test MIT4 --go mine
+
+# What MIT leaves undefined or optional costs its own tests, and never caps the lab.
+file=mine/src/shardctrler/server.go
+change ' if next.Groups[op.Group] != nil && 0 <= op.Shard && op.Shard < NShards' ''
+file=mine/src/shardkv/server.go
+change ' && heir != 0 {' ' {'
+change 'if heir != 0 {' '{'
+change 'if !isHeld || ' 'if !isHeld || !kv.isComplete() || '
+expect 1 "Demands that MIT does not make, in 3 tests" labs test \
+    'Lab4A.*(testBasic|testRequestsNameWhatIsNotThere)|testTheLastGroupLeaves|testChallenge2Unaffected' --go mine
+says "Unsafe behaviour: none found."
+holds "the lab is not capped" lacks "capped"
+
+# A server may wait for the controller before it makes its Raft, and need not keep a Config.
+copy 2021
+file=mine/src/shardkv/server.go
+change 'kv.Restore(nil)' 'kv.Restore(nil); ctrler.Query(0)'
+change 'State struct {' 'Own shardctrler.Config; type State struct {'
+change 'Config shardctrler.Config' 'Config Own'
+change 's.Config = next' 's.Config = Own(next)'
+expect 0 "3 of 3 tests" labs test 'Lab4B.*(testConcurrent3|testAMasterIsDown|testAShardComesTwice)' --go mine
+# A controller whose configurations cannot be found is not judged.
+file=mine/src/shardctrler/server.go
+change 'configs []Config' 'all *[]*[]Config'
+change 'configs: []Config{{}}' 'all: &[]*[]Config{{{}}}'
+sed -i 's/sc\.configs/(*(*sc.all)[0])/g' "$file"
+fails "not judged" testMulti 1
+says "Keep them all in a slice of Config"

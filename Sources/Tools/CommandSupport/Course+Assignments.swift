@@ -12,7 +12,8 @@ extension Course {
     /// - Parameter parts: its labs and parts; empty for all of the course.
     package func forms(for parts: [String]) -> [Form] {
         let names: [String] = parts.isEmpty ? labs ?? TestedProgram.labs : parts
-        return names.contains { TestedProgram.labs.contains(where: $0.hasPrefix) } ? forms : [.swift]
+        let able: [Form] = forms.filter { names.contains(where: $0.canSolve) }
+        return able.isEmpty ? [.swift] : able
     }
 
     /// Whether a lab earns points in this course.

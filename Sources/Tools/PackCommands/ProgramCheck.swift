@@ -71,7 +71,7 @@ struct ProgramCheck {
             }
         for line in lines { note(line) }
         let output: String = lines.joined(separator: "\n")
-        let blamesStore: Bool = parts.store != .unused && output.contains("store.py")
+        let blamesStore: Bool = parts.hasStore && output.contains("store.py")
         let sentences: [String?] = [
             verdict, Self.difference(shownBy: output, in: form), "Fix what is named above, and pack again.",
             blamesStore ? "To leave out an unfinished store, name the lab that is due." : nil,

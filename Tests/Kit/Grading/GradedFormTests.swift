@@ -14,7 +14,8 @@ final class GradedFormTests: XCTestCase {
 
     func testPartsSayWhatAProgramNeeds() {
         let all = [parts("Lab2C", "MIT3C"), parts("MIT3D"), parts("Lab2A", "Lab3A"), parts("Lab3B")]
-        XCTAssertEqual(all.map(\.store), [.unused, .unused, .ifPossible, .required])
+        XCTAssertEqual(all.map(\.hasStore), [false, false, true, true])
+        XCTAssertEqual(all[2].names, ["Lab2A", "Lab3A"])
         XCTAssertEqual(all.map(\.hasSnapshots), [false, true, false, true])
         // This test has a store, which need not call Raft's Snapshot.
         XCTAssertFalse(parts("Lab3B") { $0 == "testSnapshotRPC" }.hasSnapshots)

@@ -78,7 +78,7 @@ expect 0 "0 graded" "${grade[@]}" Lab2A --class "$class" --to "$work/Grades"
 if [ "$old_path" != "$PATH" ]; then
     PATH=$old_path expect 2 "need Go 1.22" "${grade[@]}" Lab2A --class "$class" --to "$work/Grades"
 fi
-expect 1 "has no store for Lab 3" labs pack Lab3A --solution Tests/Project/Programs/Go/2025 --to "$work/2025.zip"
+expect 1 "there is no package kvraft" labs pack Lab3A --solution Tests/Project/Programs/Go/2025 --to "$work/2025.zip"
 holds "grading would refuse it" grep -q "would refuse it" "$work/output"
 
 LAB_COURSE=none expect 5 "takes only Swift" "${grade[@]}" Lab2A --solution "$class/ed" --dry-run

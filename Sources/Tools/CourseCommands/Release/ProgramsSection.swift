@@ -28,9 +28,12 @@ struct ProgramsSection {
 
     /// Empty if no released part can be solved by a program.
     var text: String {
-        let parts: [String] = scope.parts.filter { TestedProgram.labs.contains(where: $0.hasPrefix) }
-        guard let first = parts.first, case let rows = forms.compactMap({ row(for: $0, testing: first) }), !rows.isEmpty
-        else { return "" }
+        let programs: [Form] = forms.filter { $0 != .swift }
+        let parts: [String] = scope.parts.filter { part in programs.contains { $0.canSolve(part) } }
+        let rows: [String] = programs.compactMap { form in
+            parts.first(where: form.canSolve).flatMap { row(for: form, testing: $0) }
+        }
+        guard !rows.isEmpty else { return "" }
         return """
 
             ## Without Swift

@@ -36,7 +36,9 @@ extension GradeRecord.Basis {
 
     private static let foldersOfPrograms: [String] = [
         "Sources/Kit/Testing/ProgramHost", "Sources/Kit/Grading/CSpawn", "Sources/Kit/Grading/Spawning",
-        "Sources/GoBridge", "Sources/Lab2Raft/Program", "Sources/Lab3KVRaft/Program",
+        "Sources/GoBridge", "Sources/Lab2Raft/Program", "Sources/Lab3KVRaft/Program", "Sources/Lab4ShardMaster/Program",
+        "Sources/Lab4ShardKV/Program", "Sources/MIT2KVServer/Program", "Sources/MIT4KVRaft/Program",
+        "Sources/MIT5ShardKV/Program",
     ]
 
     static func digest(of intake: Submission.Intake) -> String {

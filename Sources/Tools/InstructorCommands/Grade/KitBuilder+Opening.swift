@@ -50,8 +50,7 @@ extension KitBuilder {
         let builder = try KitBuilder(
             kit: Kit.root, home: absolute(options.home), labs: labs.map(\.name),
             asked: Course.current.labsToBuild(for: options.labs, hidden: options.hidden),
-            hidden: options.hidden.map(absolute), isolated: options.isolatedLab,
-            takesPrograms: options.forms != [.swift])
+            hidden: options.hidden.map(absolute), isolated: options.isolatedLab, forms: options.forms)
         let progress = ProgressNote()
         defer { progress.end() }
         try builder.prepare(

@@ -67,7 +67,8 @@ struct TestSelection: Codable, Equatable {
             .filter { key in assignment.parts.contains { key.hasPrefix("\($0)/") } }.sorted()
         if !added.isEmpty { lines.append("lacks \(added.joined(separator: " and ")), so grade it again") }
         if let old = then?.forms, let new = now.forms, old != new,
-            TestedProgram.labs.contains(where: assignment.overlaps)
+            TestedProgram.labs(isMITsGo: (old + new).contains { $0.hasPrefix(Form.mitGo().name) })
+                .contains(where: assignment.overlaps)
         {
             lines.append(
                 "was graded with the forms \(old.joined(separator: ", ")), but the course has "

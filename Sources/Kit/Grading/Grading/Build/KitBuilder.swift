@@ -10,7 +10,7 @@ package final class KitBuilder {
     let labs: [String]
     private let hidden: [String]
     /// Whether the graders of programs are built too.
-    private let takesPrograms: Bool
+    private let forms: [Form]
     /// Locked while this builder exists, so that no other process builds in `home`.
     private let lock: FileLock
 
@@ -40,9 +40,9 @@ package final class KitBuilder {
     /// - Throws: `Problem` if `home` cannot be written.
     package init(
         kit: String, home: String, labs: [String], asked: [String], hidden: [String] = [], isolated: String? = nil,
-        takesPrograms: Bool = false
+        forms: [Form] = [.swift]
     ) throws {
-        self.takesPrograms = takesPrograms
+        self.forms = forms
         self.kit = kit
         self.home = BuildHome(path: home, asked: Set(asked).sorted(), isolated: isolated)
         self.labs = labs
@@ -52,6 +52,9 @@ package final class KitBuilder {
         }
         self.lock = lock
     }
+
+    private var takesPrograms: Bool { forms != [.swift] }
+    private var takesMITsGo: Bool { forms.contains(where: \.isMITsGo) }
 
     /// The tests and points of a profile.
     package func exam(of profile: Profile) -> Exam { exams[profile.rawValue] ?? Exam(tests: []) }
@@ -101,7 +104,8 @@ package final class KitBuilder {
         if takesPrograms, !FileManager.default.fileExists(atPath: home.gradersOfPrograms) {
             try? FileManager.default.removeItem(atPath: examFile)
         }
-        let settings = Data("\(home.asked.joined(separator: ",")) with \(compiler.name), \(home.layout.system)".utf8)
+        let contents: String = home.asked.joined(separator: ",") + (takesMITsGo ? " for MIT's Go" : "")
+        let settings = Data("\(contents) with \(compiler.name), \(home.layout.system)".utf8)
         if FileManager.default.contents(atPath: settingsFile) != settings {
             try? FileManager.default.removeItem(atPath: examFile)
             try settings.write(to: URL(fileURLWithPath: settingsFile))
@@ -137,8 +141,10 @@ package final class KitBuilder {
     }
 
     private func buildGradersOfPrograms(_ watch: @escaping (String) -> Void, _ isGivenUp: () -> Bool) throws {
-        let only: String = home.asked.filter { TestedProgram.labs.contains(where: $0.hasPrefix) }.joined(separator: ",")
+        let solvable: [String] = TestedProgram.labs(isMITsGo: takesMITsGo)
+        let only: String = home.asked.filter { solvable.contains(where: $0.hasPrefix) }.joined(separator: ",")
         let variables: [String: String] = ["LAB_ONLY": only, TestedProgram.variable: "any"]
+            .merging(takesMITsGo ? LaterLabs.request : [:]) { $1 }
         try buildKit(home.gradersCommand, variables, watch, isGivenUp)
         try makeGraders(variables)
         try home.graders.copy(to: home.gradersOfPrograms)

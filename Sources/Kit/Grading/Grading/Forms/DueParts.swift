@@ -5,8 +5,9 @@ import GradePolicy
 package struct DueParts: Sendable {
     private static let partsWithSnapshots: Set<String> = ["Lab3B", "MIT3D"]
 
-    /// An unfinished store must cost no points before Lab 3, and without one nothing can be earned in Lab 3.
-    package private(set) var store: GoSolution.Store = .unused
+    /// Such as `Lab3A`. The code of any other part must cost no points, however unfinished it is.
+    private(set) var names: [String] = []
+    package private(set) var hasStore: Bool = false
     /// Whether some test tells Raft to take a snapshot.
     private(set) var hasSnapshots: Bool = false
 
@@ -14,14 +15,11 @@ package struct DueParts: Sendable {
     ///   - tests: the tests that run.
     ///   - catalogue: tells the tests of Raft from those of the store, which takes its snapshots as it likes.
     package init(tests: [(part: String, method: String)], in catalogue: TestCatalogue) {
-        let labs: Set<String> = Set(tests.compactMap { LabName.lab(of: $0.part) })
-        store = labs == ["Lab3"] ? .required : labs.contains("Lab3") ? .ifPossible : .unused
+        names = Set(tests.map(\.part)).filter { LabName($0) != nil }.sorted()
+        hasStore = names.contains { LabName.lab(of: $0) == "Lab3" }
         let candidates: [String] = tests.filter { Self.partsWithSnapshots.contains($0.part) }.map(\.method)
         hasSnapshots = !candidates.isEmpty && !Set(catalogue.sharedScenarios.map(\.method)).isDisjoint(with: candidates)
     }
 
-    init(store: GoSolution.Store = .unused, hasSnapshots: Bool = false) {
-        self.store = store
-        self.hasSnapshots = hasSnapshots
-    }
+    init(hasStore: Bool = false) { self.hasStore = hasStore }
 }

@@ -13,8 +13,7 @@ struct MITGoForm: ProgramForm {
 
     // MARK: - Exemptions
 
-    /// What Sources/GoBridge/host/about.go says at home.
-    private static let exemptions: Set<Limitation> = [.clusterOfOne, .storeSizes, .orderedSnapshots, .ownState]
+    private static let exemptions: Set<Limitation> = Limitation.ofMITsGo
 
     func exam(from exam: Exam) -> Exam { Exam(tests: exam.tests.filter { !Self.exemptions.leavesOut(test: $0.name) }) }
 
@@ -41,8 +40,9 @@ struct MITGoForm: ProgramForm {
         let builder: String =
             (edition.map { "\(Form.editionVariable)=\($0) " } ?? "") + "\"$\(Recipe.builderVariable)\""
         let run: String = "./quorum.out"
+        let due: String = GoSolution.argument(for: parts.names)
         return Recipe(
-            build: "built=$(\(builder) \"$TMPDIR\" \(parts.store) .) && cp \"$built\" quorum.out", run: run,
+            build: "built=$(\(builder) \"$TMPDIR\" \(due) .) && cp \"$built\" quorum.out", run: run,
             atHome: variablesOfTests.merging([TestedProgram.variable: run]) { $1 })
     }
 

@@ -35,7 +35,7 @@ protocol ProgramForm: GradedForm {
 extension ProgramForm {
     var isProgram: Bool { true }
 
-    var digested: [Data] { [Data(recipe(for: DueParts(store: .ifPossible)) { _ in true }.commands.utf8)] }
+    var digested: [Data] { [Data(recipe(for: DueParts(hasStore: true)) { _ in true }.commands.utf8)] }
 
     var noteOnForm: String { "the submission is graded as a program in \(form.title)." }
 
@@ -55,8 +55,12 @@ extension ProgramForm {
 
     /// They earn nothing, like a lab that a submission lacks.
     func unsolvable(in exam: Exam, with builders: Builders) -> [String: TestResult] {
-        let solvable = Set(builders.kit.testsOfPrograms)
-        let result: TestResult = .notRun("a program can solve only \(TestedProgram.labsInWords)")
+        // The graders may have been built for another form too.
+        let solvable = Set(
+            builders.kit.testsOfPrograms.filter {
+                form.isMITsGo || !TestedProgram.labsOnlyInGo.contains(where: TestName($0).coursePart.hasPrefix)
+            })
+        let result: TestResult = .notRun("a program can solve only \(form.labsInWords)")
         return exam.tests.filter { !solvable.contains($0.name) }.reduce(into: [:]) { $0[$1.name] = result }
     }
 

@@ -6,7 +6,7 @@ struct PythonForm: ProgramForm {
     let form: Form = .python
 
     func recipe(for parts: DueParts, hasFile: (String) -> Bool) -> Recipe {
-        let main: String = parts.store != .unused && hasFile("store.py") ? "store.py" : "raft.py"
+        let main: String = parts.hasStore && hasFile("store.py") ? "store.py" : "raft.py"
         // Every incarnation starts Python again, so all that it imports should be compiled already.
         return Recipe(
             build: "python3 -Im compileall -qq . ; python3 -Im py_compile quorum.py raft.py \(main)",

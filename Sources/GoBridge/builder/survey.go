@@ -24,15 +24,16 @@ type lab struct {
 	begun    []string
 }
 
-// Survey describes a repository for `labs test` without a lab. Its first line names the edition. Each further line has
-// a lab's title, its name in Quorum, and the parts to test, with tabs between those fields.
+// Survey describes a repository for `labs test` without a lab. Its first line has the edition's years, and a sentence
+// that names its labs. Each further line has a lab's title, its name in Quorum, and the parts to test. Tabs separate
+// the fields.
 func Survey(folder string) (string, error) {
 	root, raft, _, err := findRoot(folder, false)
 	if err != nil {
 		return "", err
 	}
 	c := survey(root, raft)
-	text := c.years + "\n"
+	text := c.years + "\t" + c.names() + "\n"
 	for _, l := range c.labs {
 		text += l.title + "\t" + l.name + "\t" + strings.Join(l.begun, ",") + "\n"
 	}

@@ -150,7 +150,7 @@ func (s *server) isAsReported() bool {
 	state, log := s.read()
 	m := &s.reported
 	isSteppingDown := m.change != nil && (m.change.isHeldBack || m.change.isSteppingDown)
-	return state == m.read && !isSteppingDown &&
+	return state == m.read && !isSteppingDown && !s.hasNewConfig() &&
 		(state.Last == state.SnapshotIndex || log.Term(state.Last) == m.entry(state.Last).term)
 }
 

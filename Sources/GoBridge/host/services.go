@@ -39,6 +39,11 @@ type configReport struct {
 	number int
 }
 
+// hasNewConfig says whether a controller's list has grown, so that a goroutine may be making its last element.
+func (s *server) hasNewConfig() bool {
+	return s.kind == "master" && s.configs.reader != nil && s.configs.reader.Count() != len(s.configs.all)
+}
+
 // reportConfigs adds to the effect done.
 func (s *server) reportConfigs() {
 	r := &s.configs
@@ -57,8 +62,8 @@ func (s *server) reportConfigs() {
 		}
 		return
 	}
-	// A goroutine may be in the middle of making a configuration, but not of one that a client learns of.
-	if r.reader.Count() == len(r.all) || s.IsBusy() && !s.hasAnswered && !isFirst {
+	// A goroutine may wait in the middle of making a configuration, but a client must not learn of one before the tests.
+	if !s.hasNewConfig() || s.IsBusy() && !s.hasAnswered && !isFirst {
 		return
 	}
 	all, kept := r.reader.All(), 0

@@ -59,8 +59,10 @@ func (s *server) startKind(kind *node.Kind, e *event) {
 	if e.MaxRaftState != nil {
 		setup.MaxRaftState = *e.MaxRaftState
 	}
-	// Nodes start at the same instant, and many take an ID from the clock.
-	s.Skew = time.Duration(e.Seed % uint64(time.Second))
+	// Nodes start at the same instant, and many take an ID from the clock. A server's must not go back in a restart.
+	if s.Skew = time.Duration(e.Seed % uint64(time.Second)); !kind.IsClient() {
+		s.Skew = time.Duration(100*e.Group+e.ID) * time.Microsecond
+	}
 	s.Node = node.StartKind(s.Server, s.solution, kind, setup, s)
 	if !s.hasRaft || s.Raft.IsValid() || s.Failure != nil {
 		return

@@ -22,9 +22,22 @@ type ask struct {
 	answer    chan Operation
 }
 
-// spareLock lets findCounters make locks, which often count themselves too.
+// spareLock lets findCounters make a lock and acquire it. Either step may take an ID from a counter.
 var spareLock *Kind = &Kind{Service: "lock", make: func(n *Node, _ Setup) reflect.Value {
-	return n.makeLock("lock", func(string, string, string, uint64) (string, uint64, string) { return "", 1, "OK" })
+	stored, version := "", uint64(0)
+	instance := n.makeLock("lock", func(operation, _, value string, expected uint64) (string, uint64, string) {
+		switch {
+		case operation == "put" && expected == version:
+			stored, version = value, version+1
+		case version == 0:
+			return "", 0, "ErrNoKey"
+		case operation == "put":
+			return "", 0, "ErrVersion"
+		}
+		return stored, version, "OK"
+	})
+	n.method(instance, "Acquire")
+	return instance
 }}
 
 // useLock performs acquire, release or resume.
@@ -34,8 +47,8 @@ func (n *Node) useLock(o Operation) Result {
 	} else if n.locks == nil {
 		n.locks = map[string]*lock{}
 		sim.Initialise(without(n.solution.Packages["lock"], n.solution.Packages["kvsrv1"]))
-		// A client has several locks.
-		n.advanceCounters(n.solution.counters[spareLock], 1000*n.ordinal)
+		// A client has several locks, and acquires them many times.
+		n.advanceCounters(n.solution.counters[spareLock], 100_000*n.ordinal)
 	}
 	l := n.locks[o.Lock]
 	if l == nil {

@@ -70,6 +70,9 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     /// False if the servers' configurations and shards are only estimates, on which no finding may rest.
     package var showsShards: Bool { !rules.isEstimate }
 
+    /// False while no group has given even an estimate of its configuration. Some programs never do.
+    package var showsConfigurations: Bool { showsShards || groupNumbers.contains { reached(by: $0) > 0 } }
+
     /// The number of the first group. The others follow consecutively.
     static var firstGroup: Int { 100 }
 
@@ -252,7 +255,8 @@ public final class ShardCluster<Solution: ShardedSolution>: @unchecked Sendable 
     /// still be on their way.
     public func settle() async throws {
         let latest = try await administrator.query()
-        for _ in 0..<100 where latest.groups.keys.contains(where: { reached(by: $0) < latest.number }) {
+        for look in 0..<100 where latest.groups.keys.contains(where: { reached(by: $0) < latest.number }) {
+            guard showsConfigurations || look < 25 else { return }
             try await sleep(for: .milliseconds(20))
         }
     }

@@ -34,7 +34,9 @@ private func prepare(_ name: String) throws -> PreparedSolution {
             ChosenSolution.current.canSolve($0) && $0.range(of: name, options: .regularExpression) != nil
         }
         guard !tests.isEmpty else { throw CommandError("no test matches \(name). Try Lab2A.", status: 2) }
-        return tests
+        guard isPattern, let course = try ChosenSolution.current.go?.survey(), tests.contains(where: course.fits)
+        else { return tests }
+        return tests.filter(course.fits)
     }
 }
 

@@ -184,6 +184,7 @@ extension ShardCluster {
         let (old, new) = (machines(of: [oldOwner]), machines(of: [newOwner]))
         let group = self[newOwner]
         try await waitForShards()
+        guard showsConfigurations else { return try await leave(oldOwner) }
 
         // The leader's last messages are lost, so no follower learns that the installation is committed.
         var crash: (leader: Int, shard: Int)?

@@ -7,18 +7,18 @@ if ! use_current_go; then echo "skipped: Go is missing, or older than 1.22" && e
 work=$PWD/.build/mit-go-check
 rm -rf "$work"
 class=$work/Class design=Tests/Project/Programs/Go/2025
-mkdir -p "$class"/{ada,bob} "$work/Hidden/MIT2BExam"
+mkdir -p "$class"/{ada,bob} "$work/Hidden"
 GOCACHE=$(go env GOCACHE)
 export LAB_COURSE=$work/course.ini XDG_CACHE_HOME=$work/cache GOCACHE
 printf 'format = 3\nlabs = MIT2, MIT3, MIT4, MIT5\nforms = mit-go\nseeds = 1\n' >"$LAB_COURSE"
 labs() { "$project_labs" --kit . "$@"; }
 sheet() { cat "$work/Grades/reports/$1.txt"; }
 
-cat >"$work/Hidden/MIT2BExam/Exam.swift" <<'END'
+cat >"$work/Hidden/Exam.swift" <<'END'
 import LabHarness
 import MIT2KVServerSolution
 
-final class Exam: LabTestCase {
+final class MIT2BExam: LabTestCase {
     /// A lock's name may be any text.
     func testAnOddName() {
         singleServer(SingleServer.self, SingleServerClerk.self, points: 7) { cluster in

@@ -38,7 +38,7 @@ change 'applyCh := make' 'maxraftstate = tester.MaxRaftState; applyCh := make'
 change '"math/rand"' '"github.com/google/uuid"'
 change 'rand.Int63()' 'int64(uuid.New().ID())'
 file=mine/src/kvsrv1/lock/lock.go
-change 'kvtest.RandValue(10)' 'time.Duration(atomic.AddInt64(&locks, 1)).String()'
+change 'func (lk *Lock) Acquire() {' 'func (lk *Lock) Acquire() { lk.id = time.Duration(atomic.AddInt64(&locks, 1)).String()'
 change '"time"' '"sync/atomic"; "time"'
 echo 'var locks int64' >>"$file"
 expect 0 "3 of 3 tests" labs test 'testManyClientsReliable|MIT4C.*(testSnapshot|testSnapshotSize)$' --go mine
@@ -88,8 +88,16 @@ change 'State struct {' 'Own shardctrler.Config; type State struct {'
 change 'Config shardctrler.Config' 'Config Own'
 change 's.Config = next' 's.Config = Own(next)'
 expect 0 "3 of 3 tests" labs test 'Lab4B.*(testConcurrent3|testAMasterIsDown|testAShardComesTwice)' --go mine
-# A controller whose configurations cannot be found is not judged.
+# A pattern selects only this edition's labs.
+expect 0 "all: 8 of 8 points, 2 of 2 tests" labs test 'testBasic$' --go mine
+says "labs test 'Lab3A|Lab4A' --go"
+# A controller may finish a configuration in place, while it refuses clients.
 file=mine/src/shardctrler/server.go
+change 'next.rebalance()' \
+    'sc.configs = append(sc.configs, next); sc.replica.Raft.GetState(); sc.configs[next.Num].rebalance(); return Config{}'
+change 'reply *Reply) {' 'reply *Reply) { if _, isLeader := sc.replica.Raft.GetState(); !isLeader { return }'
+expect 0 "1 of 1 test" labs test testSearchConfigurations --go mine
+# A controller whose configurations cannot be found is not judged.
 change 'configs []Config' 'all *[]*[]Config'
 change 'configs: []Config{{}}' 'all: &[]*[]Config{{{}}}'
 sed -i 's/sc\.configs/(*(*sc.all)[0])/g' "$file"

@@ -14,6 +14,8 @@ package struct MITCourse: Sendable {
 
     /// Such as `2021 to 2023`.
     package let years: String
+    /// A sentence that tells a user what to call each lab.
+    package let names: String
     package let labs: [Lab]
     package let text: String
 
@@ -22,11 +24,9 @@ package struct MITCourse: Sendable {
         let rows: [[String]] = text.split(separator: "\n").map {
             $0.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
         }
-        guard let years = rows.first?.first, rows.count > 1, rows.dropFirst().allSatisfy({ $0.count == 3 }) else {
-            return nil
-        }
+        guard rows.count > 1, rows[0].count == 2, rows.dropFirst().allSatisfy({ $0.count == 3 }) else { return nil }
         self.text = text
-        self.years = years
+        (years, names) = (rows[0][0], rows[0][1])
         labs = rows.dropFirst().map {
             Lab(title: $0[0], name: $0[1], parts: $0[2].split(separator: ",").map(String.init))
         }
@@ -35,9 +35,8 @@ package struct MITCourse: Sendable {
     /// Whether a test, as `Target.Class/method`, is for a part that has been begun.
     package func includes(test: String) -> Bool { labs.flatMap(\.parts).contains(where: test.hasPrefix) }
 
-    /// Tells a user what to call each lab.
-    package var names: String {
-        let clauses: [String] = labs.filter { !$0.name.isEmpty }.map { "\($0.name) (its \($0.title))" }
-        return "This looks like MIT's edition of \(years). Write \(clauses.joined(separator: ", ")), or name no lab."
+    /// Whether a test is for a Raft, which every edition has, or for one of this edition's services.
+    package func fits(test: String) -> Bool {
+        (["Lab2", "MIT3"] + labs.map(\.name)).contains { !$0.isEmpty && test.hasPrefix($0) }
     }
 }

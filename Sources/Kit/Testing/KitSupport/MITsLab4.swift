@@ -8,8 +8,8 @@ package enum MITsLab4 {
     ]
     /// The requirements of MIT's two challenges, which are optional there.
     private static let challenges: Set<String> = ["4B.14", "4B.15"]
-    /// The bounds on time that MIT lacks.
-    private static let deadlines: Set<String> = ["4A.10", "4B.8", "4B.9", "4B.10"]
+    /// The bounds on the time of a hand-over, which MIT lacks.
+    private static let deadlines: Set<String> = ["4B.8", "4B.9", "4B.10"]
 
     static let note: String =
         "Lab 4 demands more than MIT: partitions, duplicates, moves, bounds on time and both challenges."

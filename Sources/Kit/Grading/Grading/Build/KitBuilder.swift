@@ -9,7 +9,7 @@ package final class KitBuilder {
     let home: BuildHome
     let labs: [String]
     private let hidden: [String]
-    /// Whether the graders of programs are built too.
+    /// The forms of programs whose graders are built too.
     private let forms: [Form]
     /// Locked while this builder exists, so that no other process builds in `home`.
     private let lock: FileLock

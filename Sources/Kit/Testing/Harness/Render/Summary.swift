@@ -362,6 +362,8 @@ struct Summary {
     private func common(_ parts: [String]) -> String {
         guard mitCourse == nil else { return "" }
         let prefix = parts.dropFirst().reduce(parts[0]) { $0.commonPrefix(with: $1) }
+        // A wider filter would take in services that the repository has not begun.
+        if traits.isWrittenForMIT, LabName(prefix) == nil { return parts.joined(separator: "|") }
         if prefix.isEmpty, parts.allSatisfy({ LabName($0) != nil }) { return "(Lab|MIT)[0-9]" }
         return LabName.Track(rawValue: prefix) == nil ? prefix : "\(prefix)[0-9]"
     }

@@ -55,7 +55,7 @@ func aboveServices(folder string) string {
 func findRaft(folder string) (chosen string, others []string, err error) {
 	info, err := os.Stat(folder)
 	if err != nil || !info.IsDir() {
-		return "", nil, fmt.Errorf("--go %s is not a folder. Name the one with raft.go, such as 6.5840/src/raft", folder)
+		return "", nil, fmt.Errorf("--go %s is not a folder. Name the top of your repository, such as ~/6.5840", folder)
 	}
 	if declaresMake(folder) {
 		return folder, nil, nil
@@ -69,7 +69,7 @@ func findRaft(folder string) (chosen string, others []string, err error) {
 		}
 		name, relative := entry.Name(), strings.TrimPrefix(path, folder)
 		if visited++; visited > 5000 {
-			return fmt.Errorf("%s has over 5,000 folders. Name the one with raft.go, such as 6.5840/src/raft", folder)
+			return fmt.Errorf("%s has over 5,000 folders. Name the one with MIT's packages, such as ~/6.5840/src", folder)
 		} else if relative != "/" && (strings.HasPrefix(name, ".") || name == "vendor") || strings.Count(relative, "/") > 4 {
 			return filepath.SkipDir
 		}
@@ -95,7 +95,7 @@ func findRaft(folder string) (chosen string, others []string, err error) {
 		return "", nil, unreadable
 	case len(found) == 0:
 		return "", nil, refuse("no package in %s declares MIT's func Make(peers, me, persister, applyCh). Name the "+
-			"folder with raft.go, such as 6.5840/src/raft", folder)
+			"top of your repository, such as ~/6.5840", folder)
 	}
 	return "", nil, fmt.Errorf("%s has several Rafts. Name one of them with --go, or hand in only that one:\n  %s",
 		folder, strings.Join(found, "\n  "))

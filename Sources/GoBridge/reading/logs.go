@@ -28,13 +28,17 @@ func (l *Layout) findLog(t *trial) string {
 
 // logLayouts returns the ways in which a slice could hold an observation's first command.
 func (t *trial) logLayouts(o observation, base Layout) (layouts []Layout) {
+	noOps := 0
+	for o.entries[noOps].command == "" {
+		noOps++
+	}
 	for _, hidesNoOps := range []bool{false, true} {
 		for _, slice := range t.order {
 			for position, element := range o.slices[slice] {
-				for _, command := range namesOf(element, o.entries[0].command) {
-					for _, term := range namesOf(element, o.entries[0].term) {
+				for _, command := range namesOf(element, o.entries[noOps].command) {
+					for _, term := range namesOf(element, o.entries[noOps].term) {
 						l := base
-						l.log, l.first, l.hidesNoOps = t.paths[slice], 1-position, hidesNoOps
+						l.log, l.first, l.hidesNoOps = t.paths[slice], 1+noOps-position, hidesNoOps
 						l.entryCommand, l.entryTerm = t.paths[slice+"[]"+command], t.paths[slice+"[]"+term]
 						// A dummy entry has no term, unlike a leader's no-op.
 						if firstTerm, _ := o.slices[slice][0][term].(int); hidesNoOps && firstTerm > 0 {
@@ -86,8 +90,11 @@ func (l Layout) holds(o observation, from, first int) bool {
 	elements := o.slices[l.log.name]
 	for number := from; number <= len(o.entries); number++ {
 		position, e := l.indexIn(o, number)-first, o.entries[number-1]
-		if position < 0 || position >= len(elements) || elements[position][l.entryCommand.name] != e.command ||
-			elements[position][l.entryTerm.name] != e.term {
+		if position < 0 || position >= len(elements) {
+			return false
+		}
+		term, _ := elements[position][l.entryTerm.name].(int)
+		if e.command == "" && term <= 0 || e.command != "" && (term != e.term || elements[position][l.entryCommand.name] != e.command) {
 			return false
 		}
 	}

@@ -30,9 +30,13 @@ type observation struct {
 }
 
 type entry struct {
+	// command is empty for a new leader's no-op, whose term is then a guess.
 	command string
 	term    int
 }
+
+// mostNoOps allows for leaders that the trial has not seen.
+const mostNoOps int = 3
 
 // A trial takes a solution through elections, commands and snapshots. It begins without faults, and goes as far as the
 // solution can.
@@ -194,11 +198,20 @@ func (t *trial) submit(leader *member, log []entry) []entry {
 	index, term, isLeader := 0, 0, false
 	leader.Submit(command, func(i, t int, leads bool) { index, term, isLeader = i, t, leads })
 	t.run(leader)
-	if !isLeader || index != len(log)+1 {
+	noOps := index - len(log) - 1
+	// A no-op fails MIT's tests of Raft, but many students add one for the later labs. An index that is only miscounted
+	// is never applied.
+	isNewTerm := len(log) == 0 || log[len(log)-1].term < term
+	if !isLeader || noOps != 0 && !(isNewTerm && 0 < noOps && noOps <= mostNoOps &&
+		(leader.isCutOff || t.wait(patience, func() bool { return leader.applied >= index }))) {
 		t.stop = fmt.Sprintf("the leader's Start() returned (%d, %d, %v) for command number %d", index, term, isLeader, len(log)+1)
 		return nil
 	}
-	return append(log[:len(log):len(log)], entry{command, term})
+	log = log[:len(log):len(log)]
+	for ; noOps > 0; noOps-- {
+		log = append(log, entry{"", term})
+	}
+	return append(log, entry{command, term})
 }
 
 // agree commits some commands, and observes the connected servers.

@@ -21,7 +21,7 @@ package struct GoBuild {
         }
         guard access(solution.folder + "/.", F_OK) == 0 else {
             throw CommandError(
-                "--go \(solution.folder) is not a folder. Name the one with raft.go, such as 6.5840/src/raft.",
+                "--go \(solution.folder) is not a folder. Name the top of your repository, such as ~/6.5840.",
                 status: 2)
         }
         self.solution = solution

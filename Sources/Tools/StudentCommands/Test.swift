@@ -49,6 +49,9 @@ private func prepareRepository() throws -> PreparedSolution {
                 + "a part, such as Lab2A for Raft.", status: 2)
     }
     setenv(MITCourse.variable, course.text, 1)
+    let begun: String = course.labs.filter { !$0.parts.isEmpty }.map(\.title).joined(separator: "; ")
+    FileHandle.standardError.write(
+        Data("Testing what you have begun of MIT's labs of \(course.years): \(begun).\n".utf8))
     return try PreparedSolution(for: nil, graders: nil, ProgressNote()) {
         try Grader(bundle: $0).listedTests().filter(course.includes)
     }

@@ -10,12 +10,13 @@ use_current_go || true
 
 copy 2025
 expect 0 "in MIT's labs of 2025" labs test --go mine
+says "begun of MIT's labs of 2025: Lab 2, kvsrv1; Lab 3, Raft; Lab 4, kvraft1; Lab 5, shardkv1."
 says "Lab 1, MapReduce stays with MIT's own tester Lab 2, kvsrv1 MIT2: 100 of 100 points, 12 of 12 tests"
 says "Lab 4, kvraft1 MIT4: 97 of 97 points, 32 of 32 tests Lab 5, shardkv1 MIT5: 100 of 100 points, 27 of 27 tests"
 says "which shards a group serves (MIT5A.5, MIT5A.12)"
 says "Left out: testShutdown"
 expect 2 "MIT4 (its Lab 4, kvraft1), MIT5 (its Lab 5, shardkv1)" labs test Lab4 --go mine
-expect 2 "Lab5 cannot test Go. This looks like MIT's edition of 2025." labs test Lab5 --go mine
+expect 2 "Quorum's Lab5 is only for Swift. This looks like MIT's edition of 2025." labs test Lab5 --go mine
 
 # The first lab needs no Raft. A lab that is still the skeleton is not tested, and a report ends the command.
 rm -r mine/src/{raft1,shardkv1}
@@ -49,6 +50,14 @@ says 'got a call of "KVServer.get", which names none of its RPC handlers'
 change 'servers []string) kvtest' 'servers []string, _ int) kvtest'
 expect 2 "need func MakeClerk(*Clnt, []string)" labs test MIT4B --go mine
 expect 0 "1 of 1" labs test testRestartReplay --go mine
+
+# Many students let a new leader append a no-op, once they are past MIT's tests of Raft.
+copy 2025
+change 'go rf.heartbeats(rf.currentTerm)' \
+    'rf.log = append(rf.log, Entry{rf.currentTerm, nil}); rf.persist(); go rf.heartbeats(rf.currentTerm)'
+file=mine/src/kvraft1/rsm/rsm.go
+change 'op := message.Command.(Op)' 'op, isOp := message.Command.(Op); if !isOp { continue }'
+expect 0 "all: 6 of 6 points, 2 of 2 tests" labs test 'MIT4[BC].*test(PersistPartition|SnapshotRPC)$' --go mine
 
 # A service's races are found too.
 if command -v gcc >/dev/null; then

@@ -10,7 +10,7 @@ enum TestLookup {
             ChosenSolution.current.isProgram ? LabSelection.parts(of: name).compactMap(LabName.lab) : []
         if let lab = labs.first, !labs.contains(where: ChosenSolution.current.canSolve) {
             let message: String =
-                try ChosenSolution.current.go.map { "\(lab) cannot test Go. \(try $0.survey().names)" }
+                try ChosenSolution.current.go.map { "Quorum's \(lab) is only for Swift. \(try $0.survey().names)" }
                 ?? "a program can solve only \(Form.python.labsInWords), and not \(lab). Try Lab2A."
             throw CommandError(message, status: 2)
         }

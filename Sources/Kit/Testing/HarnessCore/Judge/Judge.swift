@@ -141,7 +141,7 @@ package struct Judge: Sendable {
         let requirement =
             named.flatMap { number in rubric.allRequirements.first { $0.number == number } }
             ?? rubric.requirement(brokenBy: failure.kind.rawValue, in: test, isInvariantViolation: failure.isOfRule)
-        // Raft's precursors are mistakes whatever the requests are.
+        // A precursor is a mistake whatever the requests are.
         let isOnlyOurs: Bool =
             MITsLab4.leavesUndefined(test: name) && !failure.kind.isPrecursor
             || failure.severity == .liveness && MITsLab4.lacks(requirement: requirement?.number, isTestOfMIT: isMITs)

@@ -26,7 +26,7 @@ func (s *solution) checkEntry(e entry) error {
 			shortened(p.folder), expected)
 	}
 	function := signatureOf(p, e.function())
-	if function == nil || function.Results().Len() != 1 || !contains(e.forms, parameters(function)) {
+	if function == nil || function.Results().Len() != 1 || !contains(e.forms, parameters(function)) && !s.takesControllerAsInterface(e, function) {
 		return mismatch("func " + e.function() + "(" + e.forms[0] + ") with one result")
 	}
 	for _, method := range e.methods {
@@ -58,6 +58,15 @@ func (s *solution) checkEntry(e entry) error {
 		}
 	}
 	return nil
+}
+
+// takesControllerAsInterface accepts a clerk that needs only some of the controller's methods, as MIT's tester does.
+func (s *solution) takesControllerAsInterface(e entry, function *types.Signature) bool {
+	if e.name != "shardkv1.MakeClerk" || function.Params().Len() != 2 || spell(function.Params().At(0).Type()) != "*Clnt" {
+		return false
+	}
+	made := signatureOf(s.entries["shardctrler1.MakeShardCtrler"], "MakeShardCtrler")
+	return made != nil && made.Results().Len() == 1 && types.AssignableTo(made.Results().At(0).Type(), function.Params().At(1).Type())
 }
 
 var byteSlice types.Type = types.NewSlice(types.Typ[types.Byte])

@@ -5,6 +5,9 @@ import (
 	"encoding/gob"
 	"io"
 	"reflect"
+	"sort"
+
+	"quorum/sim"
 )
 
 // Encoder writes the same bytes as gob's. A solution makes a new one for each save, for which gob would describe all
@@ -113,8 +116,10 @@ func (w *writer) value(v reflect.Value, s *shape) bool {
 		w.part = appendCounted(w.part, v.String())
 	case s.isBytes:
 		w.part = appendCounted(w.part, v.Bytes())
-	case s.kind == reflect.Slice:
+	case s.kind == reflect.Slice, s.kind == reflect.Array:
 		return w.elements(v, s)
+	case s.kind == reflect.Map:
+		return w.rows(v, s)
 	case s.kind == reflect.Bool && v.Bool():
 		w.part = append(w.part, 1)
 	case s.kind == reflect.Bool:
@@ -132,7 +137,7 @@ func (w *writer) fields(v reflect.Value, s *shape) bool {
 	previous := -1
 	for number, f := range s.fields {
 		value := v.Field(f.index)
-		if f.kind == reflect.Slice && value.Len() == 0 || f.kind != reflect.Struct && value.IsZero() {
+		if f.kind == reflect.Slice && value.Len() == 0 || f.kind != reflect.Struct && f.kind != reflect.Array && value.IsZero() {
 			continue
 		}
 		w.part, previous = appendUint(w.part, uint64(number-previous)), number
@@ -147,11 +152,29 @@ func (w *writer) fields(v reflect.Value, s *shape) bool {
 func (w *writer) elements(v reflect.Value, s *shape) bool {
 	w.part = appendUint(w.part, uint64(v.Len()))
 	index := 0
-	if s.element.isFlat && v.Len() >= shortestMemo && w.depth == 0 {
+	if s.kind == reflect.Slice && s.element.isFlat && v.Len() >= shortestMemo && w.depth == 0 {
 		index = memoOf(s).write(v, w)
 	}
 	for ; index < v.Len(); index++ {
 		if !w.value(v.Index(index), s.element) {
+			return false
+		}
+	}
+	return true
+}
+
+// rows writes a map in the order of its keys. gob's order is random, and with interfaces even the length depends on it.
+func (w *writer) rows(v reflect.Value, s *shape) bool {
+	keys := v.MapKeys()
+	sort.Slice(keys, func(i, j int) bool {
+		if s.key.kind == reflect.String {
+			return keys[i].String() < keys[j].String()
+		}
+		return sim.IsLess(keys[i], keys[j])
+	})
+	w.part = appendUint(w.part, uint64(len(keys)))
+	for _, key := range keys {
+		if !w.value(key, s.key) || !w.value(v.MapIndex(key), s.element) {
 			return false
 		}
 	}

@@ -35,6 +35,10 @@ type (
 		Base    entry
 		Numbers []int
 	}
+	table struct {
+		Rows   map[[2]int]*entry
+		Owners [2]any
+	}
 	chain        struct{ Next *chain }
 	unregistered struct{ Field int }
 )
@@ -116,11 +120,13 @@ func TestEncoderWritesWhatGobWrites(t *testing.T) {
 	number := 0
 	plain := []any{
 		0, -1, "", false, uint16(300), &number, []byte(nil), []string{"", "a"}, [][]int{nil, {0}}, label("a"), &dynamic,
+		map[string]entry{"a": {1, operation{}, true}}, map[int][]int(nil), [2]int{}, [3]byte{200}, table{},
+		table{Rows: map[[2]int]*entry{{}: {}}, Owners: [2]any{1: map[int]int{}}},
 		state{}, &state{Others: []*entry{{}}, Numbers: make([]int, 200)}, pair{Right: &entry{}, Bytes: []byte{}},
 	}
 	others := []any{
 		nil, (*state)(nil), []*entry{nil}, struct{ hidden int }{}, struct{}{}, chain{&chain{}}, packed{1}, 0.5,
-		map[string]entry{"a": {1, operation{}, true}}, [2]int{}, struct{ Number *int }{&number}, func() {},
+		map[int]*entry{0: nil}, struct{ Number *int }{&number}, func() {},
 		entry{Command: unregistered{}},
 	}
 	for _, first := range plain {
@@ -132,6 +138,27 @@ func TestEncoderWritesWhatGobWrites(t *testing.T) {
 		for _, second := range others {
 			compare(t, first, second, first, state{Base: entry{Command: operation{}}})
 		}
+	}
+}
+
+func TestAMapHasTheSameBytesEachTime(t *testing.T) {
+	rows := map[string]any{"a": operation{ID: 1}, "b": label("b"), "c": []entry{{Term: 2}}, "d": map[int]int{1: 2, 3: 4}}
+	var first bytes.Buffer
+	for count := 0; count < 20; count++ {
+		var next bytes.Buffer
+		if err := NewEncoder(&next).Encode(rows); count == 0 {
+			first = next
+		} else if err != nil || next.String() != first.String() {
+			t.Fatalf("the bytes have changed, with the error %v", err)
+		}
+	}
+	var decoded map[string]any
+	if err := gob.NewDecoder(&first).Decode(&decoded); err != nil || !reflect.DeepEqual(decoded, rows) {
+		t.Errorf("gob decodes %v, with the error %v", decoded, err)
+	}
+	if SurvivesGob(reflect.ValueOf(struct{ Maps []map[int]int }{make([]map[int]int, 1)})) ||
+		SurvivesGob(reflect.ValueOf(entry{Command: map[int]int(nil)})) {
+		t.Error("gob makes such a nil map empty")
 	}
 }
 

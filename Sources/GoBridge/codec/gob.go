@@ -75,6 +75,9 @@ func SurvivesGob(v reflect.Value) bool {
 // survives takes a value of a plain type, within so many interfaces.
 func survives(v reflect.Value, s *shape, depth int) bool {
 	switch {
+	case s.hasMap:
+		// gob makes some nil maps empty.
+		return false
 	case s.isStatic:
 	case s.kind == reflect.Struct:
 		for _, f := range s.fields {
@@ -85,7 +88,7 @@ func survives(v reflect.Value, s *shape, depth int) bool {
 				return false
 			}
 		}
-	case s.kind == reflect.Slice:
+	case s.kind == reflect.Slice, s.kind == reflect.Array:
 		for index := 0; index < v.Len(); index++ {
 			if !survives(v.Index(index), s.element, depth) {
 				return false

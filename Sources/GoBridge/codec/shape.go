@@ -24,6 +24,8 @@ type shape struct {
 	// isFlat says that a value holds no pointer and no slice, so that equal memory means an equal value. The value in
 	// an interface must be flat too.
 	isFlat bool
+	// hasMap does not look into interfaces.
+	hasMap bool
 	// isNumbered says that the type is in the history.
 	isNumbered bool
 	inGob      inGob
@@ -68,10 +70,10 @@ func newShape(t reflect.Type) *shape {
 	case reflect.Slice, reflect.Array:
 		s.element = shapeOf(t.Elem())
 		s.isBytes = s.kind == reflect.Slice && s.element.kind == reflect.Uint8
-		isPlain, isStatic, isFlat = s.element.isPlain && s.kind == reflect.Slice, s.element.isStatic, false
+		isPlain, isStatic, isFlat = s.element.isPlain, s.element.isStatic, false
 	case reflect.Map:
 		s.key, s.element = shapeOf(t.Key()), shapeOf(t.Elem())
-		isStatic, isFlat = s.key.isStatic && s.element.isStatic, false
+		isPlain, isStatic, isFlat = s.key.isPlain && s.element.isPlain, s.key.isStatic && s.element.isStatic, false
 	case reflect.Struct:
 		for index := 0; index < t.NumField(); index++ {
 			if f := t.Field(index); f.IsExported() && f.Type.Kind() != reflect.Chan && f.Type.Kind() != reflect.Func {
@@ -81,8 +83,10 @@ func newShape(t reflect.Type) *shape {
 		isPlain = len(s.fields) > 0
 		for _, f := range s.fields {
 			isPlain, isStatic, isFlat = isPlain && f.isPlain, isStatic && f.isStatic, isFlat && f.isFlat
+			s.hasMap = s.hasMap || f.hasMap
 		}
 	}
+	s.hasMap = s.hasMap || s.kind == reflect.Map || s.element != nil && s.element.hasMap
 	s.isPlain, s.isStatic, s.isFlat = isPlain && !implementsAny(t, coders), isStatic, isFlat
 	return s
 }

@@ -59,6 +59,11 @@ file=mine/src/kvraft1/rsm/rsm.go
 change 'op := message.Command.(Op)' 'op, isOp := message.Command.(Op); if !isOp { continue }'
 expect 0 "all: 6 of 6 points, 2 of 2 tests" labs test 'MIT4[BC].*test(PersistPartition|SnapshotRPC)$' --go mine
 
+# A clerk may take the controller as an interface.
+file=mine/src/shardkv1/client.go
+sed -i 's/\*shardctrler.ShardCtrler/interface{ Query() *shardcfg.ShardConfig }/; /shardkv1\/shardctrler"/d' "$file"
+expect 0 "1 of 1 test" labs test testStaticOneShardGroup --go mine
+
 # A service's races are found too.
 if command -v gcc >/dev/null; then
     copy 2025

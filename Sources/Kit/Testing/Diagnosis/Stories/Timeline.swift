@@ -1,3 +1,4 @@
+import KitSupport
 import RunRecord
 import SimulatedWorld
 
@@ -86,7 +87,8 @@ struct Timeline {
                 ? "has committed" : step.to.isInterrupted ? "is applying" : step.isExact ? "applies" : "has applied"
             return "\(verb) \(step.indexes.count == 1 ? step.entries.first?.words ?? step.words : step.words)"
         }
-        if history.isDelayed, let entry = server.group.committed[step.to.index] {
+        // In Go, the goroutine that applies an entry may have been interrupted.
+        if history.isDelayed || Limitation.ownState.applies, let entry = server.group.committed[step.to.index] {
             return "changes its state, after it has committed up to \(entry.words)"
         }
         let request: Exchange? = history.traffic.exchanges.last { $0.server === server && $0.arrival == step.to.time }

@@ -30,13 +30,13 @@ private func prepare(_ name: String) throws -> PreparedSolution {
     let isPattern: Bool = name.contains(where: "[(|*$".contains)
     return try PreparedSolution(for: isPattern ? nil : name, graders: nil, ProgressNote()) { bundle in
         guard isPattern || LabName(name) != nil else { return [try TestLookup.find(name, in: bundle)] }
-        let tests: [String] = try Grader(bundle: bundle).listedTests().filter {
+        let all: [String] = try Grader(bundle: bundle).listedTests()
+        let tests: [String] = all.filter {
             ChosenSolution.current.canSolve($0) && $0.range(of: name, options: .regularExpression) != nil
         }
         guard !tests.isEmpty else { throw CommandError("no test matches \(name). Try Lab2A.", status: 2) }
-        guard isPattern, let course = try ChosenSolution.current.go?.survey(), tests.contains(where: course.fits)
-        else { return tests }
-        return tests.filter(course.fits)
+        guard isPattern, let go = ChosenSolution.current.go else { return tests }
+        return try go.survey().narrowing(tests, among: all)
     }
 }
 

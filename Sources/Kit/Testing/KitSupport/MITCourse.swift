@@ -35,8 +35,14 @@ package struct MITCourse: Sendable {
     /// Whether a test, as `Target.Class/method`, is for a part that has been begun.
     package func includes(test: String) -> Bool { labs.flatMap(\.parts).contains(where: test.hasPrefix) }
 
-    /// Whether a test is for a Raft, which every edition has, or for one of this edition's services.
-    package func fits(test: String) -> Bool {
-        (["Lab2", "MIT3"] + labs.map(\.name)).contains { !$0.isEmpty && test.hasPrefix($0) }
+    /// Drops the tests of other editions' services, unless no test would be left.
+    /// - Parameter all: every test. One of Lab3B that MIT3D has too needs only a Raft.
+    package func narrowing(_ tests: [String], among all: [String]) -> [String] {
+        let names: [String] = ["Lab2", "MIT3"] + labs.map(\.name).filter { !$0.isEmpty }
+        let kept: [String] = tests.filter { test in
+            names.contains(where: test.hasPrefix)
+                || test.hasPrefix("Lab3B") && all.contains("MIT3D" + test.dropFirst("Lab3B".count))
+        }
+        return kept.isEmpty ? tests : kept
     }
 }

@@ -35,11 +35,8 @@ enum TestLookup {
         let exact = tests.filter { $0.hasSuffix("/" + name) }
         var found = exact.isEmpty ? tests.filter { $0.localizedCaseInsensitiveContains(name) } : exact
         // Each edition of MIT's labs has its own services, and several of them have a test of the same name.
-        if let go = ChosenSolution.current.go, found.count > 1, case let course = try go.survey() {
-            let possible: [String] = found.filter { test in
-                course.includes(test: test) || ["Lab2", "MIT3"].contains(where: test.hasPrefix)
-            }
-            if !possible.isEmpty { found = possible }
+        if let go = ChosenSolution.current.go, found.count > 1 {
+            found = try go.survey().narrowing(found, among: tests)
         }
         // The 6.5840 track shares test names with the standard labs, so prefer the track that the course uses.
         let preferred = found.filter { LabName.isOnTrack($0) == Course.current.hasTrack }

@@ -183,8 +183,9 @@ expect 0 "1 of 1" labs test testManyElections
 plant 'self.node.random(*' '__import__("random").randint(*'
 expect 1 'The first output that differs, from S0' labs test testInitialElection
 holds "the report shows the timer" grep -q 'second run: .*"effect":"timer"' "$work/output"
-# Only one of the two runs has the first done of the process.
-plant 'self.node.random(*' '(__import__("random").randint if self.node.me == 2 else self.node.random)(*'
+# Only one of the two runs has the first done of the process. S2 times out first, and later in each run.
+plant 'self.node.random(*' 'next(TIMEOUTS) if self.node.me == 2 else self.node.random(*'
+sed -i '/^ELECTION_TIMEOUTS/a TIMEOUTS = __import__("itertools").count(200)' raft.py
 expect 1 'The first output that differs, from S2' labs test testInitialElection --program \
     "python3 raft.py | sed -u '0,/\"effect\":\"done\"/s//&,\"about\":{}/'"
 

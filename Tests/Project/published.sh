@@ -24,7 +24,7 @@ files=$(
         .gitignore .swift-format .devcontainer .github/workflows/labs.yml .sourcekit-lsp \
         Labs Sources 'Tests/Lab*/[0-9]*' 'Tests/Lab*/MIT/*' Tests/Hidden/NewFolders.swift \
         'Tests/MIT*/[0-9]*' ':(exclude,glob)Sources/*/Reference*/**' ':(exclude,glob)Tests/*/[!0-9M]*/**' \
-        ':!Sources/Docs/maintaining.md' ':!Sources/Docs/measurements.md' |
+        ':!Sources/Kit/MAINTAINING.md' ':!Sources/Docs/measurements.md' |
         while IFS= read -r file; do if [ -f "$file" ]; then echo "$file"; fi; done
 )
 new=$(

@@ -1,4 +1,4 @@
-/// One change to a solution, as a `.edit` file describes it. Sources/Docs/variants.md has the format.
+/// One change to a solution, as a `.edit` file describes it. Sources/Tools/MaintainerCommands/README.md has the format.
 package struct Edit {
     enum Target {
         /// A declaration in any file of a lab.

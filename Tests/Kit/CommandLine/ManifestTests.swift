@@ -46,7 +46,7 @@ final class ManifestTests: ProcessTestCase {
 
     /// The code spans in each cell of each row of the page's table.
     private func table() throws -> [[[String]]] {
-        let page = try read("\(repository)/Sources/Docs/maintaining.md")
+        let page = try read("\(repository)/Sources/Kit/MAINTAINING.md")
         let section = try XCTUnwrap(page.components(separatedBy: "\n## ").first { $0.hasPrefix("What each variable") })
         return section.split(separator: "\n").filter { $0.hasPrefix("| ") }.dropFirst().map { row in
             row.split(separator: "|").map { $0.matches(of: /`(.+?)`/).map { String($0.1) } }

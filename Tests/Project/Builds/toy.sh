@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Adds the lab in Tests/Project/ToyLab to a copy of this repository, as Sources/Docs/maintaining.md describes, and checks that
+# Adds the lab in Tests/Project/ToyLab to a copy of this repository, as Sources/Kit/MAINTAINING.md describes, and checks that
 # its files alone are enough. Needs the project's build in .build/reference.
 set -eu
 cd "$(dirname "$0")/../../.."

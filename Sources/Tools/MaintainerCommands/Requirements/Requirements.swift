@@ -21,7 +21,7 @@ func requirements(_ arguments: inout Arguments) throws {
     if let test = survey.first(where: { line in rubrics.contains { $0.lab == line.lab && $0.buildsOn.isEmpty } })?.test
     {
         throw CommandError(
-            "\(test) has only the kit's requirements: give its cluster a rubric (Sources/Docs/maintaining.md).")
+            "\(test) has only the kit's requirements: give its cluster a rubric (Sources/Kit/MAINTAINING.md).")
     }
     if listsLinks { return try fail(with: rubrics.flatMap { try checkLinks(of: $0, isListing: true) }) }
     let audit = try auditFile.map(bounds(in:)) ?? bounds(of: grader)

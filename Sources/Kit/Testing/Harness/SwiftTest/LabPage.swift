@@ -4,7 +4,7 @@ import BuildLayout
 import Foundation
 import KitSupport
 
-/// The steps on a lab's page, with the tests of each. Sources/Docs/maintaining.md describes their format.
+/// The steps on a lab's page, with the tests of each. Sources/Kit/MAINTAINING.md describes their format.
 struct LabPage {
     struct Step {
         let number: Int

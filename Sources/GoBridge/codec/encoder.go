@@ -4,14 +4,16 @@ import (
 	"bytes"
 	"encoding/gob"
 	"io"
+	"math"
+	"math/bits"
 	"reflect"
 	"sort"
 
 	"quorum/sim"
 )
 
-// Encoder writes the same bytes as gob's. A solution makes a new one for each save, for which gob would describe all
-// types and encode the whole log again. From the first value on that is not plain, gob does the work.
+// Encoder writes gob's format. A solution makes a new one for each save, for which gob would describe all types and
+// encode the whole log again. A value that is not plain is left to gob.
 type Encoder struct {
 	output io.Writer
 	sent   sent
@@ -36,7 +38,7 @@ var shared writer
 // EncodeValue replaces gob's.
 func (e *Encoder) EncodeValue(v reflect.Value) error {
 	// Any other writer could fail, or tell how the bytes are divided among its calls.
-	if buffer, _ := e.output.(*bytes.Buffer); buffer != nil && e.gob == nil && v.IsValid() && v.CanInterface() {
+	if buffer, _ := e.output.(*bytes.Buffer); buffer != nil && v.IsValid() && v.CanInterface() {
 		w := &shared
 		w.sent, w.whole, w.part = e.sent, w.whole[:0], w.part[:0]
 		if v, s := target(v); s.isDefined() {
@@ -50,19 +52,9 @@ func (e *Encoder) EncodeValue(v reflect.Value) error {
 		}
 	}
 	if e.gob == nil {
-		e.handOver()
+		e.gob = gob.NewEncoder(e.output)
 	}
 	return encode(e.gob, v)
-}
-
-// handOver makes an encoder of gob's that has sent the same types.
-func (e *Encoder) handOver() {
-	output := &struct{ io.Writer }{io.Discard}
-	e.gob = gob.NewEncoder(output)
-	for _, s := range e.sent.shapes {
-		_ = e.gob.EncodeValue(reflect.New(s.t))
-	}
-	output.Writer = e.output
 }
 
 // A writer encodes plain values. Its methods return false if they meet any other, or one that gob refuses.
@@ -125,8 +117,9 @@ func (w *writer) value(v reflect.Value, s *shape) bool {
 	case s.kind == reflect.Bool:
 		w.part = append(w.part, 0)
 	case v.CanInt():
-		// The lowest bit says that the others are complemented.
-		w.part = appendUint(w.part, uint64(v.Int()<<1^v.Int()>>63))
+		w.part = appendInt(w.part, v.Int())
+	case v.CanFloat():
+		w.part = appendUint(w.part, bits.ReverseBytes64(math.Float64bits(v.Float())))
 	default:
 		w.part = appendUint(w.part, v.Uint())
 	}

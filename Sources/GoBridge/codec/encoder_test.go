@@ -52,7 +52,7 @@ func init() {
 // command returns a value for an interface. One that is unusual is not plain, or is refused by gob.
 func command(random *rand.Rand, mayBeUnusual bool) any {
 	if mayBeUnusual && random.Intn(20) == 0 {
-		unusual := []any{packed{1}, map[int]int{1: 2}, 1.5, unregistered{1}, (*pair)(nil), []entry{{1, packed{}, true}}}
+		unusual := []any{packed{1}, map[int]int{1: 2}, 1i, unregistered{1}, (*pair)(nil), []entry{{1, packed{}, true}}}
 		return unusual[random.Intn(len(unusual))]
 	}
 	switch random.Intn(9) {
@@ -93,39 +93,69 @@ func change(log []entry, random *rand.Rand, mayBeUnusual bool) []entry {
 	return log
 }
 
-// outcome returns the bytes of a stream, and its errors and panics.
-func outcome(values []any, newEncode func(*bytes.Buffer) func(any) error) (result string) {
+// outcome returns what gob decodes from a stream, between the errors and panics of both sides.
+func outcome(values []any, newEncode func(*bytes.Buffer) func(any) error) (results []any, size int) {
 	var buffer bytes.Buffer
-	defer func() { result += fmt.Sprintf("%v %q", recover(), buffer.Bytes()) }()
-	encode := newEncode(&buffer)
+	defer func() { results = append(results, fmt.Sprint(recover())) }()
+	encode, decoder := newEncode(&buffer), gob.NewDecoder(&buffer)
 	for _, value := range values {
-		result += fmt.Sprintln(encode(value))
+		if err := encode(value); err != nil {
+			return append(results, err.Error()), size
+		}
+		size += buffer.Len()
+		decoded := reflect.New(reflect.TypeOf(value)).Interface()
+		results = append(results, decoded, fmt.Sprint(decoder.Decode(decoded)), buffer.Len())
 	}
-	return result
+	return results, size
 }
 
 // compare returns whether gob had to take over.
 func compare(t *testing.T, values ...any) bool {
 	var own *Encoder
-	got := outcome(values, func(b *bytes.Buffer) func(any) error { own = NewEncoder(b); return own.Encode })
-	expected := outcome(values, func(b *bytes.Buffer) func(any) error { return gob.NewEncoder(b).Encode })
-	if got != expected {
-		t.Fatalf("for %#v, gob gives\n%s\nbut Encoder gives\n%s", values, expected, got)
+	got, size := outcome(values, func(b *bytes.Buffer) func(any) error { own = NewEncoder(b); return own.Encode })
+	expected, usual := outcome(values, func(b *bytes.Buffer) func(any) error { return gob.NewEncoder(b).Encode })
+	if !reflect.DeepEqual(got, expected) {
+		t.Fatalf("for %#v, gob gives\n%#v\nbut Encoder gives\n%#v", values, expected, got)
+	}
+	if margin := 100 + usual/20; own.gob == nil && (size > usual+margin || size < usual-margin) {
+		t.Fatalf("for %#v, gob writes %d bytes, but Encoder %d", values, usual, size)
 	}
 	return own.gob != nil
 }
 
-func TestEncoderWritesWhatGobWrites(t *testing.T) {
+func TestSizesDoNotDependOnEarlierRuns(t *testing.T) {
+	type early struct{ Version int }
+	type later struct{ Version int }
+	size := func(value any) int {
+		var buffer bytes.Buffer
+		if err := NewEncoder(&buffer).Encode(value); err != nil {
+			t.Fatal(err)
+		}
+		return buffer.Len()
+	}
+	first := size(map[string]early{})
+	// gob names a type after the place where it first meets it, and needs another byte after 63 types.
+	for length := 0; length < 64; length++ {
+		size(reflect.Zero(reflect.ArrayOf(length, reflect.TypeOf(0))).Interface())
+	}
+	size(struct{ Shard map[string]later }{})
+	if second := size(map[string]later{}); second != first {
+		t.Errorf("equal values have %d and %d bytes", first, second)
+	}
+}
+
+func TestEncoderWritesWhatGobReads(t *testing.T) {
 	var dynamic any = operation{Argument: []entry{{Term: 1}}}
 	number := 0
 	plain := []any{
 		0, -1, "", false, uint16(300), &number, []byte(nil), []string{"", "a"}, [][]int{nil, {0}}, label("a"), &dynamic,
 		map[string]entry{"a": {1, operation{}, true}}, map[int][]int(nil), [2]int{}, [3]byte{200}, table{},
+		struct{}{}, map[int]struct{}{1: {}}, 0.5, []float32{0, -1.5}, [0]int{},
 		table{Rows: map[[2]int]*entry{{}: {}}, Owners: [2]any{1: map[int]int{}}},
 		state{}, &state{Others: []*entry{{}}, Numbers: make([]int, 200)}, pair{Right: &entry{}, Bytes: []byte{}},
 	}
 	others := []any{
-		nil, (*state)(nil), []*entry{nil}, struct{ hidden int }{}, struct{}{}, chain{&chain{}}, packed{1}, 0.5,
+		nil, (*state)(nil), []*entry{nil}, struct{ hidden int }{}, chain{&chain{}}, packed{1}, 1i,
 		map[int]*entry{0: nil}, struct{ Number *int }{&number}, func() {},
 		entry{Command: unregistered{}},
 	}

@@ -7,8 +7,8 @@ import (
 	"unsafe"
 )
 
-// gob numbers the types in the order in which a process first encodes them, and the numbers are in the saved bytes. So
-// a process that skips the trial run must first do to gob what the trial has done.
+// gob numbers the types in the order in which a process first encodes them, and the numbers are in the bytes of values
+// that are not plain. So a process that skips the trial run must first do to gob what the trial has done.
 
 // A History lists the types that gob has registered or numbered, in that order. It is valid only for this executable.
 type History []act
@@ -62,9 +62,6 @@ func (h History) Repeat() {
 func number(t reflect.Type) {
 	// A type has its number before its own GobEncode is called, which may not expect a zero value.
 	defer func() { _ = recover() }()
-	if shapeOf(t).isDefined() {
-		return
-	}
 	v := reflect.New(t).Elem()
 	if t.Kind() == reflect.Pointer {
 		v = reflect.New(t.Elem())

@@ -59,7 +59,7 @@ func shapeOf(t reflect.Type) *shape {
 func newShape(t reflect.Type) *shape {
 	s := &shape{t: t, kind: t.Kind(), name: strings.TrimLeft(t.String(), "*"), encodesItself: encodesItself(t)}
 	shapes[t] = s
-	isPlain, isStatic, isFlat := s.isScalar(), true, true
+	isPlain, isStatic, isFlat := s.isScalar() || s.kind == reflect.Float32 || s.kind == reflect.Float64, true, true
 	switch s.kind {
 	case reflect.Interface:
 		isPlain, isStatic = t.NumMethod() == 0, false
@@ -80,7 +80,7 @@ func newShape(t reflect.Type) *shape {
 				s.fields = append(s.fields, field{shapeOf(f.Type), index, f.Name})
 			}
 		}
-		isPlain = len(s.fields) > 0
+		isPlain = len(s.fields) > 0 || t.NumField() == 0
 		for _, f := range s.fields {
 			isPlain, isStatic, isFlat = isPlain && f.isPlain, isStatic && f.isStatic, isFlat && f.isFlat
 			s.hasMap = s.hasMap || f.hasMap

@@ -114,6 +114,19 @@ final class SeedChoiceTests: XCTestCase {
         }
     }
 
+    func testAnAppealRepeatsTheAssignmentsOptions() throws {
+        let folder = try GradesFolder("\(root)/Old")
+        var stored = ClassOptions(course: Course(), names: ["Lab2A"])
+        stored.testOptions = ["--allow": ["Thread"], "--safety-cap": ["60"], "--format": ["json"]]
+        try folder.adopt(stored, for: folder.assignments)
+        _ = try ClassGrades(folder, about: folder.assignments, options: stored).publish()
+        let repeated = try options("\(appeal) --seeds-file @Old")
+        XCTAssertEqual(repeated.allowed, ["Thread"])
+        XCTAssertEqual(repeated.safetyCap, 60)
+        XCTAssertEqual(repeated.format, .text)
+        XCTAssertEqual(try options("\(appeal) --seeds-file @Old --safety-cap 70").safetyCap, 70)
+    }
+
     func testANewAssignmentInAnOldFolder() throws {
         let command = "Lab2B --class @Class --to @Old"
         assertRefused(command, "Old/seeds cannot grade a new assignment", "labs grade --seeds-file new.seeds")

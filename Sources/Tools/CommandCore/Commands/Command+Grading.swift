@@ -51,7 +51,7 @@ extension Command {
                 "--minutes N",
                 """
                 Processor time for its tests. The default is 3 seconds for each test and seed, but at least 10 \
-                minutes, and six times that with --isolate.
+                minutes. It is six times that with --isolate, and twelve times for a program.
                 """),
             Option(
                 "--real-seconds N", "Stop grading a submission after this much real time, and give it no score."),

@@ -20,21 +20,14 @@ struct EarlierGrading {
     static func find(_ assignment: Assignment, for request: GradeRequest, in folder: GradesFolder, seeds file: String?)
         throws -> EarlierGrading?
     {
-        let isAppeal: Bool = if case .solution = request.subject { true } else { false }
-        /// An appeal may be about one part of an assignment.
-        func matches(in other: GradesFolder) -> [Assignment] {
-            let all: [Assignment] = other.assignments
-            return all.filter { $0.key == assignment.key }
-                + all.filter { isAppeal && assignment.parts.allSatisfy($0.parts.contains) }
-        }
         if let file, isFolder(file) {
-            guard isAppeal else {
+            guard request.isOfOneSolution else {
                 throw CommandError(
                     "--seeds-file \(file) is a folder: name a file. Only an appeal, with --solution, takes its seeds "
                         + "from a folder of grades.", status: 2)
             }
-            let named = try GradesFolder(file)
-            guard let stored = matches(in: named).first, let sheet = named.latestSheet(of: stored) else {
+            guard let (named, stored) = try appealed(assignment, by: request), let sheet = named.latestSheet(of: stored)
+            else {
                 throw CommandError(
                     "--seeds-file \(file) is a folder that has no grades of \(assignment.title). Name the folder into "
                         + "which the class was graded, or a seeds file.", status: 2)
@@ -52,7 +45,7 @@ struct EarlierGrading {
         let names: [String] = (try? FileManager.default.contentsOfDirectory(atPath: parent)) ?? []
         for place in [parent] + names.sorted().map({ "\(parent)/\($0)" }) where isFolder("\(place)/records") {
             guard let other = try? GradesFolder(place) else { continue }
-            for stored in matches(in: other) {
+            for stored in matches(assignment, in: other, for: request) {
                 guard let path = try? seedsFile(of: stored, in: other, at: place), resolved(path) == resolved(file),
                     let sheet = other.latestSheet(of: stored)
                 else { continue }
@@ -60,6 +53,25 @@ struct EarlierGrading {
             }
         }
         return nil
+    }
+
+    /// The assignment that an appeal repeats, if its `--seeds-file` names the folder of grades.
+    static func appealed(_ assignment: Assignment, by request: GradeRequest) throws
+        -> (folder: GradesFolder, assignment: Assignment)?
+    {
+        guard request.isOfOneSolution, let path = request.testOptions.values["--seeds-file"]?.first, isFolder(path)
+        else { return nil }
+        let folder = try GradesFolder(path)
+        return matches(assignment, in: folder, for: request).first.map { (folder, $0) }
+    }
+
+    /// An appeal may be about one part of an assignment.
+    private static func matches(_ assignment: Assignment, in folder: GradesFolder, for request: GradeRequest)
+        -> [Assignment]
+    {
+        let all: [Assignment] = folder.assignments
+        return all.filter { $0.key == assignment.key }
+            + all.filter { request.isOfOneSolution && assignment.parts.allSatisfy($0.parts.contains) }
     }
 
     private static func seedsFile(of assignment: Assignment, in folder: GradesFolder, at path: String) throws -> String
@@ -84,4 +96,8 @@ struct EarlierGrading {
     private static func resolved(_ path: String) -> String {
         URL(fileURLWithPath: absolute(path)).resolvingSymlinksInPath().path
     }
+}
+
+extension GradeRequest {
+    fileprivate var isOfOneSolution: Bool { if case .solution = subject { true } else { false } }
 }

@@ -53,7 +53,10 @@ struct GradeOptions: BuildOptions {
         let namedHidden: [String] = given.values["--hidden"] ?? []
         let first: [String] = try Course.current.labsToGrade(named: named, hasOtherHiddenTests: !namedHidden.isEmpty)
         let meant: Assignment = grades.resolve(try Assignment(grading: first), command: named, column: column)
-        let kept: String? = try given.complete(from: grades, for: meant)
+        let appealed: (folder: GradesFolder, assignment: Assignment)? = try EarlierGrading.appealed(meant, by: request)
+        let kept: String? =
+            try appealed.map { try given.complete(from: $0.folder, for: $0.assignment, except: ["--format"]) }
+            ?? given.complete(from: grades, for: meant)
         hidden = given.values["--hidden"] ?? []
         try Course.load(hidden: hidden)
         try Self.check(hidden: hidden)
@@ -86,7 +89,8 @@ struct GradeOptions: BuildOptions {
             forClass.isWholeClass = shard.count == 1
             forClass.download = try Roster(classroomIn: directory)
         }
-        let chosen: (profile: Profile, note: String?) = grades.profile(of: assignment, in: .current, named: .named)
+        let chosen: (profile: Profile, note: String?) =
+            (appealed?.folder ?? grades).profile(of: appealed?.assignment ?? assignment, in: .current, named: .named)
         profile = chosen.profile
         // Scoring by pass rate needs many seeds.
         let wish = SeedChoice.Wish(

@@ -29,11 +29,14 @@ struct TestOptions {
     var arguments: Arguments { Arguments(Self.words(values)) }
 
     /// Adds the stored options that the command line leaves out.
+    /// - Parameter others: options that are not taken.
     /// - Returns: a note that lists them.
     /// - Throws: `CommandError` if one of them names a file that is gone.
-    mutating func complete(from folder: GradesFolder, for assignment: Assignment) throws -> String? {
+    mutating func complete(from folder: GradesFolder, for assignment: Assignment, except others: [String] = []) throws
+        -> String?
+    {
         // A new seeds file also overrides the stored number of seeds.
-        let given = Array(values.keys) + (values["--seeds-file"] == nil ? [] : ["--seeds"])
+        let given = Array(values.keys) + others + (values["--seeds-file"] == nil ? [] : ["--seeds"])
         let stored = try folder.testOptions(of: assignment, besides: given)
         for name in ClassOptions.pathOptions {
             for path in stored[name] ?? [] where !FileManager.default.fileExists(atPath: path) {

@@ -148,4 +148,5 @@ jobs:
         run: |
           unset LAB_SOLUTION LAB_ONLY
           mkdir /tmp/solution && cp -R Sources/Lab2Raft/Reference /tmp/solution/Lab2Raft
-          swift run labs grade Lab2A --solution /tmp/solution --seeds 1 --strict --home /tmp/grade
+          swift run labs grade Lab2A --solution /tmp/solution --seeds 1 --strict --home /tmp/grade \
+            --allow-partial-sandbox

@@ -22,6 +22,10 @@ jobs:
         env:
           DEBIAN_FRONTEND: noninteractive
         run: apt-get update && apt-get install --yes python3-pip python3-redis procps curl bzip2 xz-utils
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - uses: actions/checkout@v5
         with:
           # The tests of releases read git's history.

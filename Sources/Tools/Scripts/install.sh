@@ -15,13 +15,13 @@ fi
 prefix=$(cd "$prefix" && pwd)
 cd "$(dirname "$0")/../../.."
 
-# Linked statically, so that they start on a machine whose toolchain is somewhere else. swiftbuild cannot do that.
-options=(--scratch-path .build/install)
-if swift build --build-system native --version >/dev/null 2>&1; then
-    options+=(--build-system native --static-swift-stdlib)
-else
-    echo "note: SwiftPM has no native build system, so labs will need this toolchain's libraries." >&2
-fi
+# All programs share one copy of the toolchain's libraries, so that they start on a machine without Swift.
+# shellcheck disable=SC2016 # The dynamic loader expands these.
+linking=(-Xswiftc -no-toolchain-stdlib-rpath
+    -Xlinker -rpath -Xlinker '$ORIGIN/../lib/quorum' -Xlinker -rpath -Xlinker '$ORIGIN/../../lib/quorum')
+runtime=$(swiftc -print-target-info | grep -A 1 '"runtimeLibraryPaths"' | tail -n 1 | cut -d '"' -f 2)
+options=(--scratch-path .build/install "${linking[@]}")
+if swift build --build-system native --version >/dev/null 2>&1; then options+=(--build-system native); fi
 build() { LAB_ONLY='' LAB_SOLUTION='' LAB_GUEST='' LAB_TOOL=$1 swift build --product "$2" "${options[@]}" >&2; }
 build '' labs
 build all labs-all
@@ -30,7 +30,7 @@ products=$(swift build --show-bin-path "${options[@]}")
 # An earlier installation stays if the check for leaks fails.
 kit=$prefix/share/quorum
 rm -rf "$kit.new"
-QUORUM_KIT=$PWD LAB_COURSE='' "$products/labs-all" copy-kit "$kit.new" >&2
+LD_LIBRARY_PATH=$runtime QUORUM_KIT=$PWD LAB_COURSE='' "$products/labs-all" copy-kit "$kit.new" >&2
 rm -rf "$kit"
 mv "$kit.new" "$kit"
 if [ -f .commit ]; then cp .commit "$kit"; else git rev-parse --verify HEAD >"$kit/.commit" 2>/dev/null || true; fi
@@ -39,9 +39,17 @@ checksum=$(cd "$kit" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 sha
 echo "${checksum%% *}" >"$kit/.checksum"
 chmod -R a+rX "$kit"
 
-if [ -d "$kit/Sources/Lab2Raft/Program" ]; then Sources/Tools/Scripts/install-program-tests.sh "$prefix"; fi
+if [ -d "$kit/Sources/Lab2Raft/Program" ]; then Sources/Tools/Scripts/install-program-tests.sh "$prefix" "${linking[@]}"; fi
 install --strip "$products/labs" "$prefix/bin/labs"
 install --strip "$products/labs-all" "$prefix/libexec/quorum/labs-all"
+rm -rf "$prefix/lib/quorum"
+mkdir -p "$prefix/lib/quorum"
+LD_LIBRARY_PATH=$runtime ldd "$prefix"/{bin/labs,libexec/quorum/*} | sed -nE 's/.* => (.*) \(0x.*/\1/p' |
+    grep -F "$runtime/" | sort -u | xargs -d '\n' install --strip --target-directory "$prefix/lib/quorum"
+# The libraries' licence asks to be passed on.
+for licence in "$runtime"/../../../share/swift/LICENSE*; do
+    if [ -f "$licence" ]; then install -m 644 "$licence" "$prefix/lib/quorum"; fi
+done
 "$prefix/bin/labs" completion bash >"$prefix/share/bash-completion/completions/labs"
 "$prefix/bin/labs" completion zsh >"$prefix/share/zsh/site-functions/_labs"
 echo "Installed $("$prefix/bin/labs" --version) as $prefix/bin/labs."

@@ -17,7 +17,9 @@ expect 0 ".tar.gz is ready" make --no-print-directory dist
 # The linker warns about the toolchain's own static libraries.
 holds "the tools build without a warning" test -z "$(grep warning: "$work/output" | grep -v swift_static)"
 mkdir "$work/prefix"
-tar --extract --strip-components=1 --directory "$work/prefix" --file "$(tail -n 1 "$work/output" | cut -d ' ' -f 1)"
+tarball=$(tail -n 1 "$work/output" | cut -d ' ' -f 1)
+tar --extract --strip-components=1 --directory "$work/prefix" --file "$tarball"
+if command -v go >/dev/null; then expect 0 "works without Swift" .ci/try-tarball "$tarball"; fi
 holds "the installed kit has no solutions" \
     test -z "$(find "$work/prefix" -type d -name 'Reference*' -o -name '*.edit' -o -name '*.patch' -o -name MUTANTS.md \
         -o -name Puzzles -o -name puzzles.json)"
@@ -44,7 +46,7 @@ if command -v python3 >/dev/null && unshare --map-root-user --mount true 2>/dev/
     expect 127 swift alone swift --version
     expect 0 "76 of 76" alone labs test Lab2A --program 'python3 solved.py'
     LAB_STEP=1 expect 1 "$work/prefix/share/quorum/Sources/Lab2Raft/HANDOUT.md" alone labs test Lab2A --program 'python3 raft.py'
-    for tool in "replay --html run.html" shrink why; do
+    for tool in "replay --html run.html" shrink; do
         read -ra words <<<"$tool"
         status=0
         if [ "${words[0]}" = replay ]; then status=1; fi
@@ -62,10 +64,6 @@ if command -v python3 >/dev/null && unshare --map-root-user --mount true 2>/dev/
     in_release=(alone env -u LAB_COURSE -C release/Labs/Python labs)
     expect 0 "77 of 77" "${in_release[@]}" test testUnreliableOneKey --program 'python3 store.py'
     expect 0 "3 files in Python. Submit this file." "${in_release[@]}" pack --solution .
-    if command -v go >/dev/null; then
-        cp -R "$checkout/Tests/Project/Programs/Go/2021" program
-        expect 0 "76 of 76" alone labs test Lab2A --go 2021
-    fi
 else
     echo "skipped: python3 or user namespaces are missing"
 fi

@@ -1,15 +1,24 @@
 import Foundation
 import XCTest
 
-/// The tables of Sources/Docs/scenarios.md are generated from the declarations that the comment above each one names.
-/// With `WRITE=1`, this test updates them. Tests/Project/Instructors/hidden.sh runs the page's examples.
+/// The tables of Sources/Docs/scenarios.md, and of each lab's SCENARIOS.md, are generated from the declarations that
+/// the comment above each one names. With `WRITE=1`, this test updates them. Tests/Project/Instructors/hidden.sh runs
+/// the pages' examples.
 final class ScenarioPageTests: XCTestCase {
     private let sources = URL(fileURLWithPath: #filePath).pathComponents.dropLast(4).joined(separator: "/") + "/Sources"
 
     func testScenarioPageTablesMatchPublicDeclarations() throws {
-        let path: String = "\(sources)/Docs/scenarios.md"
-        let page: String = try String(contentsOfFile: path, encoding: .utf8)
         let declarations: [String: [PublicDeclaration]] = try Dictionary(grouping: declarations(), by: \.owner)
+        let ofLabs = try FileManager.default.contentsOfDirectory(atPath: sources).map {
+            "\(sources)/\($0)/SCENARIOS.md"
+        }
+        .filter(FileManager.default.fileExists)
+        XCTAssertFalse(ofLabs.isEmpty)
+        for path in ["\(sources)/Docs/scenarios.md"] + ofLabs { try check(path, against: declarations) }
+    }
+
+    private func check(_ path: String, against declarations: [String: [PublicDeclaration]]) throws {
+        let page: String = try String(contentsOfFile: path, encoding: .utf8)
         let blocks: [String] = page.trimmingCharacters(in: .newlines).components(separatedBy: "\n\n")
         let current: [String] = blocks.map { block in
             guard let (marker, type, names) = block.prefixMatch(of: /<!-- calls (\w+): (.*) -->/)?.output else {
@@ -22,11 +31,11 @@ final class ScenarioPageTests: XCTestCase {
             }
             return (["\(marker)", "| `\(type)` | |", "|---|---|"] + rows).joined(separator: "\n")
         }
-        XCTAssert(page.contains("<!-- calls "))
+        XCTAssertEqual(current.count { $0.hasPrefix("<!-- calls ") }, page.ranges(of: "<!-- calls ").count, path)
         if ProcessInfo.processInfo.environment["WRITE"] == "1" {
             return try (current.joined(separator: "\n\n") + "\n").write(toFile: path, atomically: true, encoding: .utf8)
         }
-        XCTAssertEqual(current.filter { !blocks.contains($0) }, [], "run this test with WRITE=1 to update the page")
+        XCTAssertEqual(current.filter { !blocks.contains($0) }, [], "run this test with WRITE=1 to update \(path)")
     }
 
     private func declarations() throws -> [PublicDeclaration] {

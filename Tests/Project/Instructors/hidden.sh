@@ -71,9 +71,10 @@ rm -r "Tests/Hidden/$target"
 
 # --- The manual's examples, and tests with mistakes
 
+pages=(Sources/Docs/{hidden-tests,scenarios}.md Sources/*/SCENARIOS.md)
 cp -R Tests/Project/HiddenMistakes Tests/Hidden/PageExamples
 awk '/^```/ { file = "" } /^import / && !file { file = "Tests/Hidden/PageExamples/Line" NR ".swift" } file { print >file }' \
-    Sources/Docs/{hidden-tests,scenarios}.md
+    "${pages[@]}"
 build_spare LAB_ONLY=PageExamples
 holds "they compile without a warning" test -z "$(grep 'PageExamples.*warning:' "$work/output")"
 graders=.build/reference/debug/QuorumPackageTests.xctest
@@ -83,7 +84,7 @@ run() {
     rm -f "$LAB_RESULTS"
     "$graders" "$("$graders" --list-tests | grep -E "$1" | paste -s -d ,)"
 }
-examples=$(cat Sources/Docs/{hidden-tests,scenarios}.md | grep -c '^    func test')
+examples=$(cat "${pages[@]}" | grep -c '^    func test')
 LAB_SEEDS=10 expect 0 "Executed $examples tests, with 0 failures" run ExamTests/
 
 expect 1 "0 of " run Mistakes/

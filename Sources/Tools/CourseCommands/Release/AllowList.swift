@@ -36,10 +36,8 @@ struct AllowList {
         ]
         + docs.map { "Sources/Docs/\($0).md" }
     private static let docs: [String] = [
-        "CHANGELOG", "building", "checkoffs", "commands", "comparing", "concepts", "debugging", "determinism", "files",
-        "histories",
-        "installing",
-        "own-tests", "package", "playing", "puzzles", "scoring", "service-reports", "serving",
+        "CHANGELOG", "building", "checkoffs", "comparing", "concepts", "debugging", "determinism", "files", "histories",
+        "installing", "own-tests", "package", "playing", "puzzles", "scoring", "serving",
     ]
     /// The additional files of an installed kit, which instructors need for grading.
     private static let forGrading: [String] =
@@ -48,7 +46,7 @@ struct AllowList {
             "Sources/Kit/Testing/Harness/*.docc/*.md",
         ]
         + [
-            "api", "class-page", "grading", "grading-programs", "grading-reference", "hidden-tests", "scenarios",
+            "api", "grading", "grading-programs", "grading-reference", "hidden-tests", "scenarios",
             "teaching",
         ].map {
             "Sources/Docs/\($0).md"
@@ -98,7 +96,8 @@ struct AllowList {
             + (needsMITKit ? ["Sources/Kit/Interface/MITKit/*.docc/*.md"] : [])
         let contracts: [String] = scope.contracts.map { "Sources/\($0)/Contract/**.swift" }
         let graders: [String] = scope.parts.map { "\(scope.graders(of: $0))/*.swift" }
-        let grading: [String] = isInstalled ? Self.forGrading : []
+        let grading: [String] =
+            isInstalled ? Self.forGrading + scope.labs.map { "Sources/\($0.name)/SCENARIOS.md" } : []
         let forms: [String] =
             isInstalled ? Form.builtIn.flatMap(Self.files) + Self.libraries : scope.forms.flatMap(Self.files)
         let programs: [String] = scope.labs.contains { $0.name == "Lab2Raft" } ? forms : []

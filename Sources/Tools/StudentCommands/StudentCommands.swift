@@ -2,6 +2,6 @@
 
 /// The bodies of the commands in this module, by name.
 package let studentCommands: [String: Command.Body] = [
-    "replay": replay, "why": why, "shrink": shrink, "soak": soak, "explore": explore, "compare": compare,
+    "replay": replay, "shrink": shrink, "soak": soak, "explore": explore, "compare": compare,
     "watch": watch, "test": test,
 ]

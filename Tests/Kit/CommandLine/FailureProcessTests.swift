@@ -6,7 +6,7 @@ import XCTest
 
 /// A scenario that fails on purpose, so that the debugging commands can be tested without building a buggy solution.
 final class FailingScenario: LabTestCase {
-    /// The name does not begin with `LAB_`, because `labs why` removes those variables.
+    /// The name does not begin with `LAB_`, because `labs shrink` removes those variables.
     static let variable = "RUN_FAILING_SCENARIO"
 
     override func setUpWithError() throws {
@@ -48,16 +48,8 @@ final class FailureProcessTests: ProcessTestCase {
         try expect([graders, test], 1, "testFails failed: planted", environment: environment, line: line)
     }
 
-    func testWhyCommandMarksNoStepIfEverySeedFails() throws {
-        try expect(command: ["why", test, "--seed", "1", "--html", "why.html"], 0, "with all 12 other seeds")
-        XCTAssertFalse(try contents(of: "output").contains("\n  > "))
-        try expect(file: "why.html", contains: "</html>")
-    }
-
-    func testWhyAndReplayShowTheDeparture() throws {
+    func testReplayShowsTheDeparture() throws {
         let run = ["CommandLineTests.FailingScenario/testDeparts", "--seed", "1"]
-        try expect(command: ["why"] + run, 0, "Look at S0's step at 0.000000 s, which departs from the paper.")
-        try expect(file: "output", contains: "S0 overslept.\n  Rule: Wake up.")
         try expect(command: ["replay"] + run, 1, "S0 overslept.")
     }
 
@@ -73,7 +65,7 @@ final class FailureProcessTests: ProcessTestCase {
         // Stands in for `swift run`, which would wait for the lock of the build that runs this test.
         let swift = #"swift() { while [ "$1" != labs ]; do shift; done; shift; "$0" "$@"; }; "#
         let run = [test, "--seed", "1", "--to", "it's small.json"]
-        for (words, status) in [(["shrink"] + run, 0), (["why"] + run, 0), (["soak", test, "--seeds", "1"], 1)] {
+        for (words, status) in [(["shrink"] + run, 0), (["soak", test, "--seeds", "1"], 1)] {
             try expect(command: words, Int32(status), "swift run")
             let line = try XCTUnwrap(contents(of: "output").split(separator: "\n").last { $0.contains("swift run") })
             try expect(["bash", "-c", swift + line, labs], 1, "failed: planted", environment: enabled)

@@ -31,8 +31,17 @@ final class InvocationTests: XCTestCase {
         XCTAssertLessThanOrEqual(lines.count, 24)
         XCTAssertEqual(lines.filter { $0.count > 80 }, [])
         let listed = lines.filter { $0.hasPrefix("  ") }.compactMap { $0.split(separator: " ").first.map(String.init) }
-        XCTAssertEqual(listed, (Command.forStudents + Command.forInstructors.dropLast()).map(\.name))
-        XCTAssertEqual(Command.all.map(\.name).filter { name in !lines.contains { $0.contains(name) } }, [])
+        XCTAssertEqual(listed, Command.forUsers.map(\.name))
+    }
+
+    func testOnlyTheMaintainersPageListsTheirCommands() throws {
+        let page = try read("\(repository)/Sources/Kit/MAINTAINING.md")
+        let offered = try printed("completion", "bash").split(separator: "\n").filter { $0.contains("--version") }
+        let shown = try (printed("help") + offered.joined()).split { " \n\"".contains($0) }.map(String.init)
+        for name in Command.forMaintainers.map(\.name) {
+            XCTAssert(page.contains("`labs \(name)`"), name)
+            XCTAssertFalse(shown.contains(name), name)
+        }
     }
 
     func testHelpDescribesOneCommand() throws {
@@ -82,11 +91,5 @@ final class InvocationTests: XCTestCase {
             }
         }
         assertRefused("bash") { _ = try Invocation(["completion", "fish"]) }
-    }
-
-    func testTheReferencePageIsUpToDate() throws {
-        XCTAssert(
-            try read("\(repository)/Sources/Docs/commands.md") == printed("help", "--markdown") + "\n",
-            "run: swift run labs help --markdown > Sources/Docs/commands.md")
     }
 }

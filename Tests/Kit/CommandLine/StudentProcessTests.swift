@@ -93,7 +93,7 @@ final class StudentProcessTests: ProcessTestCase {
 
     /// A worker that inherits another's descriptors keeps `labs` from noticing that the other has exited.
     func testWorkersThatStartTogetherShareNoDescriptors() throws {
-        let outcome = #"{"eventCount":1,"steps":1,"lastChoices":[],"events":[],"end":1,"digest":"1","spare":{}}"#
+        let outcome = #"{"eventCount":1,"steps":1,"events":[],"end":1,"digest":"1","spare":{}}"#
         let script = """
             #!/bin/bash
             if [ "$1" = --list-tests ]; then printf 'Lab4ATests.Tests/test%d\\n' {1..60} && exit; fi
@@ -204,9 +204,9 @@ final class StudentProcessTests: ProcessTestCase {
         try expect(compare + [graders, "--show", "2A.2"], 0, "func answer", environment: ["LAB_SEEDS": "many"])
     }
 
-    func testWhyCommandRequiresFailedRun() throws {
+    func testShrinkCommandRequiresFailedRun() throws {
         try expect(
-            labs: "why",
+            labs: "shrink",
             [
                 (["testInitialElection", "--seed", "1", "--graders", graders], 1, "passes with seed 0x1"),
                 (["testInitialElection", "--graders", graders], 2, "one test and its seed"),

@@ -42,20 +42,6 @@ final class FailurePageTests: PageTestCase {
         try expect([("else there is no way there", "by('beginning').hidden")])
     }
 
-    /// The failure probabilities from `labs why` are drawn above the lanes.
-    func testFailureProbabilityCurveHasItsOwnLane() throws {
-        var record = String(decoding: sampleRecord(), as: UTF8.self)
-        let end = record.firstIndex(of: "\n")!
-        record.insert(
-            contentsOf: ",\"failing\":[[0,10],[3000000,100]],\"sealed\":3000000", at: record.index(before: end))
-        try expect(
-            [
-                ("it has a lane", "refreshNow(), shown[0].kind === 'failing' && shown[0].height > 0"),
-                ("the decisive step is labelled", "labels.some(({ text }) => text.includes('inevitable'))"),
-                ("all else is as before", "view.selected.on === 'S0' && shown.some((lane) => lane.name === 'S1')"),
-            ], in: Array(record.utf8))
-    }
-
     func testLeaderlessPeriodDescribesElections() throws {
         func words(_ servers: String, _ since: String) -> String {
             "wordsOnElections({ on: \(servers), since: \(since), t: 9e6 }).map(({ text }) => text)"

@@ -78,7 +78,7 @@ final class LabelLayoutTests: PageTestCase {
 
     /// Thirty terms in a row, each with a note, a partition, and a message that arrives twice.
     private func crowdedRecord() -> [UInt8] {
-        var lines = [#"{"t":0,"kind":"run","version":1,"failing":[[0,10],[1000,12],[9000000,90]],"sealed":9000000}"#]
+        var lines = [#"{"t":0,"kind":"run","version":1}"#]
         func add(_ microseconds: Int, _ kind: String, on server: Int, _ fields: String) {
             lines.append(#"{"t":\#(microseconds * 1000),"kind":"\#(kind)","on":"S\#(server)",\#(fields)}"#)
         }

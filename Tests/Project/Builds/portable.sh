@@ -114,7 +114,6 @@ PLANTED=crash SWIFT_BACKTRACE=enable=no expect 1 "crashed" labs replay "${run[@]
 holds "it names a crash's line" grep -q 'Planted.swift:6' "$work/output"
 expect 0 "shrunk.json" labs shrink "${run[@]}" --to shrunk.json
 expect 1 "LEADER" labs replay shrunk.json --graders "$portable"
-expect 0 "The run is saved in" labs why "${run[@]}"
 expect 1 "testManyElections" labs soak testManyElections --seeds 20 --graders "$portable"
 expect 1 "labs replay" within_runs 1000 labs explore Lab2A --minutes 0.05 --graders "$portable"
 expect 0 "Submit this file" labs pack Lab2 --solution solution

@@ -201,7 +201,6 @@ while IFS= read -r command; do
     if [[ $command == *" shrink "* ]]; then status=0; fi
     expect "$status" votedForOutdated bash -c "$command"
 done <commands
-expect 0 votedForOutdated labs why .labs/runs/*.json --seconds 2 --go mine
 expect 1 votedForOutdated labs soak testRejoin --seeds 10 --go mine
 # After a fix, a shrunk run passes, although it ends before any restart.
 copy 2025

@@ -100,10 +100,10 @@ printf '%s\n' "{\"effect\":\"log\",\"text\":\"$code\"}" \
     "{\"effect\":\"send\",\"to\":1,\"message\":{\"type\":\"T$code\",\"f$code\":\"$code\"}}" >codes
 printf 'panic: \033[2J\007\nmain.main()\n' >errors
 crashing=$(idle "case \$event in *start*) cat codes ;; *) cat errors >&2; exit 2 ;; esac")
-for tool in test "replay --seed 1" "shrink --seed 1" "why --seed 1 --seconds 1" "soak --seeds 2"; do
+for tool in test "replay --seed 1" "shrink --seed 1" "soak --seeds 2"; do
     read -ra words <<<"$tool"
     status=1
-    if [[ $tool == shrink* || $tool == why* ]]; then status=0; fi
+    if [[ $tool == shrink* ]]; then status=0; fi
     expect "$status" crashed labs "${words[@]}" testInitialElection --program "$crashing"
     holds "labs $tool prints only text" is_text
 done
@@ -208,7 +208,6 @@ done < <(grep " --program 'python3 raft.py'$" report | sort -u)
 export LAB_PROGRAM='python3 raft.py'
 run=$(echo .labs/runs/*.json)
 expect 1 "the timeline" labs replay "$run" --html run.html --trace run.jsonl
-expect 0 votedForOutdated labs why "$run" --seconds 2
 expect 1 votedForOutdated labs soak testRejoin --seeds 5
 holds "no stored file names the program" test -z "$(grep -rl raft.py .labs run.html run.jsonl)"
 

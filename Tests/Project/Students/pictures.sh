@@ -24,7 +24,6 @@ LAB_ONLY=Lab1,Lab2B LAB_SOLUTION=$solution swift build --build-system native --b
 graders=(--graders "$scratch/debug/QuorumPackageTests.xctest")
 run=(Lab2BTests.ReplicationTests/testFailAgree --seed 1 "${graders[@]}")
 "$scratch/debug/labs" replay "${run[@]}" --html "$work/run.html" || [ $? -eq 1 ]
-"$scratch/debug/labs" why "${run[@]}" --html "$work/why.html"
 "$scratch/debug/labs" replay testLossyNetwork --seed 9 "${graders[@]}" --html "$work/warmup.html" || [ $? -eq 1 ]
 # A student's command names no scratch path.
 sed -i -E '/"kind":"run"/s/ --(scratch-path|build-system) [^ ]+//g' "$work"/*.html
@@ -37,7 +36,6 @@ picture() {
 }
 picture "$out/failure.png" 1280,780 run.html
 picture "$out/past.png" 1280,780 'run.html#past'
-picture "$out/why.png" 1280,780 why.html
 picture Sources/Lab1Warmup/timeline.png 1280,780 warmup.html
 LAB_ONLY=Lab2B LAB_SOLUTION=reference node Tests/Project/Play/picture.js "$scratch/debug/labs" "$browser" "$work/profile" "$out/play.png"
 

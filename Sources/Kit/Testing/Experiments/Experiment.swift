@@ -82,10 +82,6 @@ package struct Outcome: Codable, Sendable {
     package var eventCount: Int
     /// The last events as text, if they were requested.
     package var events: [String]
-    /// Descriptions of the choices made in the second-to-last step.
-    package var lastChoices: [String]
-    /// The machine whose tasks competed for the last step, if any did.
-    package var racingMachine: String?
     /// The run's choices, if they were requested.
     package var script: ChoiceScript?
     /// The actions that a smaller run could omit, keyed by list name. It is empty unless the script was requested.
@@ -104,12 +100,11 @@ package struct Outcome: Codable, Sendable {
     ///   - digest: the run's digest.
     ///   - eventCount: the number of displayable events.
     ///   - events: the last events.
-    ///   - lastChoices: the choices made in the second-to-last step.
     ///   - script: the choices.
     ///   - spare: the actions that a smaller run could omit.
     package init(
         failure: Failure?, steps: Int = 0, end: UInt64 = 0, digest: String = "", eventCount: Int = 0,
-        events: [String] = [], lastChoices: [String] = [], script: ChoiceScript? = nil, spare: [String: Spare] = [:]
+        events: [String] = [], script: ChoiceScript? = nil, spare: [String: Spare] = [:]
     ) {
         self.failure = failure
         self.steps = steps
@@ -117,7 +112,6 @@ package struct Outcome: Codable, Sendable {
         self.digest = digest
         self.eventCount = eventCount
         self.events = events
-        self.lastChoices = lastChoices
         self.script = script
         self.spare = spare
     }

@@ -11,6 +11,9 @@ package struct OutOfBudget: Error {
 /// change that produces the same kind of failure (MacIver and Donaldson, "Test-Case Reduction via Test-Case
 /// Generation", 2020). If the failure does not depend on the test's expectations, it also omits parts of the test.
 package struct Shrinker {
+    /// Runs experiments and returns their outcomes in order.
+    package typealias Runner = ([Experiment]) throws -> [Outcome]
+
     /// A run that has the failure.
     package struct Run: Sendable {
         /// The seed for the random numbers that lab code draws.
@@ -46,7 +49,7 @@ package struct Shrinker {
     /// Receives each run that is the smallest so far.
     package var didShrink: ((Run) -> Void)?
 
-    private let run: MomentSearch.Runner
+    private let run: Runner
     /// How many more steps all runs may take together.
     private var budget: Int
     /// How many steps the current pass may take without shrinking the run, and how many of them remain.
@@ -63,7 +66,7 @@ package struct Shrinker {
     ///   - original: the outcome of the failing run, including its script.
     ///   - steps: the budget of steps for all runs together.
     ///   - run: runs experiments.
-    package init(seed: UInt64, original: Outcome, steps: Int = 1_200_000, run: @escaping MomentSearch.Runner) {
+    package init(seed: UInt64, original: Outcome, steps: Int = 1_200_000, run: @escaping Runner) {
         best = Run(seed: seed, script: original.script ?? ChoiceScript(), outcome: original)
         lastGain = best
         budget = steps

@@ -38,7 +38,7 @@ extension Command {
         details: """
             Writes one HTML page from a folder of labs grade --class: the distribution of scores, the most violated \
             requirements, each test's pass rate, identical submissions and every score sheet. It runs nothing. See \
-            Sources/Docs/class-page.md.
+            Sources/Docs/grading.md.
             """,
         options: [Option("--out FILE", "Write the page here (default GRADES/class.html).")],
         statuses: "0 written, 2 wrong usage.")
@@ -48,7 +48,7 @@ extension Command {
         forms: ["LAB... --class DIR --to OUT"],
         details: """
             Writes the Swift files of each submission into OUT/submissions and the skeleton into OUT/skeleton, for \
-            the similarity checker JPlag. It lists the submissions that it cannot read. See Sources/Docs/class-page.md.
+            the similarity checker JPlag. It lists the submissions that it cannot read. See Sources/Docs/grading.md.
             """,
         options: [
             Option("--class DIR", "The folder of submissions, as for labs grade."),

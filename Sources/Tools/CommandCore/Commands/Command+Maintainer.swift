@@ -1,7 +1,8 @@
 extension Command {
-    static let forMaintainers: [Command] = [zoo, mutants, cheats, requirements, determinism, instructions]
-    /// These are listed apart, because the labs' pages send students to `bench`.
-    static let benchmarks: [Command] = [bench, benchExplore, benchLive]
+    /// `labs help` and completion do not list these. Sources/Kit/MAINTAINING.md does.
+    static let forMaintainers: [Command] = [
+        zoo, mutants, cheats, requirements, determinism, instructions, benchExplore, benchLive,
+    ]
 
     private static let zoo: Command = Command(
         name: "zoo", tool: .maintainer, summary: "Test the graders against bugs and correct alternatives",
@@ -15,7 +16,7 @@ extension Command {
             Option("--only NAME,...", "Take only these variants."),
             Option("--quick", "Run the test that a bug names, and the others only if that one passes."),
             Option("--harm", "Also look for the harm that each unsafe bug does, in its test and the lab's searches."),
-            Option("--shrink", "Also apply labs shrink and labs why to the run that caught each bug."),
+            Option("--shrink", "Also apply labs shrink to the run that caught each bug."),
             Option("--afresh", "Ignore the results that were kept."),
             Option(
                 "--minutes N", "Run correct alternatives with fresh seeds for this long in all, mostly in searches."),
@@ -104,13 +105,13 @@ extension Command {
             Option("--write", "Record the new counts."),
         ])
 
-    private static let bench: Command = Command(
+    static let bench: Command = Command(
         name: "bench", tool: .bench, summary: "Measure a solution or the simulator",
         forms: [""],
         details: """
             With --lab, measures your solution of that lab, and prints the figures that the lab's page discusses. \
             Without it, measures the speed of the simulator and of the linearizability checker, with the solution that \
-            labs was built with. QUORUM_HISTORIES=FOLDER adds real histories.
+            labs was built with.
             """,
         options: [
             Option("--lab LAB", "Run only this lab's benchmarks."),

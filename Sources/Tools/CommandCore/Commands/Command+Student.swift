@@ -1,6 +1,6 @@
 extension Command {
     static let forStudents: [Command] = [
-        test, replay, why, shrink, soak, explore, compare, watch, play, puzzles, pack, check, serve,
+        test, replay, shrink, soak, explore, compare, watch, play, puzzles, pack, check, serve, bench,
     ]
 
     private static let test: Command = Command(
@@ -49,20 +49,6 @@ extension Command {
         ],
         statuses: "0 the run passed, 1 it failed, 2 wrong usage, 3 the code does not build.")
 
-    private static let why: Command = Command(
-        name: "why", tool: .student, summary: "Find the step at which a failed run went wrong",
-        forms: ["TEST --seed S", "FILE"],
-        details: """
-            Shrinks a failed run, and repeats it from several moments with other random choices. It marks a step if \
-            the evidence points at one, and otherwise says why it marks none. FILE is a run file.
-            """,
-        options: ofFailedRun + [
-            Option("--html OUT", "Write the timeline, with the share of failing continuations plotted above it."),
-            .program, .go, .inspect,
-            .graders,
-        ],
-        statuses: "0 done, 1 the run passes, 2 wrong usage, 3 the code does not build.")
-
     private static let shrink: Command = Command(
         name: "shrink", tool: .student, summary: "Make a failed run as short as possible",
         forms: ["TEST --seed S", "FILE"],
@@ -71,14 +57,13 @@ extension Command {
             it also leaves out servers, clients, operations, faults and waits. FILE is a run file. Replay the result \
             with labs replay, or with LAB_REPLAY=FILE swift test.
             """,
-        options: ofFailedRun + [.program, .go, .inspect, .graders],
+        options: [
+            Option("--seed S", "The seed that fails."),
+            Option("--seconds N", "Use at most about this many processor seconds (default 28)."),
+            Option("--to FILE", "Write the shrunk run here (default .labs/runs/TEST.json)."),
+            .program, .go, .inspect, .graders,
+        ],
         statuses: "0 done, 1 the run passes, 2 wrong usage, 3 the code does not build.")
-
-    private static let ofFailedRun: [Option] = [
-        Option("--seed S", "The seed that fails."),
-        Option("--seconds N", "Use at most about this many processor seconds (default 28)."),
-        Option("--to FILE", "Write the shrunk run here (default .labs/runs/TEST.json)."),
-    ]
 
     private static let soak: Command = Command(
         name: "soak", tool: .student, summary: "Run many seeds to find rare failures",

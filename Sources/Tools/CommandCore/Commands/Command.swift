@@ -1,6 +1,6 @@
 import GradePolicy
 
-/// The declaration of a command. Help, completion, the reference page and the check of its options all come from it.
+/// The declaration of a command. Help, completion and the check of its options all come from it.
 package struct Command: Sendable {
     /// Runs a command, and returns its exit status.
     package typealias Body = @Sendable (inout Arguments) throws -> Int32
@@ -43,7 +43,8 @@ package struct Command: Sendable {
             || ["requirements", "vet"].contains(name)
     }
 
-    package static let all: [Command] = forStudents + forInstructors + forMaintainers + benchmarks
+    static let forUsers: [Command] = forStudents + forInstructors
+    package static let all: [Command] = forUsers + forMaintainers
 
     /// The options that every command accepts.
     static let common: [Option] = [
@@ -58,7 +59,7 @@ package struct Command: Sendable {
     /// - Throws: `CommandError` that suggests the nearest command, if none has this name.
     package static func named(_ name: String) throws -> Command {
         if let command = all.first(where: { $0.name == name }) { return command }
-        let suggestion = (all.map(\.name) + ["completion", "help", "--version"]).suggestion(for: name)
+        let suggestion = (forUsers.map(\.name) + ["completion", "help", "--version"]).suggestion(for: name)
         throw CommandError("there is no command '\(name)'.\(suggestion) Run labs help for a list.", status: 2)
     }
 

@@ -17,7 +17,7 @@ enum Completion {
         }
     }
 
-    private static let commands: String = Command.all.map(\.name).joined(separator: " ")
+    private static let commands: String = Command.forUsers.map(\.name).joined(separator: " ")
 
     /// The body of a `case` that sets `choices` for each command.
     private static var choices: String {

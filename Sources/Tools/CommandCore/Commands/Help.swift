@@ -2,11 +2,10 @@
 enum Help {
     private static let width: Int = 80
 
-    /// - Parameter topic: a command, `variables`, or `--markdown` for the reference page. Nil for the overview.
+    /// - Parameter topic: a command, `variables` or `completion`. Nil for the overview.
     static func text(on topic: String?) throws -> String {
         switch topic {
         case nil, "help", "--help": overview
-        case "--markdown": ReferencePage.text
         case "variables": table(Variable.all.map { ($0.example, $0.help) }, column: 26).joined(separator: "\n")
         case "completion": "usage: labs completion bash|zsh\n\n" + wrapped(Completion.help).joined(separator: "\n")
         case let name?: text(of: try Command.named(name))
@@ -15,16 +14,10 @@ enum Help {
 
     private static var overview: String {
         func list(_ commands: [Command]) -> [String] { table(commands.map { ($0.name, $0.summary) }, column: 12) }
-        func names(_ title: String, _ commands: [Command]) -> [String] {
-            wrapped("\(title): " + commands.map(\.name).joined(separator: ", "))
-        }
-        // The overview must fit into 24 rows, so the last of the instructors' commands is only named.
         let lines: [[String]] = [
             ["usage: labs COMMAND [OPTION...], or labs help COMMAND|variables|completion"],
             list(Command.forStudents),
-            ["For instructors:"], list(Command.forInstructors.dropLast()),
-            names("For maintainers", Command.forMaintainers),
-            names("Others", Command.forInstructors.suffix(1) + Command.benchmarks),
+            ["For instructors:"], list(Command.forInstructors),
         ]
         return lines.joined().joined(separator: "\n")
     }

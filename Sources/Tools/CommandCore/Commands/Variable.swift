@@ -65,7 +65,5 @@ struct Variable {
         Variable(
             "LAB_WATCHDOG=30",
             "Sets the seconds for which a task may keep the thread, or a program's step may take. The default is 10."),
-        Variable("LAB_PORTABLE=1", "Selects the code for systems other than Linux."),
-        Variable("LAB_AUDIT=FILE", "Appends the bounds that the tests enforce, for labs requirements."),
     ]
 }

@@ -1,16 +1,13 @@
 import Experiments
 import Foundation
 
-/// The results of `labs shrink` and `labs why` for the run that caught a bug.
+/// The result of `labs shrink` for the run that caught a bug.
 struct ShrunkRun: Codable {
     /// The number of events before and after shrinking.
     private(set) var before: Int = 0
     private(set) var after: Int = 0
     /// The processor seconds for shrinking.
     private(set) var seconds: Double = 0
-    /// The conclusion of `labs why`, and whether it identifies the faulty step.
-    private(set) var diagnosis: String?
-    private(set) var isMarked: Bool?
     /// Why the run cannot be shrunk, if so.
     private(set) var problem: String?
 
@@ -20,14 +17,11 @@ struct ShrunkRun: Codable {
                 of: killer.test, Experiment(seed: killer.seed), seconds: Double(FailedRun.defaultSeconds),
                 in: planted.program.path, environment: planted.environment, ProgressNote())
             guard let failed else { throw CommandError("\(killer.test) passes when it is run again.") }
-            let run = try failed.shrink(share: Evidence.shareOfShrinking).run
-            let path = try failed.save(run, to: VariantBuilder.home + "/shrunk.json")
+            let run = try failed.shrink().run
+            _ = try failed.save(run, to: VariantBuilder.home + "/shrunk.json")
             before = failed.original.eventCount
             after = run.outcome.eventCount
             seconds = failed.spent
-            let result = Diagnosis(try Evidence(about: run, savedIn: path, failed, needsRecord: false))
-            diagnosis = result.text
-            isMarked = result.isMarked
         } catch {
             problem = (error as? CommandError)?.message ?? "\(error)"
         }
@@ -36,7 +30,6 @@ struct ShrunkRun: Codable {
     var words: String {
         if let problem { return "not shrunk: \(problem)" }
         return "\(before) events shrunk to \(after) in " + String(format: "%.1f s", seconds)
-            + "\n    \(diagnosis ?? "")"
     }
 
     /// A one-line summary, with the median sizes.
@@ -44,6 +37,6 @@ struct ShrunkRun: Codable {
         let runs = all.filter { $0.problem == nil }
         func median(_ numbers: [Int]) -> Int { numbers.isEmpty ? 0 : numbers.sorted()[numbers.count / 2] }
         return "\(runs.count) of \(all.count) runs shrunk, in the median from \(median(runs.map(\.before))) events to "
-            + "\(median(runs.map(\.after))); labs why marks a step in \(runs.count { $0.isMarked == true })"
+            + "\(median(runs.map(\.after)))"
     }
 }

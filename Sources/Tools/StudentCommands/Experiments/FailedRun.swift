@@ -11,8 +11,6 @@ package final class FailedRun {
         package let run: Shrinker.Run
         /// False if the time ran out while smaller runs were still being tried.
         package let isComplete: Bool
-        /// Whether a smaller run was dropped, because it shows no departure.
-        var isWhole: Bool = false
     }
 
     /// The default limit in processor seconds. It leaves room for starting the command and printing the result.
@@ -132,7 +130,7 @@ package final class FailedRun {
     /// Runs experiments, and shows their count on a terminal.
     /// - Parameter share: a cap on the total time spent, including these runs, as a fraction of the limit.
     /// - Throws: `OutOfBudget` if they would take too long.
-    func run(_ experiments: [Experiment], share: Double = 1) throws -> [Outcome] {
+    private func run(_ experiments: [Experiment], share: Double) throws -> [Outcome] {
         let steps = experiments.reduce(fewestSteps) { $0 + ($1.steps ?? original.steps) }
         guard spent + time(for: steps) <= seconds * share else { throw OutOfBudget() }
         note.say("\(totals.runs) runs with different random choices")
@@ -154,30 +152,12 @@ package final class FailedRun {
     // MARK: - Shrinking
 
     /// Searches for a smaller run that fails in the same way.
-    /// - Parameter share: the fraction of the limit that the search may use.
-    package func shrink(share: Double = 1) throws -> Shrunk {
+    package func shrink() throws -> Shrunk {
         // The shrinker can drop parts of the test only for invariant and safety violations. Other failures shrink
         // little, so they get a quarter of the time.
-        let share = failure.isOfRule || failure.isUnsafe ? share : share / 4
+        let share: Double = failure.isOfRule || failure.isUnsafe ? 1 : 0.25
         var shrinker = Shrinker(seed: seed, original: original, steps: .max) { try self.run($0, share: share) }
         return Shrunk(run: try shrinker.shrink(), isComplete: shrinker.isComplete)
-    }
-
-    /// The shrunk run, unless only the whole run shows a departure, which the ordinary report would point at.
-    func keepingDeparture(in shrunk: Shrunk) throws -> Shrunk {
-        let folder: TemporaryFolder = try TemporaryFolder()
-        defer { folder.remove() }
-        let whole = Shrinker.Run(seed: seed, script: original.script ?? ChoiceScript(), outcome: original)
-        guard shrunk.run.outcome.digest != original.digest else { return shrunk }
-        for (index, run) in [shrunk.run, whole].enumerated() {
-            let path: String = folder.url(of: "run.json").path
-            try file(of: run).writeWithFolder(to: path)
-            guard let record = try record(run, savedIn: path, isOptional: false),
-                try !RecordedRun(reading: Array(record)).departures.isEmpty
-            else { continue }
-            return Shrunk(run: run, isComplete: shrunk.isComplete || index > 0, isWhole: index > 0)
-        }
-        return shrunk
     }
 
     /// Writes a shrunk run to a file, after repeating it exactly as a replay will.
@@ -206,12 +186,7 @@ package final class FailedRun {
     }
 
     /// Records a saved run.
-    /// - Parameter isOptional: whether to return nil instead of exceeding the limit.
-    func record(_ run: Shrinker.Run, savedIn path: String, isOptional: Bool) throws -> Data? {
-        // Writing the record and reading it back take several times as long as the run.
-        let cost = 6 * time(for: run.outcome.steps)
-        guard !isOptional || spent + cost <= seconds else { return nil }
-        timeOfRuns += cost / 3
-        return try recordRun(of: test, seed: "\(run.seed)", in: bundle, shrunk: path, environment: environment, note)
+    func record(_ run: Shrinker.Run, savedIn path: String) throws -> Data {
+        try recordRun(of: test, seed: "\(run.seed)", in: bundle, shrunk: path, environment: environment, note)
     }
 }

@@ -21,7 +21,7 @@ func shrink(_ arguments: inout Arguments) throws -> Int32 {
     defer { failed.end() }
     let shrunk = try failed.shrink()
     let path = try failed.save(shrunk.run, to: file)
-    let record = try failed.record(shrunk.run, savedIn: path, isOptional: false) ?? Data()
+    let record = try failed.record(shrunk.run, savedIn: path)
     failed.end()
     print(failed.summary(of: shrunk).joined(separator: "\n"))
     // Search the whole record, because the cause can lie long before the last events.
@@ -51,11 +51,9 @@ extension FailedRun {
         let script = shrunk.run.script
         let found = outcome.failure ?? failure
         let size =
-            shrunk.isWhole
-            ? "The run is kept whole, because the smaller one hides its departure."
-            : outcome.eventCount < original.eventCount
-                ? "The run was shrunk from \(original.eventCount) to \(counted(outcome.eventCount, "event"))."
-                : "No smaller run was found: it has \(counted(outcome.eventCount, "event"))."
+            outcome.eventCount < original.eventCount
+            ? "The run was shrunk from \(original.eventCount) to \(counted(outcome.eventCount, "event"))."
+            : "No smaller run was found: it has \(counted(outcome.eventCount, "event"))."
         let scope =
             script.omitsExpectations
             ? Self.omissions(in: script)
@@ -66,7 +64,7 @@ extension FailedRun {
         let limit = "The search gave up at its time limit. Raise the limit with --seconds \(Int(seconds) * 4)."
         var lines = ["\(name): \(failure.rule) at \(VirtualTime(nanoseconds: original.end))"]
         lines += Terminal.paragraph(failure.message) + [""]
-        let sentences = [size, length, shrunk.isWhole ? nil : scope, shrunk.isComplete ? nil : limit].compactMap(\.self)
+        let sentences = [size, length, scope, shrunk.isComplete ? nil : limit].compactMap(\.self)
         lines += Terminal.paragraph(sentences.joined(separator: " "))
         guard found.message != failure.message || outcome.end != original.end else { return lines }
         return lines + ["", "  It fails with \(found.rule) at \(VirtualTime(nanoseconds: outcome.end)):"]

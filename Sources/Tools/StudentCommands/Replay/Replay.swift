@@ -42,7 +42,8 @@ private func text(of run: RecordedRun, _ options: ReplayOptions) -> String {
     let filter = options.filter ?? RecordFilter()
     let text = ColumnText(run, width: Terminal.width, isColoured: Terminal.isColoured, only: filter.machines)
     let warnings = run.verdict?["warnings"]?.list ?? []
-    let departures: [String] = run.departures.flatMap { [""] + $0.paragraphs.flatMap(Terminal.paragraph) }
+    let departures: [String] = (Conformance(verdict: run.verdict?.fields)?.departures ?? [])
+        .prefix(Conformance.mostShown).flatMap { [""] + $0.paragraphs.flatMap(Terminal.paragraph) }
     let findings =
         warnings.flatMap { words(for: $0, isWarning: true) } + (run.failure.map { words(for: $0) } ?? []) + departures
     var events = text.lines(filter)

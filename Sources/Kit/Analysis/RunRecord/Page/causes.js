@@ -99,9 +99,6 @@ const firstView = run.verdict.failure && (() => {
   const lastPart = before(framedSteps[0]?.t ?? t);
   const times = [lastPart, ...framedSteps.map((step) => step.t), t];
   if (isTime(since)) times.push(before(since), since, eventsUntil(t).concerned.filter((event) => event.t > since)[12]?.t ?? t);
-  // The curve of `labs why` is only useful with its steepest rise in view.
-  const rises = (run.header.failing ?? []).map(([time, percent], place, points) => [time, (points[place + 1]?.[1] ?? 0) - percent]);
-  if (rises.length) times.push(rises.reduce((best, rise) => (rise[1] >= best[1] ? rise : best))[0]);
   if (handOver) times.push(Math.min(...handOver.times), handOver.t, Math.max(...handOver.times));
   if (run.laterFailure?.severity === 'safety') times.push(run.laterFailure.t);
   if (departures.length) times.push(before(departures[0].t), departures[0].t);

@@ -102,7 +102,6 @@ function drawLane(lane) {
   if (lane.kind === 'group') drawGroup(lane);
   if (lane.kind === 'client') drawOperations(lane.machines[0], lane.rail - 6 - (lane.height > 30 ? 4 : 0), lane.height > 30 ? 20 : 12);
   if (lane.kind === 'test') drawTest(lane);
-  if (lane.kind === 'failing') drawFailing(lane);
 }
 
 /** @param visibleUntil where another band starts to cover this one */
@@ -215,31 +214,6 @@ function drawGroup(lane) {
       label([String(tile)], start - 1, start + width + 2, lane.top + 36, { font: fonts.tiny, rank: ranks.state });
     });
   });
-}
-
-/** How many runs failed alike that went another way from a moment on, as `labs why` has found out. */
-function drawFailing({ top, height }) {
-  const { failing, sealed } = run.header;
-  const [bottom, full] = [top + height - 6, height - 20];
-  const points = failing.map(([t, percent]) => [x(t), bottom - (full * percent) / 100, percent]);
-  pen.beginPath();
-  pen.moveTo(points[0][0], bottom);
-  for (const [left, level] of points) pen.lineTo(left, level);
-  pen.lineTo(points.at(-1)[0], bottom);
-  pen.globalAlpha = 0.3;
-  pen.fillStyle = theme.bad;
-  pen.fill();
-  pen.globalAlpha = 1;
-  for (const [left, level, percent] of points) {
-    if (percent < 100 && left > gutter()) label([`${percent} %`], left - 3, left + 60, level - 2);
-  }
-  if (sealed === undefined || !isSeen(sealed, sealed)) return;
-  const words = 'the failure is inevitable from here';
-  const place = x(sealed);
-  box(place, top, 2, height - 4, theme.bad);
-  const width = widthOf(words, fonts.bold);
-  const left = place + width + 12 > canvas.clientWidth ? place - width - 10 : place;
-  label(words, left, Infinity, top + 11, { colour: theme.bad, font: fonts.bold, rank: ranks.state });
 }
 
 const answerTo = (call) => run.operations.get(call.id)?.end;

@@ -123,7 +123,7 @@ const opened = new Set(run.header.isSideBySide || groups.length === 1 ? groups
 
 /** For each kind of lane: its least height, its usual height, and its share of any further room. */
 const heights = {
-  failing: [40, 40, 0.3], test: [22, 40, 0.1], server: [18, 64, 1], group: [46, 62, 0.3], client: [18, 20, 0.25],
+  test: [22, 40, 0.1], server: [18, 64, 1], group: [46, 62, 0.3], client: [18, 20, 0.25],
 };
 
 /** Gives the lanes heights that add up to the room, if they fit. Lanes that a failure involves shrink last, and grow fastest. */
@@ -182,7 +182,6 @@ const above = 22;
 function lanes(isBusy, room) {
   const list = [];
   const others = [...run.machines.values()].filter((on) => !on.isServer);
-  if (run.header.failing) list.push({ kind: 'failing', name: 'failing', machines: [] });
   const test = run.events.some((event) => ['test', 'network'].includes(event.kind) || event.on === 'the test');
   if (test) list.push({ kind: 'test', name: 'the test', machines: [machine('the test')] });
   for (const group of groups) {

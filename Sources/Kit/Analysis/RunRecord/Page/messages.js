@@ -197,7 +197,7 @@ const isInPast = (event) => (view.past?.get(event.on) ?? -1) >= event.i;
 function drawVeil() {
   for (const lane of shown) {
     // What the test does may cause anything.
-    if (lane.kind === 'test' || lane.kind === 'failing') continue;
+    if (lane.kind === 'test') continue;
     const known = lane.machines.map((on) => view.past.get(on.name)).filter((number) => number !== undefined);
     const left = known.length ? x(run.events[Math.max(...known)].t) + 2 : gutter();
     if (left < canvas.clientWidth) {

@@ -7,11 +7,11 @@ public final class ChoiceBook: @unchecked Sendable {
     // @unchecked: used on the run's thread only.
 
     /// Identifies a sequence of choices that is numbered independently of the others.
-    public struct Name: Hashable, Sendable {
+    private struct Name: Hashable {
         /// The purpose of the stream.
-        public let purpose: String
+        let purpose: String
         /// The topic within that stream.
-        public let topic: ChoiceTopic
+        let topic: ChoiceTopic
         /// The number of alternatives, which distinguishes unnamed topics; 0 for a named topic.
         let bound: UInt64
 
@@ -47,8 +47,6 @@ public final class ChoiceBook: @unchecked Sendable {
     private let plan: ChoicePlan
     private let isKept: Bool
     private var lists: [Name: List] = [:]
-    /// The choices made in the most recent steps, oldest first.
-    private var latest: [(step: Int, name: Name)] = []
     /// Whether the pending timers have already been delayed at the divergence point.
     private var hasDelayedTimers = false
     /// Decides which additional messages are lost after the run diverges.
@@ -90,10 +88,6 @@ public final class ChoiceBook: @unchecked Sendable {
             sum + list.value.dropFirst(counts[list.key] ?? 0).count { $0 != 0 }
         }
     }
-
-    /// Returns the names of the choices made in a step. Only recent steps are kept.
-    @_optimize(none)
-    public func names(ofStep step: Int) -> [Name] { latest.filter { $0.step == step }.map(\.name) }
 
     func runDidEnd() { lastStep = simulator?.steps }
 
@@ -164,9 +158,6 @@ public final class ChoiceBook: @unchecked Sendable {
 
     /// The list that the next choice belongs to.
     private func takeList(_ name: Name) -> List {
-        let step = simulator?.steps ?? 0
-        if let first = latest.first, first.step + 1 < step { latest.removeAll { $0.step + 1 < step } }
-        latest.append((step, name))
         if let list = lists[name] { return list }
         let list = List(
             scripted: plan.script?[name.text] ?? [], usual: SeededGenerator(seed: seed, purpose: name.purpose))

@@ -12,7 +12,7 @@ package struct Judge: Sendable {
     private let profile: Profile
     /// The test's position in its lab. Nil for an added test, such as a hidden one.
     package let position: Int?
-    /// A kind of finding to treat as fatal, so that `labs shrink` and `labs why` can examine a non-fatal one.
+    /// A kind of finding to treat as fatal, so that `labs shrink` can examine a non-fatal one.
     package var target: LabFailure.Kind?
     /// The numbers of the requirements that an added test says that it is about.
     package var namedRequirements: [String] = []

@@ -28,17 +28,13 @@ extension Scenario {
             untilSlip.judge.target = slip.kind
             return untilSlip.run(experiment)
         }
-        let lastChoices = book?.names(ofStep: steps - 1) ?? []
         let hasScript = experiment.wantsScript && (experiment.steps == nil || failure != nil && !isCut)
-        var outcome = Outcome(
+        return Outcome(
             failure: isCut ? nil : failure.map(Outcome.Failure.init),
             steps: steps, end: simulator.now.nanoseconds, digest: simulator.trace.digest.description,
             eventCount: simulator.trace.count,
             events: TraceReport.plainEvents(experiment.events, in: simulator.trace, names: world.names),
-            lastChoices: lastChoices.map { $0.words(world.names) }.uniqued(),
             script: hasScript ? book?.script : nil, spare: book?.spare ?? [:])
-        outcome.racingMachine = lastChoices.last { $0.topic.word == "job" }?.topic.first.map { world.names[$0] }
-        return outcome
     }
 
     private func chargedSlip(in world: World) -> LabFailure? {

@@ -66,17 +66,21 @@ func (s *shape) builtInID() int64 {
 // define encodes gob's struct wireType. Each field follows its distance from the one before, and 0 ends a struct.
 func (s *shape) define(id int64) {
 	field := map[reflect.Kind]byte{reflect.Array: 1, reflect.Slice: 2, reflect.Struct: 3, reflect.Map: 4}[s.kind]
+	if s.isTime {
+		field = 5
+	}
 	out := append(appendInt(nil, -id), field, 1, 1)
 	out = append(appendInt(append(appendCounted(out, s.t.Name()), 1), id), 0)
-	switch s.kind {
-	case reflect.Struct:
+	switch {
+	case s.isTime:
+	case s.kind == reflect.Struct:
 		out = appendUint(append(out, 1), uint64(len(s.fields)))
 		for _, f := range s.fields {
 			out = append(s.appendPart(appendCounted(append(out, 1), f.name), f.shape), 0)
 		}
-	case reflect.Map:
+	case s.kind == reflect.Map:
 		out = s.appendPart(s.appendPart(out, s.key), s.element)
-	case reflect.Array:
+	case s.kind == reflect.Array:
 		out = appendInt(append(s.appendPart(out, s.element), 1), int64(s.t.Len()))
 	default:
 		out = s.appendPart(out, s.element)

@@ -8,6 +8,7 @@ import (
 	"math/bits"
 	"reflect"
 	"sort"
+	"time"
 
 	"quorum/sim"
 )
@@ -90,7 +91,7 @@ func (w *writer) introduce(s *shape) {
 
 // outermost writes a value that is neither a field nor an element.
 func (w *writer) outermost(v reflect.Value, s *shape) bool {
-	if s.kind != reflect.Struct {
+	if s.kind != reflect.Struct || s.isTime {
 		w.part = append(w.part, 0)
 	}
 	return w.value(v, s)
@@ -98,6 +99,10 @@ func (w *writer) outermost(v reflect.Value, s *shape) bool {
 
 func (w *writer) value(v reflect.Value, s *shape) bool {
 	switch {
+	case s.isTime:
+		encoded, err := v.Interface().(time.Time).GobEncode()
+		w.part = appendCounted(w.part, encoded)
+		return err == nil
 	case s.kind == reflect.Struct:
 		return w.fields(v, s)
 	case s.kind == reflect.Interface:
@@ -130,7 +135,8 @@ func (w *writer) fields(v reflect.Value, s *shape) bool {
 	previous := -1
 	for number, f := range s.fields {
 		value := v.Field(f.index)
-		if f.kind == reflect.Slice && value.Len() == 0 || f.kind != reflect.Struct && f.kind != reflect.Array && value.IsZero() {
+		isAlwaysSent := f.kind == reflect.Struct && !f.isTime || f.kind == reflect.Array
+		if f.kind == reflect.Slice && value.Len() == 0 || !isAlwaysSent && value.IsZero() {
 			continue
 		}
 		w.part, previous = appendUint(w.part, uint64(number-previous)), number
@@ -167,7 +173,8 @@ func (w *writer) rows(v reflect.Value, s *shape) bool {
 	})
 	w.part = appendUint(w.part, uint64(len(keys)))
 	for _, key := range keys {
-		if !w.value(key, s.key) || !w.value(v.MapIndex(key), s.element) {
+		// The row of a NaN cannot be looked up.
+		if row := v.MapIndex(key); !row.IsValid() || !w.value(key, s.key) || !w.value(row, s.element) {
 			return false
 		}
 	}

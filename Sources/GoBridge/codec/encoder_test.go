@@ -8,6 +8,7 @@ import (
 	"math/rand"
 	"reflect"
 	"testing"
+	"time"
 )
 
 type (
@@ -39,6 +40,7 @@ type (
 		Rows   map[[2]int]*entry
 		Owners [2]any
 	}
+	session      struct{ LastUsed time.Time }
 	chain        struct{ Next *chain }
 	unregistered struct{ Field int }
 )
@@ -151,13 +153,14 @@ func TestEncoderWritesWhatGobReads(t *testing.T) {
 		0, -1, "", false, uint16(300), &number, []byte(nil), []string{"", "a"}, [][]int{nil, {0}}, label("a"), &dynamic,
 		map[string]entry{"a": {1, operation{}, true}}, map[int][]int(nil), [2]int{}, [3]byte{200}, table{},
 		struct{}{}, map[int]struct{}{1: {}}, 0.5, []float32{0, -1.5}, [0]int{},
+		time.Unix(5, 6).UTC(), time.Time{}, map[int]session{1: {}, 2: {time.Unix(7, 0).UTC()}}, make([]session, 9),
 		table{Rows: map[[2]int]*entry{{}: {}}, Owners: [2]any{1: map[int]int{}}},
 		state{}, &state{Others: []*entry{{}}, Numbers: make([]int, 200)}, pair{Right: &entry{}, Bytes: []byte{}},
 	}
 	others := []any{
 		nil, (*state)(nil), []*entry{nil}, struct{ hidden int }{}, chain{&chain{}}, packed{1}, 1i,
 		map[int]*entry{0: nil}, struct{ Number *int }{&number}, func() {},
-		entry{Command: unregistered{}},
+		entry{Command: unregistered{}}, struct{ At *time.Time }{&time.Time{}},
 	}
 	for _, first := range plain {
 		for _, second := range plain {
@@ -168,6 +171,12 @@ func TestEncoderWritesWhatGobReads(t *testing.T) {
 		for _, second := range others {
 			compare(t, first, second, first, state{Base: entry{Command: operation{}}})
 		}
+	}
+}
+
+func TestAKeyMayBeNaN(t *testing.T) {
+	if err := NewEncoder(&bytes.Buffer{}).Encode(map[float64]int{math.NaN(): 1}); err != nil {
+		t.Error(err)
 	}
 }
 

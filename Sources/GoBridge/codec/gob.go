@@ -52,7 +52,7 @@ func copyScalars(source, destination any) bool {
 			return false
 		}
 	}
-	if s.kind != reflect.Struct || !s.isDefined() {
+	if s.kind != reflect.Struct || s.isTime || !s.isDefined() {
 		return false
 	}
 	for _, f := range s.fields {

@@ -5,6 +5,7 @@ import (
 	"encoding/gob"
 	"reflect"
 	"strings"
+	"time"
 )
 
 // A shape keeps what reflect would otherwise be asked about a type for each message.
@@ -15,8 +16,8 @@ type shape struct {
 	name   string
 	fields []field
 	// element is that of a slice, an array, a map or a pointer.
-	element, key           *shape
-	isBytes, encodesItself bool
+	element, key                   *shape
+	isBytes, isTime, encodesItself bool
 	// isPlain says that this package knows exactly what gob does with the type. Any other is left to gob.
 	isPlain bool
 	// isStatic says that a value holds no pointer and no interface, so that its type says all about it.
@@ -66,7 +67,7 @@ func newShape(t reflect.Type) *shape {
 	case reflect.Pointer:
 		// gob turns a pointer to any other zero value into nil.
 		s.element = shapeOf(t.Elem())
-		isPlain, isStatic, isFlat = s.element.isPlain && s.element.kind == reflect.Struct, false, false
+		isPlain, isStatic, isFlat = s.element.isPlain && s.element.kind == reflect.Struct && !s.element.isTime, false, false
 	case reflect.Slice, reflect.Array:
 		s.element = shapeOf(t.Elem())
 		s.isBytes = s.kind == reflect.Slice && s.element.kind == reflect.Uint8
@@ -87,7 +88,8 @@ func newShape(t reflect.Type) *shape {
 		}
 	}
 	s.hasMap = s.hasMap || s.kind == reflect.Map || s.element != nil && s.element.hasMap
-	s.isPlain, s.isStatic, s.isFlat = isPlain && !implementsAny(t, coders), isStatic, isFlat
+	s.isTime = t == typeOf[time.Time]()
+	s.isPlain, s.isStatic, s.isFlat = s.isTime || isPlain && !implementsAny(t, coders), isStatic, isFlat
 	return s
 }
 

@@ -89,8 +89,9 @@ struct GradeOptions: BuildOptions {
             forClass.isWholeClass = shard.count == 1
             forClass.download = try Roster(classroomIn: directory)
         }
+        let repeated: Profile? = appealed.flatMap { $0.folder.latestSheet(of: $0.assignment)?.profile }
         let chosen: (profile: Profile, note: String?) =
-            (appealed?.folder ?? grades).profile(of: appealed?.assignment ?? assignment, in: .current, named: .named)
+            grades.profile(of: assignment, in: .current, named: .named ?? repeated)
         profile = chosen.profile
         // Scoring by pass rate needs many seeds.
         let wish = SeedChoice.Wish(

@@ -14,8 +14,7 @@ export XDG_CACHE_HOME=$work/cache
 copy_reference "$work/alice"
 
 expect 0 ".tar.gz is ready" make --no-print-directory dist
-# The linker warns about the toolchain's own static libraries.
-holds "the tools build without a warning" test -z "$(grep warning: "$work/output" | grep -v swift_static)"
+holds "the tools build without a warning" test -z "$(grep warning: "$work/output")"
 mkdir "$work/prefix"
 tarball=$(tail -n 1 "$work/output" | cut -d ' ' -f 1)
 tar --extract --strip-components=1 --directory "$work/prefix" --file "$tarball"

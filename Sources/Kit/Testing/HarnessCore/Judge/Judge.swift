@@ -54,7 +54,7 @@ package struct Judge: Sendable {
         }
     }
 
-    /// Decides the effect of a finding. A table in maintaining.md summarises this and `cost(ofPrecursor:)`.
+    /// Decides the effect of a finding. A table in MAINTAINING.md summarises this and `cost(ofPrecursor:)`.
     func ruling(on finding: LabFailure, in circumstances: Circumstances) -> Ruling {
         // A stall that MIT's tester might miss, because it checks progress less often and has no recovery phase.
         let isBeyondMIT = profile == .mit && isMITs && finding.severity == .liveness && !finding.isMisbehaviour

@@ -67,6 +67,7 @@ fails notLinearizable MIT4BTests.StoreTests/testUnreliable
 bug frozen-shard-answers-gets shardkv1/shardgrp/server.go
 change 'case !shard.IsServed:' 'case !shard.IsServed && (r.Kind == "Put" || shard.Table == nil):'
 fails notLinearizable testDelayedDeletion
+holds "no hint rests on the shards that a group serves, which are unknown" lacks "not serve"
 bug deletion-keeps-the-data shardkv1/shardgrp/server.go
 change 'shard.Table = nil' ''
 fails stateTooLarge testDeleteBasic 1

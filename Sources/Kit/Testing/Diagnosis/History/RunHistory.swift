@@ -241,6 +241,8 @@ package final class RunHistory: TraceListener {
     private(set) lazy var unread: Set<String> = sampler.unread
     var shards: (any ShardedService)?
     var columns: ShardColumns?
+    /// False if the servers' `serves` is missing or only an estimate, which supports no hint.
+    var showsServing: Bool { !Limitation.servedShards.applies }
     /// Whether the service applies entries some time after Raft commits them. No change is then credited to an entry.
     var isDelayed: Bool = false
     var lag: Lag = Lag()

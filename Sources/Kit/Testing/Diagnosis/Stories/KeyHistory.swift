@@ -116,7 +116,7 @@ final class KeyHistory {
         let fact: String = "\(step.to.server.name) changed \(change.path.name)"
         let count: Int = writeCount(in: step)
         if !isServed {
-            guard count > 0, step.indexes.count == 1, let shard = focus.shard else { return nil }
+            guard history.showsServing, count > 0, step.indexes.count == 1, let shard = focus.shard else { return nil }
             return Clue(
                 "\(fact) with \(step.words), while it did not serve shard \(shard).", ShardStory.questionOfService)
         }

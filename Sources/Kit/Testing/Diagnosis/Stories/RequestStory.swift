@@ -193,7 +193,7 @@ struct RequestStory {
     }
 
     private func wrongGroup(_ timeline: inout Timeline) -> Clue? {
-        guard let shard, let entry = executed.first ?? operation.answer?.entry,
+        guard history.showsServing, let shard, let entry = executed.first ?? operation.answer?.entry,
             !executed.isEmpty || operation.entries.count == 1 || operation.isRead,
             let step = history.application(of: entry), !step.from.status.isServing(shard),
             !step.to.server.statuses.contains(where: { step.from.time...step.to.time ~= $0 && $1.isServing(shard) })

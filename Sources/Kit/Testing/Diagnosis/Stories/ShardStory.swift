@@ -45,6 +45,7 @@ struct ShardStory {
     func effect(of step: Transition) -> String {
         let changes: [Change] = changes(in: step)
         guard changes.isEmpty else { return focus.text(of: changes) }
+        guard history.showsServing else { return "no change seen in shard \(shard)" }
         let isServed: Bool = step.to.status.isServing(shard)
         return step.from.status.isServing(shard) == isServed
             ? "no change seen in shard \(shard), which it \(isServed ? "still serves" : "does not serve")"

@@ -27,6 +27,7 @@ struct StuckRequest {
         }
         let period: String = "From \(middle) to \(end), \(operation.client)"
         if let shard = operation.key.flatMap({ history.shards?.shard(holding: $0) }) {
+            guard history.showsServing else { return nil }
             let leaders: [ServerHistory] = history.groups.compactMap { $0.leader(at: end) }
             guard let owner = leaders.first(where: { $0.status(at: end).isServing(shard) })?.group else {
                 return Clue(

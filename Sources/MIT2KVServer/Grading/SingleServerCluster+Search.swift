@@ -19,7 +19,7 @@ extension LabTestCase {
             let adversary = Adversary(against: [Target(cluster.group)], within: model, in: cluster.world)
             if let lock { return try await cluster.attack(lock, by: adversary) }
             let workload = StoreWorkload.versioned(
-                for: adversary, make: cluster.makeClient, restart: cluster.clients.restart)
+                for: adversary, isReplicated: false, make: cluster.makeClient, restart: cluster.clients.restart)
             try await adversary.run(work: workload.work)
             try await workload.finish()
         }

@@ -1,5 +1,6 @@
 import Adversary
 import KeyValueClients
+import KitSupport
 import MITKit
 
 /// Adapts a versioned store to the adversary's workload, which does not use versions.
@@ -51,7 +52,8 @@ extension StoreWorkload {
     /// Random gets and puts on a store with versions. The adversary's `FaultModel` must not repeat clients' requests.
     /// - Parameter restart: crashes a client and returns its successor; nil if clients do not crash.
     package static func versioned<Clerk>(
-        for adversary: Adversary, keys: [String] = ["x", "x1", "y"], make: @escaping () -> VersionedClient<Clerk>,
+        for adversary: Adversary, keys: [String] = ["x", "x1", "y"], isReplicated: Bool = true,
+        make: @escaping () -> VersionedClient<Clerk>,
         restart: ((VersionedClient<Clerk>) -> VersionedClient<Clerk>)? = nil
     ) -> StoreWorkload where Client == VersionedSearchClient<Clerk> {
         let versions = VersionedSearchClient<Clerk>.Versions()
@@ -59,9 +61,12 @@ extension StoreWorkload {
         let workload = StoreWorkload(
             for: adversary, keys: keys, make: { Client(client: make(), versions: versions) },
             restart: restart.map { restart in { Client(client: restart($0.client), versions: versions) } })
+        // In MIT's Go, only Lab 2 says whether a put of a missing key returns noKey or wrongVersion.
+        let avoidsMissingKeys: Bool = isReplicated && Limitation.ofMITsGo.allSatisfy(\.applies)
         workload.other = { client, key in
             // Avoid future versions of the key, because a delayed copy of a rejected put could then succeed.
-            let version = dice.pick(0, max(0, versions[key] &- 1), 1_000_000)
+            var version = dice.pick(0, max(0, versions[key] &- 1), 1_000_000)
+            if avoidsMissingKeys, versions[key] == 0 { version = 0 }
             try await client.client.put(key, "C\(client.client.number) at \(version)", version: version)
         }
         return workload

@@ -120,9 +120,9 @@ final class SeedChoiceTests: XCTestCase {
         stored.testOptions = ["--allow": ["Thread"], "--safety-cap": ["60"], "--format": ["json"]]
         try folder.adopt(stored, for: folder.assignments)
         _ = try ClassGrades(folder, about: folder.assignments, options: stored).publish()
-        try put("format = 3\nprofile = strict", at: "course.ini")
+        try put("format = 3\nprofile = mit", at: "course.ini")
         let repeated = try options("\(appeal) --seeds-file @Old")
-        XCTAssertEqual(repeated.profile, .standard)
+        XCTAssertEqual(repeated.profile, .strict)
         XCTAssertEqual(repeated.allowed, ["Thread"])
         XCTAssertEqual(repeated.safetyCap, 60)
         XCTAssertEqual(repeated.format, .text)
